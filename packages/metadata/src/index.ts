@@ -27,6 +27,7 @@ export {
   mirrorsFromLevel,
   remoteStorageFromLevel,
   resumesSessions,
+  safeguardsFromLevel,
   supportedFeatures,
   transactionsFromLevel,
 } from './features/metadata-level.ts';

@@ -22,11 +22,12 @@ import { supportsLevel } from './feature-levels.ts';
  * - 11: there are mirrors of other clusters, and partitions contain the ends of them.
  * - 12: partitions have old records in the remote storage only ({@link Partition.startOffset}). There can be ten times as many users, access rules, client
  *   quotas and delegation tokens as before.
+ * - 13: formats that protect data around the log: see {@link safeguardsFromLevel}.
  */
 export const metadataFeature = 'streambus.metadata';
 
 /** The highest metadata level that this version supports. */
-export const latestMetadataLevel = 12;
+export const latestMetadataLevel = 13;
 
 /** The metadata level from which on producers can use transactions. */
 export const transactionsFromLevel = 5;
@@ -59,6 +60,9 @@ export const remoteStorageFromLevel = 12;
 
 /** The metadata level from which on there can be 200,000 users, access rules, client quotas and delegation tokens. */
 export const moreUsersFromLevel = 12;
+
+/** The metadata level from which on brokers use the commands, files, objects and messages that level 12 cannot read. */
+export const safeguardsFromLevel = 13;
 
 /** The {@link RegisterBrokerCommand.supportedFeatures} of this version. */
 export const supportedFeatures: readonly SupportedFeature[] = [
