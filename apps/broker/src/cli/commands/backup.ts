@@ -1,4 +1,4 @@
-import { type BackupSummary, describeBackups, type Verification, verifyBackup } from '@streambus/backup';
+import { type BackupSummary, describeBackups } from '@streambus/backup';
 import {
   addConnectionOptions,
   type CliContext,
@@ -11,6 +11,7 @@ import {
 import { type ObjectStore, openObjectStore } from '@streambus/object-store';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { Command } from 'commander';
+import { defineVerify } from '../restoring/verify-command.ts';
 import { describeSaving, formatSaving } from '../saving/describe-saving.ts';
 
 interface FromOptions extends ResultOptions {
@@ -19,10 +20,6 @@ interface FromOptions extends ResultOptions {
 
 interface StatusOptions extends ResultOptions, ConnectionOptions {
   readonly from?: string;
-}
-
-interface VerifyOptions extends FromOptions {
-  readonly cluster?: string;
 }
 
 const help = `
@@ -45,16 +42,7 @@ export function define(command: Command, context: CliContext): void {
   status.action(({ from, ...options }: StatusOptions) =>
     from === undefined ? showSaving(options, context) : showLocation({ from, ...options }, context),
   );
-  const verify = command.command('verify').description('read all objects and check their checksums');
-  addFrom(verify.option('--cluster <ID>', 'which cluster, if the location has several')).action(
-    (options: VerifyOptions) =>
-      withStore(options, context, async (store) => {
-        const result = await verifyBackup({ clusterId: options.cluster }, { store, clock: context.clock });
-        printResult(context, options, result, formatVerification(result));
-        const { length } = result.problems;
-        if (length > 0) throw new CliError('CLI_FAILED', length === 1 ? 'found a problem' : `found ${length} problems`);
-      }),
-  );
+  defineVerify(command.command('verify'), context);
 }
 
 async function showSaving(options: StatusOptions, context: CliContext): Promise<void> {
@@ -71,12 +59,6 @@ function showLocation(options: FromOptions, context: CliContext): Promise<void> 
     if (summaries.length === 0) throw new CliError('CLI_FAILED', `${store.location} has no backup of a cluster`);
     printResult(context, options, summaries.map(withTimes), formatSummaries(summaries));
   });
-}
-
-function addFrom(command: Command): Command {
-  return command
-    .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/FOLDER')
-    .option('--json', 'print JSON');
 }
 
 async function withStore(
@@ -106,10 +88,4 @@ function formatSummaries(summaries: readonly BackupSummary[]): string {
     (sizeBytes / 1024 / 1024).toFixed(1),
   ]);
   return formatTable(headings, rows);
-}
-
-function formatVerification({ clusterId, savedMs, objects, sizeBytes, problems }: Verification): string {
-  const size = `${objects} objects with ${(sizeBytes / 1024 / 1024).toFixed(1)} MiB`;
-  const lines = [`read ${size} of the cluster ${clusterId}, saved until ${timeOf(savedMs)}`, ...problems];
-  return lines.map((line) => `${line}\n`).join('');
 }
