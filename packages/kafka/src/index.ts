@@ -547,6 +547,14 @@ export {
   decodeTransactionMarker,
   type TransactionMarker,
 } from './records/transaction-marker.ts';
+export {
+  type AbortedTransactionStart,
+  type BatchVisibility,
+  CommittedFilter,
+  type EndedTransaction,
+  type OpenTransaction,
+  TransactionTracker,
+} from './records/transaction-visibility.ts';
 export { type BatchLimits, validateBatch } from './records/validate-batch.ts';
 export {
   type ApiVersionsOf,
