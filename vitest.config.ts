@@ -30,6 +30,7 @@ const common = {
   setupFiles: [
     join(repositoryRoot, 'scripts/test/fixed-seed.ts'),
     join(repositoryRoot, 'packages/runtime/test/fresh-memory.ts'),
+    join(repositoryRoot, 'packages/runtime/test/programming-errors.ts'),
     ...(process.env['TEST_PROCESSOR_TIME'] === undefined
       ? []
       : [join(repositoryRoot, 'scripts/test/processor-time.ts')]),

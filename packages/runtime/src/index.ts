@@ -13,6 +13,14 @@ export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';
 export { manualPage } from './base/manual.ts';
 export {
+  inputError,
+  isProgrammingError,
+  onProgrammingError,
+  programmingErrorMessage,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+} from './base/programming-errors.ts';
+export {
   type Counter,
   createCounter,
   createHistogram,

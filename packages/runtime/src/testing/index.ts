@@ -13,6 +13,7 @@ export { type NetworkSubject, networkCompliance } from './compliance/network-cas
 export { randomCompliance } from './compliance/random-cases.ts';
 export type { DiskFault } from './disk-faults.ts';
 export { type DiskLoss, type DiskOperation, type DiskOperationKind, diskOperationKinds } from './disk-operations.ts';
+export { type ExpectedErrors, expectProgrammingErrors } from './expected-errors.ts';
 export { createManualClock, type ManualClock, type ManualClockOptions } from './manual-clock.ts';
 export { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.ts';
 export { createMemoryNetwork, type MemoryNetwork, type MemoryNetworkOptions } from './memory-network.ts';
