@@ -189,7 +189,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     async (version) => {
       const { groupId, topic } = await place();
       expect(await commit({ groupId, topic, version, generationIdOrMemberEpoch: 3, memberId: 'stranger' })).toEqual([
-        'ILLEGAL_GENERATION',
+        version >= 9 ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION',
       ]);
       const joined = await test.client.call(apis.joinGroup, 3, {
         groupId,

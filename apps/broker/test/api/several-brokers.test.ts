@@ -58,6 +58,23 @@ describe('three brokers', () => {
     }
   });
 
+  it('describe the producers of a partition as followers too (KIP-664)', async () => {
+    const topic = fresh('producers');
+    await createTopic(client(1), topic, 1, {}, 3);
+    const [leader = -1] = await leadersOf(topic, 1);
+    const producer = { producerId: 77, producerEpoch: 0, baseSequence: 0 };
+    await vi.waitFor(async () => {
+      expect(await produce(client(leader), { topic }, [{ value: 'a' }], producer)).toMatchObject({ errorCode: 0 });
+    }, patience);
+    const request = { topics: [{ name: topic, partitionIndexes: [0] }] };
+    for (const id of ids) {
+      await vi.waitFor(async () => {
+        const { topics } = await client(id).call(apis.describeProducers, 0, request);
+        expect(topics[0]?.partitions).toMatchObject([{ errorCode: 0, activeProducers: [{ producerId: 77 }] }]);
+      }, patience);
+    }
+  });
+
   it('tell who asks the wrong one where the leader is (KIP-951)', async () => {
     const topic = fresh('hinted');
     await createTopic(client(1), topic, 1);

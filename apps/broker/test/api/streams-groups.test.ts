@@ -85,6 +85,41 @@ describe('the internal topics of a streams group', () => {
   });
 });
 
+describe('the settings of a streams group that Apache Kafka does not list', () => {
+  const test = useBroker();
+
+  async function alter(groupId: string, values: Readonly<Record<string, string>>): Promise<string> {
+    const configs = Object.entries(values).map(([name, value]) => ({ name, configOperation: 0, value }));
+    const resources = [{ resourceType: 32, resourceName: groupId, configs }];
+    const { responses } = await test.client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+    return errorName(given(responses[0]).errorCode);
+  }
+
+  it('are accepted and reach its members', async () => {
+    const groupId = fresh('tuned');
+    await createTopic(test.client, groupId);
+    await findCoordinator(test.client, groupId);
+    const values = {
+      'streams.task.offset.interval.ms': '20000',
+      'streams.acceptable.recovery.lag': '5000000000',
+      'streams.num.warmup.replicas': '3',
+    };
+    expect(await alter(groupId, values)).toBe('NONE');
+    const member = new Member(test.client, groupId, counting(groupId));
+    await vi.waitFor(async () => {
+      expect(await member.heartbeat()).toMatchObject({ taskOffsetIntervalMs: 20_000, acceptableRecoveryLag: 5e9 });
+    }, patience);
+  });
+
+  it.each([
+    ['streams.task.offset.interval.ms', '14999'],
+    ['streams.acceptable.recovery.lag', '-1'],
+    ['streams.num.warmup.replicas', '21'],
+  ])('are refused outside their range: %s=%s', async (name, value) => {
+    expect(await alter('tuned', { [name]: value })).toBe('INVALID_CONFIG');
+  });
+});
+
 describe('a streams group whose broker is started again', () => {
   const dir = mkdtempSync(join(tmpdir(), 'streambus-streams-groups-'));
   afterAll(() => rmSync(dir, { recursive: true, force: true }));

@@ -104,6 +104,7 @@ const membershipErrors: ReadonlySet<number> = new Set([
   errorCodes.REBALANCE_IN_PROGRESS,
   errorCodes.ILLEGAL_GENERATION,
   errorCodes.UNKNOWN_MEMBER_ID,
+  errorCodes.GROUP_ID_NOT_FOUND,
   errorCodes.STALE_MEMBER_EPOCH,
   errorCodes.FENCED_MEMBER_EPOCH,
 ]);

@@ -40,6 +40,10 @@ export interface StreamsGroupSettings extends GroupTimes {
   readonly initialRebalanceDelayMs: number;
   readonly numStandbyReplicas: number;
   readonly rackAwareAssignmentTags: readonly string[];
+  /** How often members report the offsets of their tasks. Default: 60,000. */
+  readonly taskOffsetIntervalMs?: number;
+  /** The lag, in offsets, up to which members consider a task caught up. Default: 10,000. */
+  readonly acceptableRecoveryLag?: number;
 }
 
 /** The settings in force for one group, by its type. */

@@ -80,7 +80,7 @@ function groupToCommit(turn: Turn, request: OffsetCommitRequest): Group | GroupE
   const group = state.groups.get(request.groupId);
   const standalone = request.generationId < 0;
   if (group === undefined) {
-    if (!standalone) return 'ILLEGAL_GENERATION';
+    if (!standalone) return (request.apiVersion ?? latestVersion) >= 9 ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION';
     return state.groups.size < state.options.maxGroupsPerPartition ? undefined : 'COORDINATOR_NOT_AVAILABLE';
   }
   if (group.deleting) return 'COORDINATOR_NOT_AVAILABLE';
@@ -103,8 +103,8 @@ export function managedGroupToCommit(group: Group, managed: ManagedGroup, reques
   const caller = { memberId, groupInstanceId, memberEpoch, apiVersion, transactional };
   const error = managed.checkCommit(caller, topics);
   if (error === 'NONE') return group;
-  // Producers know the error of classic groups only.
-  return transactional && error === 'STALE_MEMBER_EPOCH' ? 'ILLEGAL_GENERATION' : error;
+  // Before TxnOffsetCommit version 6 (KIP-1319), producers know only the error of classic groups.
+  return transactional && apiVersion < 6 && error === 'STALE_MEMBER_EPOCH' ? 'ILLEGAL_GENERATION' : error;
 }
 
 function checkEntries(

@@ -48,7 +48,9 @@ describe('OffsetCommit', () => {
 
   it('checks generation and member, and lets a consumer alone commit to an empty group only', () => {
     const fixture = new CoreFixture();
-    expect(summary(fixture.commit({ generationId: 1, memberId: 'x' }))).toEqual(['OffsetCommit ILLEGAL_GENERATION']);
+    const stranger = { generationId: 1, memberId: 'x' };
+    expect(summary(fixture.commit({ ...stranger, apiVersion: 8 }))).toEqual(['OffsetCommit ILLEGAL_GENERATION']);
+    expect(summary(fixture.commit({ ...stranger, apiVersion: 9 }))).toEqual(['OffsetCommit GROUP_ID_NOT_FOUND']);
     const memberId = fixture.stableGroup();
     expect(summary(fixture.commit())).toEqual(['OffsetCommit UNKNOWN_MEMBER_ID']);
     expect(summary(fixture.commit({ memberId: 'x', generationId: 1 }))).toEqual(['OffsetCommit UNKNOWN_MEMBER_ID']);

@@ -138,6 +138,21 @@ describe('a classic group', () => {
     expect(forbidden.beat(old, 1)).toBe('NONE');
   });
 
+  it.each([
+    ['GROUP_ID_NOT_FOUND', new Uint8Array([1])],
+    ['NONE', new Uint8Array(0)],
+  ])('responds with %s to a new member if assignments have the user data %o', (error, userData) => {
+    const group = new MixedFixture();
+    const { memberId, generationId } = group.joinClassic();
+    const assignedPartitions = [{ topic: 'orders', partitions: [0, 1, 2, 3] }];
+    const assignment = encodeMessage(consumerProtocolAssignment, 1, { assignedPartitions, userData }, true);
+    const identity = { groupId: 'group', memberId, generationId, groupInstanceId: null };
+    const assignments = [{ memberId, assignment }];
+    const request = { ...identity, protocolType: 'consumer', protocolName: 'range', assignments };
+    group.store(group.core.sync(request, group.token(), group.moment));
+    expect(group.join('new').error).toBe(error);
+  });
+
   it('answers the calls that wait for a rebalance when it is converted', () => {
     const group = new MixedFixture();
     const old = group.classicGroup();

@@ -43,6 +43,19 @@ describe('offsets of a consumer group', () => {
     expect(commit(group, [1])).toEqual(['STALE_MEMBER_EPOCH']);
   });
 
+  it.each([
+    [5, 'ILLEGAL_GENERATION'],
+    [6, 'STALE_MEMBER_EPOCH'],
+  ])('with a wrong member epoch fail in TxnOffsetCommit v%i with %s', (apiVersion, error) => {
+    const group = new ConsumerFixture();
+    group.join('a');
+    const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 7, leaderEpoch: -1, metadata: '' }] }];
+    const member = { groupId: 'group', memberId: 'a', generationId: 9, groupInstanceId: null };
+    const request = { ...member, apiVersion, transaction: { producerId: 7, producerEpoch: 0 }, topics };
+    const effects = group.core.commitInTransaction(request, group.token(), group.moment);
+    expect(effects).toMatchObject([{ response: { topics: [{ partitions: [{ error }] }] } }]);
+  });
+
   it('are taken from others only while the group is empty', () => {
     const group = new ConsumerFixture();
     group.join('a');

@@ -7,7 +7,7 @@ type Services = Pick<BrokerServices, 'authorizer' | 'store' | 'partitions'>;
 
 type DescribedPartition = DescribeProducersResponseInput['topics'][number]['partitions'][number];
 
-/** Describes the idempotent producers with state in partitions (KIP-664). */
+/** Describes the idempotent producers with state in partitions (KIP-664). Followers respond too, so that replicas can be compared. */
 export function describeProducersHandler(services: Services): Handler<typeof apis.describeProducers> {
   return {
     api: apis.describeProducers,
@@ -30,7 +30,7 @@ function refusedPartition(partitionIndex: number): DescribedPartition {
 
 function describePartition(services: Services, topic: string, partitionIndex: number): DescribedPartition {
   const lookup = services.partitions.lookup(topic, partitionIndex);
-  if (lookup.kind !== 'leading') {
+  if (lookup.kind !== 'leading' && lookup.kind !== 'following') {
     const error = errorCode(lookupError(services, lookup, topic, partitionIndex));
     return { partitionIndex, errorCode: error, activeProducers: [] };
   }

@@ -73,6 +73,8 @@ function readSettings(config: BrokerConfig, own: ConfigValues | undefined): Grou
       ...times('streams', config.groupStreamsMaxSize),
       initialRebalanceDelayMs: number('streams.initial.rebalance.delay.ms'),
       numStandbyReplicas: number('streams.num.standby.replicas'),
+      taskOffsetIntervalMs: number('streams.task.offset.interval.ms'),
+      acceptableRecoveryLag: Math.min(number('streams.acceptable.recovery.lag'), Number.MAX_SAFE_INTEGER),
       rackAwareAssignmentTags: text('streams.rack.aware.assignment.tags')
         .split(',')
         .map((tag) => tag.trim())

@@ -36,6 +36,8 @@ type Declaration = Pick<GroupSetting, 'name' | 'documentation'> &
 /** The group setting from which clients learn that the broker keeps released records back. */
 const releaseDelaySetting = 'streambus.share.release.delay.max.ms';
 const longestReleaseDelayMs = 86_400_000;
+const largestInt = 2n ** 31n - 1n;
+const largestLong = 2n ** 63n - 1n;
 
 const unsorted: readonly Declaration[] = [
   ...timings('consumer', 'a consumer group'),
@@ -83,9 +85,7 @@ const unsorted: readonly Declaration[] = [
     documentation: 'Whether members of a share group can renew their lock on a record.',
   },
   {
-    ...{ name: releaseDelaySetting, type: 'int', defaultValue: String(longestReleaseDelayMs), isHidden: true },
-    allowed: `an integer from 0 to ${longestReleaseDelayMs}`,
-    isAllowed: (text: string) => /^\d{1,9}$/.test(text) && Number(text) <= longestReleaseDelayMs,
+    ...hiddenInteger(releaseDelaySetting, longestReleaseDelayMs, [0n, BigInt(longestReleaseDelayMs)]),
     documentation:
       'The longest time for which the broker keeps a record back that a member of a share group releases with a delay, in milliseconds.',
   },
@@ -111,6 +111,24 @@ const unsorted: readonly Declaration[] = [
     ...{ allowed: tagListAllowed, isAllowed: isTagList },
     documentation: 'The client tags by which standby replicas are spread over racks.',
   },
+  // Apache Kafka 4.4 accepts the following settings, with these defaults and ranges, but does not list them.
+  {
+    ...hiddenInteger('streams.task.offset.interval.ms', 60_000, [15_000n, largestInt]),
+    documentation: 'How often the members of a streams group report the offsets of their tasks, in milliseconds.',
+  },
+  {
+    ...hiddenInteger('streams.acceptable.recovery.lag', 10_000, [0n, largestLong]),
+    documentation: 'The lag, in offsets, up to which the members of a streams group consider a task caught up.',
+  },
+  {
+    ...hiddenInteger('streams.num.warmup.replicas', 2, [0n, 20n]),
+    documentation: 'The maximum number of warm-up tasks of a streams group. The sticky assignor creates none.',
+  },
+  ...['consumer', 'share', 'streams'].map((protocol) => ({
+    ...toggle(`${protocol}.assignor.offload.enable`, 'true'),
+    isHidden: true,
+    documentation: 'Accepted for compatibility with Apache Kafka, and without effect.',
+  })),
 ];
 
 /** Groups of the classic protocol have no settings: these are for groups whose partitions the broker assigns. */
@@ -182,6 +200,22 @@ function integer<Name extends string>(
   documentation: string,
 ): Declaration {
   return { name, type: 'int', brokerKey: `group.${name}` as ConfigKey, least, most, documentation };
+}
+
+/** An integer setting that has no broker setting. */
+function hiddenInteger(
+  name: string,
+  defaultValue: number,
+  [least, most]: readonly [least: bigint, most: bigint],
+): Pick<GroupSetting, 'name' | 'type' | 'defaultValue' | 'allowed' | 'isAllowed' | 'isHidden'> {
+  return {
+    name,
+    type: most > largestInt ? 'long' : 'int',
+    defaultValue: String(defaultValue),
+    allowed: `an integer from ${least} to ${most}`,
+    isAllowed: (text) => /^\d{1,19}$/.test(text) && BigInt(text) >= least && BigInt(text) <= most,
+    isHidden: true,
+  };
 }
 
 function toggle(

@@ -88,6 +88,10 @@ export const settingsWithoutCounterpart: readonly { readonly names: readonly str
     reason: 'not needed: there is one assignor, with the name of the one of Kafka',
   },
   {
+    names: ['group.coordinator.rebalance.protocols'],
+    reason: 'not supported: all group protocols are always enabled',
+  },
+  {
     names: ['group.streams.topology.description.plugin.class'],
     reason: 'not needed: brokers keep the descriptions of topologies themselves',
   },
@@ -166,6 +170,7 @@ export const settingsWithoutCounterpart: readonly { readonly names: readonly str
       'offsets.topic.segment.bytes',
       'transaction.abort.timed.out.transaction.cleanup.interval.ms',
       'transaction.remove.expired.transaction.cleanup.interval.ms',
+      'producer.id.expiration.check.interval.ms',
       'transaction.state.log.load.buffer.size',
       'transaction.state.log.segment.bytes',
       'add.partitions.to.txn.*',

@@ -55,6 +55,11 @@ export function readAssignment(assignment: Uint8Array, topics: GroupTopics): rea
   });
 }
 
+/** Whether an assignment has user data of a custom assignor, for which the consumer protocol has no place. */
+export function hasUserData(assignment: Uint8Array): boolean {
+  return (decode(consumerProtocolAssignment, assignment)?.userData?.length ?? 0) > 0;
+}
+
 /** The assignment of a member in the version of its own metadata. */
 export function encodeAssignment(
   { details: { classic } }: ConsumerMember,

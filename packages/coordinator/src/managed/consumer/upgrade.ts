@@ -4,7 +4,7 @@ import { type Group, isEmpty, type Member, memberMetadata } from '../../state/gr
 import type { Turn } from '../../state/partition-state.ts';
 import { Refusal } from '../refusal.ts';
 import { endClassicProtocol, otherType } from '../take-over.ts';
-import { ownedSince, readAssignment, readSubscription } from './classic-protocol.ts';
+import { hasUserData, ownedSince, readAssignment, readSubscription } from './classic-protocol.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import { createMember, unassigned } from './create-member.ts';
 import type { ConsumerMember } from './member.ts';
@@ -46,6 +46,11 @@ export function upgradeGroup(turn: Turn, group: Group | undefined): readonly Off
     return new Refusal(
       'GROUP_ID_NOT_FOUND',
       `group ${groupId} has members whose subscriptions are not those of consumers`,
+    );
+  if (present.some(({ member }) => hasUserData(member.assignment)))
+    return new Refusal(
+      'GROUP_ID_NOT_FOUND',
+      `group ${groupId} uses a custom assignor, whose user data would be lost: stop all of its consumers first`,
     );
 
   const consumers = new ConsumerGroup(groupId, topics);

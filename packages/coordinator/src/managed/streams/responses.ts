@@ -59,7 +59,7 @@ export function respond(
 ): AnsweredChange {
   const { turn, streams } = change;
   const { current, details } = member;
-  const { heartbeatIntervalMs } = turn.state.surroundings.settingsOf(streams.groupId).streams;
+  const settings = turn.state.surroundings.settingsOf(streams.groupId).streams;
   const hasNewTasks = request.memberEpoch === 0 || !sameTasksByRole(before.tasks, current.assigned);
   const hasNewEndpoint = JSON.stringify(details.userEndpoint) !== JSON.stringify(before.endpoint);
   const isNewGroup = before.epoch === 1;
@@ -71,9 +71,9 @@ export function respond(
     error: 'NONE',
     memberId: member.memberId,
     memberEpoch: current.memberEpoch,
-    heartbeatIntervalMs,
-    taskOffsetIntervalMs: 60_000,
-    acceptableRecoveryLag: 10_000,
+    heartbeatIntervalMs: settings.heartbeatIntervalMs,
+    taskOffsetIntervalMs: settings.taskOffsetIntervalMs ?? 60_000,
+    acceptableRecoveryLag: settings.acceptableRecoveryLag ?? 10_000,
     status: statusOf(change, member, request, before.isAssigned),
     activeTasks: showsTasks ? listTasks(active) : null,
     standbyTasks: showsTasks ? listTasks(standby) : null,
