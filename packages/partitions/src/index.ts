@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { type CleanerMeters, createCleanerMeters } from './cleaning/cleaner-metrics.ts';
+export { type ConfirmSettings, createConfirmSettings } from './cleaning/confirm-settings.ts';
 export { startLogCleaner } from './cleaning/log-cleaner.ts';
 export { startMaintenance, startReplicaChecks } from './cleaning/maintenance.ts';
 export { watchDiskSpace } from './disk/disk-space.ts';

@@ -4,7 +4,9 @@ import type { BrokerServices } from '@streambus/handlers';
 import type { MetadataStore } from '@streambus/metadata';
 import {
   type CleanerMeters,
+  type ConfirmSettings,
   createCompactionProgress,
+  createConfirmSettings,
   type PartitionManager,
   startLogCleaner,
   startMaintenance,
@@ -33,8 +35,10 @@ export function startMaintenanceTasks(parts: MaintenanceParts, closers: Closers)
   const { config, folder, store, partitions, clock, disk } = parts;
   const logger = parts.loggers.logs;
   closers.add(startReplicaChecks({ lagTimeMaxMs: config.replicaLagTimeMaxMs }, { clock, partitions, store }));
-  closers.add(startMaintenance({ intervalMs: config.logRetentionCheckIntervalMs }, { clock, logger, partitions }));
-  closers.add(startCompaction(parts));
+  const confirmSettings = createConfirmSettings({ store, partitions, logger });
+  const intervalMs = config.logRetentionCheckIntervalMs;
+  closers.add(startMaintenance({ intervalMs }, { clock, logger, partitions, confirmSettings }));
+  closers.add(startCompaction(parts, confirmSettings));
   const dataDir = {
     path: config.dataDir,
     freeBytes: () => folder.freeBytes(),
@@ -44,7 +48,7 @@ export function startMaintenanceTasks(parts: MaintenanceParts, closers: Closers)
   return dataDir;
 }
 
-function startCompaction(parts: MaintenanceParts): () => Promise<void> | void {
+function startCompaction(parts: MaintenanceParts, confirmSettings: ConfirmSettings): () => Promise<void> | void {
   const { config, store, partitions, peers, clock, loggers, cleanerMeters: meters } = parts;
   const { nodeId } = config;
   return startLogCleaner(
@@ -61,7 +65,11 @@ function startCompaction(parts: MaintenanceParts): () => Promise<void> | void {
       },
     },
     {
-      ...{ clock, logger: loggers.cleaner, partitions, meters },
+      clock,
+      logger: loggers.cleaner,
+      partitions,
+      meters,
+      confirmSettings,
       othersCompactedOffset: createCompactionProgress({ nodeId, store, peers, clock }),
     },
   );

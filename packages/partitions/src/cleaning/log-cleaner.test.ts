@@ -40,13 +40,16 @@ class Log {
   }
 }
 
-function start(logs: readonly Log[]) {
+function start(logs: readonly Log[], confirmSettings = async () => true) {
   const clock = createManualClock();
   const meters = createCleanerMeters();
   const stop = startLogCleaner(
     { backoffMs: 1000, dedupeBufferBytes: 1000, bytesPerSecond: Number.POSITIVE_INFINITY },
     {
-      ...{ clock, logger: silentLogger, meters },
+      clock,
+      logger: silentLogger,
+      meters,
+      confirmSettings,
       partitions: { open: () => (logs as unknown as Partition[]).values() as Generator<Partition> },
       othersCompactedOffset: async () => undefined,
     },
@@ -55,6 +58,18 @@ function start(logs: readonly Log[]) {
 }
 
 describe('the log cleaner', () => {
+  it('compacts nothing while the cleanup policy may be stale', async () => {
+    const done: string[] = [];
+    let isCurrent = false;
+    const { clock, stop } = start([new Log('dirty', 0.9, done)], async () => isCurrent);
+    await clock.advance(3000);
+    expect(done).toEqual([]);
+    isCurrent = true;
+    await clock.advance(1000);
+    expect(done).toEqual(['dirty']);
+    await stop();
+  });
+
   it('compacts logs with the highest dirty ratio first, and checks again later', async () => {
     const done: string[] = [];
     const logs = [new Log('some', 0.6, done), new Log('clean', 0.4, done), new Log('dirtiest', 0.9, done)];

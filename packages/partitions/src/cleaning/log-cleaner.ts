@@ -2,6 +2,7 @@ import type { CompactionReport, Partition } from '@streambus/replication';
 import { type Clock, delay, type Logger, nextTurn, toError } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 import type { CleanerMeters } from './cleaner-metrics.ts';
+import type { ConfirmSettings } from './confirm-settings.ts';
 
 /** Time after a failure in which a partition is not compacted. */
 const retryAfterMs = 5 * 60_000;
@@ -25,6 +26,7 @@ export interface LogCleanerDependencies {
   readonly logger: Logger;
   readonly partitions: Pick<PartitionManager, 'open'>;
   readonly meters: CleanerMeters;
+  readonly confirmSettings: ConfirmSettings;
   /** Offset up to which all other replicas of a partition are compacted; undefined without other replicas. */
   othersCompactedOffset(partition: Partition, signal: AbortSignal): Promise<number | undefined>;
 }
@@ -57,12 +59,13 @@ class LogCleaner {
   }
 
   async run(): Promise<void> {
-    const { clock } = this.#dependencies;
+    const { clock, confirmSettings } = this.#dependencies;
     const signal = this.#signal;
     while (!signal.aborted) {
       const due = await this.#findDue();
-      for (const partition of due) if (!signal.aborted) await this.#compact(partition);
-      if (due.length === 0) await delay(clock, this.#options.backoffMs, signal).catch(() => {});
+      const isConfirmed = due.length > 0 && (await confirmSettings(signal));
+      for (const partition of isConfirmed ? due : []) if (!signal.aborted) await this.#compact(partition);
+      if (!isConfirmed) await delay(clock, this.#options.backoffMs, signal).catch(() => {});
     }
   }
 

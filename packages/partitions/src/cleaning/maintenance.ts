@@ -1,12 +1,14 @@
 import type { MetadataStore } from '@streambus/metadata';
 import { type Clock, type Logger, type Timer, toError } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
+import type { ConfirmSettings } from './confirm-settings.ts';
 
 /** Dependencies of {@link startMaintenance}. */
 export interface MaintenanceDependencies {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly partitions: Pick<PartitionManager, 'maintain'>;
+  readonly confirmSettings: ConfirmSettings;
 }
 
 /**
@@ -16,26 +18,28 @@ export interface MaintenanceDependencies {
  */
 export function startMaintenance(
   { intervalMs }: { readonly intervalMs: number },
-  { clock, logger, partitions }: MaintenanceDependencies,
+  { clock, logger, partitions, confirmSettings }: MaintenanceDependencies,
 ): () => Promise<void> {
   let timer: Timer | undefined;
   let round = Promise.resolve();
-  let stopped = false;
+  const stopping = new AbortController();
+  const maintain = async (): Promise<void> => {
+    if (await confirmSettings(stopping.signal)) await partitions.maintain();
+  };
   const schedule = (): void => {
     timer = clock.setTimer(intervalMs, () => {
-      round = partitions
-        .maintain()
+      round = maintain()
         .catch((thrown: unknown) =>
           logger.error({ err: toError(thrown) }, 'periodic maintenance of the partitions failed'),
         )
         .then(() => {
-          if (!stopped) schedule();
+          if (!stopping.signal.aborted) schedule();
         });
     });
   };
   schedule();
   return async () => {
-    stopped = true;
+    stopping.abort();
     timer?.cancel();
     await round;
   };
