@@ -100,6 +100,7 @@ it('ignores unknown files in every folder, and logs each once', async () => {
   ];
   for (const file of foreign) await write(disk, `${path}/${file}`);
   await write(disk, `${path}/broker-2/broker.json`);
+  await write(disk, `${path}/remote-cache/1`);
   await write(disk, `${folders.topicsFolder}/known/${topicId}/0/segment`);
   const before = await filesIn(disk, path);
   const named = [

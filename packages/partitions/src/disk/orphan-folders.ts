@@ -24,7 +24,7 @@ interface ReconcileDependencies extends Dependencies {
 
 /** Entries that a broker creates in its data folder, and the folders in which `--brokers N` and `--processes N` keep the data of further brokers. */
 const ownNames =
-  /^(lock.*|broker\.json|unsynced|high-watermarks|room|raft|journal|topics|orphans|broker-\d+|process-\d+)(\.tmp)?$/;
+  /^(lock.*|broker\.json|unsynced|high-watermarks|room|raft|journal|topics|orphans|remote-cache|broker-\d+|process-\d+)(\.tmp)?$/;
 
 /** Whether an entry is a folder, or a link in place of a known folder, which operators may create. */
 const isFolder = ({ kind }: DiskEntry, isKnown: boolean): boolean =>
