@@ -18,8 +18,9 @@ import {
   type MemoryDisk,
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { flipBit } from './support/files.ts';
-import { appendFrames, diskOfOneLife, frame, readAll } from './support/test-log.ts';
+import { encodeJournalGroup, journalBlockBytes, journalGroupsIn } from '../src/journal/journal-format.ts';
+import { flipBit, overwrite } from './support/files.ts';
+import { appendFrames, bytesOf, diskOfOneLife, frame, readAll } from './support/test-log.ts';
 
 const journalFolder = '/data/journal';
 
@@ -42,11 +43,22 @@ class Bench {
   recovery: { logs: number; failedLogs: number } | undefined;
   #resources: ReturnType<typeof createLogResources> | undefined;
 
+  readonly #maxWriteBytes: number;
+
+  constructor(maxWriteBytes = 1000) {
+    this.#maxWriteBytes = maxWriteBytes;
+  }
+
   /** Starts a process. */
   async start(): Promise<this> {
     const { clock, logger } = this;
     const disk = diskOfOneLife(this.disk);
-    const options = { folder: journalFolder, root: '/data/logs', fileBytes: 65_536, maxWriteBytes: 1000 };
+    const options = {
+      folder: journalFolder,
+      root: '/data/logs',
+      fileBytes: 65_536,
+      maxWriteBytes: this.#maxWriteBytes,
+    };
     const opened = await clock.until(openJournal(options, { disk, clock, logger, random: createSeededRandom(7) }));
     this.journal = opened.journal;
     this.recovery = opened.recovery;
@@ -241,7 +253,7 @@ it('uses everything of a damaged journal but the damaged part', async () => {
   await bench.append(other, 2);
   bench.disk.crash('unsynced');
   const [file] = await bench.journalFiles();
-  await flipBit(bench.disk, `${journalFolder}/${file}`, 40);
+  await flipBit(bench.disk, `${journalFolder}/${file}`, 4096 + 40);
   await bench.start();
   expect(await bench.offsets(await bench.open('one'))).toEqual([]);
   expect(await bench.offsets(await bench.open('other'))).toEqual([0, 1, 2, 3]);
@@ -274,10 +286,79 @@ it('refuses files that are too small', async () => {
   });
 });
 
-/** The file that docs/formats/journal.md describes. */
+/** A group without a secret that puts a frame of 50 payload bytes at the start of a log. */
+function groupFor(name: string, sequence: number, releasedUpTo = 0): Uint8Array {
+  const chunks = [bytesOf(frame(0, 50).chunks)];
+  const entry = { name: Buffer.from(name), baseOffset: 0, position: 0, obsoleteUpTo: 0, chunks, sizeBytes: 82 };
+  const group = new Uint8Array(200);
+  encodeJournalGroup({ sequence, releasedUpTo, entries: [entry] }, group);
+  return group;
+}
+
+/** Appends a frame whose payload has these bytes at the start of the second block of its group. */
+async function appendForged(bench: Bench, uploads: Log, forged: Uint8Array): Promise<void> {
+  const before = new Uint8Array(journalBlockBytes - (32 + 28 + 'uploads'.length + 32));
+  uploads.append({ payload: [before, forged] });
+  await bench.clock.until(uploads.whenDurable(uploads.endOffset));
+}
+
+it.each([
+  ['changes another log', 0],
+  ['releases the journal', 2 ** 39],
+])('a record that imitates a group in a reused file never %s', async (_, releasedUpTo) => {
+  const bench = await new Bench(5000).start();
+  const [orders, uploads] = [await bench.open('orders'), await bench.open('uploads')];
+  const forged = groupFor('orders', 2 ** 40, releasedUpTo);
+  for (let count = 0; count < 24; count++) await appendForged(bench, uploads, forged);
+  // This group overwrites the first of two blocks.
+  await bench.append(orders);
+  const before = await bench.clock.until(readAll(orders));
+  bench.disk.crash('unsynced');
+  const files = await Promise.all(
+    (await bench.journalFiles()).map((name) => readWholeFile(bench.disk, `${journalFolder}/${name}`)),
+  );
+  expect(files.flatMap((file) => [...journalGroupsIn(file)]).map(({ sequence }) => sequence)).toContain(2 ** 40);
+  const after = await bench.clock.until(readAll(await (await bench.start()).open('orders')));
+  expect(bytesOf(after.chunks)).toEqual(bytesOf(before.chunks));
+});
+
+it('a record that imitates a group is ignored when the first write of records is torn', async () => {
+  const bench = await new Bench(5000).start();
+  const [orders, uploads] = [await bench.open('orders'), await bench.open('uploads')];
+  await bench.append(orders, 1, 6000);
+  await appendForged(bench, uploads, groupFor('orders', 2 ** 40));
+  bench.disk.crash('unsynced');
+  const path = `${journalFolder}/${(await bench.journalFiles())[0]}`;
+  const content = Buffer.from(await readWholeFile(bench.disk, path));
+  const start = content.indexOf('uploads') - 60;
+  await overwrite(bench.disk, path, content.fill(0, start, start + journalBlockBytes));
+  await bench.start();
+  expect(bench.recovery).toMatchObject({ logs: 0 });
+});
+
+it.each([
+  ['a', 82],
+  ['../outside', 0],
+  ['a/../../outside', 0],
+])('a journal without a secret writes to logs below its root only: %s', async (name, bytes) => {
+  const bench = new Bench();
+  for (const folder of ['/data/logs/a', '/data/outside']) {
+    await bench.disk.makeDirectory(folder);
+    await overwrite(bench.disk, `${folder}/${'0'.repeat(20)}.log`, new Uint8Array(0));
+  }
+  await bench.disk.makeDirectory(journalFolder);
+  await overwrite(bench.disk, `${journalFolder}/0123456789abcdef.0`, groupFor(name, 1));
+  await bench.start();
+  expect(bench.recovery).toMatchObject({ bytes });
+  expect(bench.logger.lines.filter(({ level }) => level === 'warn')).toHaveLength(bytes === 0 ? 1 : 0);
+});
+
+/** The second group of the file that docs/formats/journal.md describes. */
 const golden = `
-  6ceb8d93 53424a31 00000063 00000001 0000000000000001 0000000000000000
-  00000023 00000000 0000000000000000 0000000000000000 00000004 6c6f6773`;
+  38f7dd17 53424a31 00000077 00000001 0000000000000002 0000000000000000
+  00000023 00000000 0000000000000000 0000000000000000 00000004 6c6f6773
+  37db1b34 53424631 00000023 00000001 0000000000000000 000001941f297c7b 6f6e65
+  0c2aeef365a34e1ba8b64d03105a337b 00000077`;
 
 it('writes the bytes that are written down', async () => {
   const bench = await new Bench().start();
@@ -286,8 +367,8 @@ it('writes the bytes that are written down', async () => {
   await bench.clock.until(log.whenDurable(1));
   const [name] = await bench.journalFiles();
   const bytes = await readWholeFile(bench.disk, `${journalFolder}/${name}`);
-  const frames = '37db1b34 53424631 00000023 00000001 0000000000000000 000001941f297c7b 6f6e65';
-  expect(Buffer.from(bytes.subarray(0, 0x63)).toString('hex')).toBe(`${golden}${frames}`.replace(/\s/g, ''));
+  const group = Buffer.from(bytes.subarray(journalBlockBytes, journalBlockBytes + 0x77));
+  expect([name, group.toString('hex')]).toEqual(['83cb1ea0a65a85bb.0', golden.replace(/\s/g, '')]);
 });
 
 it.each([

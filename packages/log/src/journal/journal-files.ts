@@ -1,4 +1,15 @@
+import { createHash } from 'node:crypto';
 import { type Disk, parentDirectory } from '@streambus/runtime';
+
+/** The id of a journal. It proves a secret without revealing it, since file names appear in log lines. */
+export function journalIdOf(secret: Uint8Array): string {
+  return createHash('sha256').update(secret).digest('hex').slice(0, 16);
+}
+
+/** Whether the name of a log is a path that stays below the journal's root. */
+export function isLogName(name: string): boolean {
+  return name !== '' && !name.includes('\0') && !name.split(/[/\\]/).includes('..');
+}
 
 /** The name of one of the two files of a journal. */
 export function journalFileName(id: string, file: number): string {

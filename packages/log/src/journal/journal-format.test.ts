@@ -46,7 +46,7 @@ function sizeOf({ entries }: JournalGroup): number {
 it('reads back what was written', () => {
   fc.assert(
     fc.property(fc.array(anyGroup, { maxLength: 4 }), (groups) => {
-      expect([...journalGroupsIn(fileOf(groups))]).toEqual(groups);
+      expect([...journalGroupsIn(fileOf(groups))]).toMatchObject(groups);
     }),
     { numRuns: 50 },
   );
@@ -59,7 +59,7 @@ it('skips a damaged group, wherever it is damaged, and reads the others', () => 
       const usedBytes = damaged.entries.reduce((total, entry) => total + journalEntryBytes(entry), 32);
       const position = sizeOf(first) + (place % usedBytes);
       file[position] = (file[position] ?? 0) ^ 1;
-      expect([...journalGroupsIn(file)]).toEqual([first, last]);
+      expect([...journalGroupsIn(file)]).toMatchObject([first, last]);
     }),
     { numRuns: 50 },
   );

@@ -9,7 +9,11 @@ import { readInt64, readUint32, writeInt64, writeUint32 } from '../frames/big-en
  *  12  uint32  number of entries
  *  16  int64   sequence number
  *  24  int64   groups up to this sequence number are released
- *  32          entries
+ *  32          entries, trailer
+ *
+ * The trailer, which earlier versions neither write nor read:
+ *   0  bytes   the secret of the journal
+ *  16  uint32  size of the group again, so that an imitated group inside of a real one cannot borrow its trailer
  *
  * An entry:
  *   0  uint32  size of the data
@@ -26,6 +30,10 @@ const checksummedFrom = 4;
 
 /** Groups begin at multiples of this, so that a write never touches a block with an earlier group. */
 export const journalBlockBytes = 4096;
+
+/** Size of the random value that tells the groups of a journal from records that imitate them. */
+export const journalSecretBytes = 16;
+const trailerBytes = journalSecretBytes + 4;
 
 /** Bytes that were appended to a segment. */
 export interface JournalEntry {
@@ -60,11 +68,19 @@ export function journalEntryBytes({ name, sizeBytes }: Pick<JournalEntry, 'name'
 
 /** The size of a group in a file, with its padding. */
 export function journalGroupBytes(entriesBytes: number): number {
-  return Math.ceil((groupHeaderBytes + entriesBytes) / journalBlockBytes) * journalBlockBytes;
+  return padded(groupHeaderBytes + entriesBytes + trailerBytes);
 }
 
-/** Encodes a group at the beginning of `target`, whose length is {@link journalGroupBytes}. */
-export function encodeJournalGroup({ sequence, releasedUpTo, entries }: JournalGroup, target: Uint8Array): void {
+/**
+ * Encodes a group at the beginning of `target`, whose length is {@link journalGroupBytes}.
+ *
+ * @param secret - default: none, as in the journals of earlier versions
+ */
+export function encodeJournalGroup(
+  { sequence, releasedUpTo, entries }: JournalGroup,
+  target: Uint8Array,
+  secret?: Uint8Array,
+): void {
   let at = groupHeaderBytes;
   for (const { name, baseOffset, position, obsoleteUpTo, chunks, sizeBytes } of entries) {
     writeUint32(target, at, sizeBytes);
@@ -79,6 +95,11 @@ export function encodeJournalGroup({ sequence, releasedUpTo, entries }: JournalG
       at += chunk.length;
     }
   }
+  if (secret !== undefined) {
+    target.set(secret, at);
+    at += trailerBytes;
+    writeUint32(target, at - 4, at);
+  }
   writeUint32(target, 4, mark);
   writeUint32(target, 8, at);
   writeUint32(target, 12, entries.length);
@@ -88,38 +109,59 @@ export function encodeJournalGroup({ sequence, releasedUpTo, entries }: JournalG
   target.fill(0, at);
 }
 
+/** A group that was found in a file. */
+export interface FoundGroup extends JournalGroup {
+  readonly position: number;
+}
+
 /**
- * The valid groups of a journal file, in the order of their positions. Damaged groups are skipped: every entry names its
- * place, so that the others can be used without them.
+ * The groups of a journal file that have a valid checksum, in the order of their positions. Damaged groups are skipped: every entry
+ * names its place, so that the others can be used without them.
+ *
+ * @param isSecret - checks the secret in the trailer. Without it, the result can include records that imitate a group.
  */
-export function* journalGroupsIn(file: Uint8Array): Generator<JournalGroup> {
-  for (let at = 0; at + groupHeaderBytes <= file.length; ) {
-    const group = decodeGroup(file, at);
-    if (group !== undefined) yield group;
-    at += group === undefined ? journalBlockBytes : journalGroupBytes(readUint32(file, at + 8) - groupHeaderBytes);
+export function* journalGroupsIn(file: Uint8Array, isSecret?: (bytes: Uint8Array) => boolean): Generator<FoundGroup> {
+  for (let position = 0; position + groupHeaderBytes <= file.length; ) {
+    const bytes = groupBytesAt(file, position);
+    const isCandidate = bytes !== undefined && (isSecret === undefined || hasTrailer(bytes, isSecret));
+    const group = isCandidate ? decodeGroup(bytes) : undefined;
+    if (group !== undefined) yield { ...group, position };
+    position += bytes === undefined || group === undefined ? journalBlockBytes : padded(bytes.length);
   }
 }
 
-function decodeGroup(file: Uint8Array, start: number): JournalGroup | undefined {
+function hasTrailer(group: Uint8Array, isSecret: (bytes: Uint8Array) => boolean): boolean {
+  return readUint32(group, group.length - 4) === group.length && isSecret(group.subarray(-trailerBytes, -4));
+}
+
+function padded(sizeBytes: number): number {
+  return Math.ceil(sizeBytes / journalBlockBytes) * journalBlockBytes;
+}
+
+function groupBytesAt(file: Uint8Array, start: number): Uint8Array | undefined {
   const sizeBytes = readUint32(file, start + 8);
-  if (readUint32(file, start + 4) !== mark || sizeBytes < groupHeaderBytes || start + sizeBytes > file.length) {
-    return undefined;
-  }
-  if (crc32c(file.subarray(start + checksummedFrom, start + sizeBytes)) !== readUint32(file, start)) return undefined;
+  const fits = sizeBytes >= groupHeaderBytes && start + sizeBytes <= file.length;
+  return readUint32(file, start + 4) === mark && fits ? file.subarray(start, start + sizeBytes) : undefined;
+}
+
+function decodeGroup(bytes: Uint8Array): JournalGroup | undefined {
+  if (crc32c(bytes.subarray(checksummedFrom)) !== readUint32(bytes, 0)) return undefined;
   const entries: JournalEntry[] = [];
-  let at = start + groupHeaderBytes;
-  for (let left = readUint32(file, start + 12); left > 0; left--) {
-    const dataBytes = readUint32(file, at);
-    const dataAt = at + entryHeaderBytes + readUint32(file, at + 24);
+  let at = groupHeaderBytes;
+  for (let left = readUint32(bytes, 12); left > 0; left--) {
+    if (at + entryHeaderBytes > bytes.length) return undefined;
+    const dataBytes = readUint32(bytes, at);
+    const dataAt = at + entryHeaderBytes + readUint32(bytes, at + 24);
+    if (dataAt + dataBytes > bytes.length) return undefined;
     entries.push({
-      name: file.subarray(at + entryHeaderBytes, dataAt),
-      baseOffset: readInt64(file, at + 8),
-      position: readUint32(file, at + 4),
-      obsoleteUpTo: readInt64(file, at + 16),
-      chunks: [file.subarray(dataAt, dataAt + dataBytes)],
+      name: bytes.subarray(at + entryHeaderBytes, dataAt),
+      baseOffset: readInt64(bytes, at + 8),
+      position: readUint32(bytes, at + 4),
+      obsoleteUpTo: readInt64(bytes, at + 16),
+      chunks: [bytes.subarray(dataAt, dataAt + dataBytes)],
       sizeBytes: dataBytes,
     });
     at = dataAt + dataBytes;
   }
-  return { sequence: readInt64(file, start + 16), releasedUpTo: readInt64(file, start + 24), entries };
+  return { sequence: readInt64(bytes, 16), releasedUpTo: readInt64(bytes, 24), entries };
 }

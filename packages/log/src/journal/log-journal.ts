@@ -13,8 +13,14 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { Journal } from './journal.ts';
-import { journalFileName, removeJournalFiles } from './journal-files.ts';
-import { encodeJournalGroup, type JournalEntry, journalEntryBytes, journalGroupBytes } from './journal-format.ts';
+import { isLogName, journalFileName, journalIdOf, removeJournalFiles } from './journal-files.ts';
+import {
+  encodeJournalGroup,
+  type JournalEntry,
+  journalEntryBytes,
+  journalGroupBytes,
+  journalSecretBytes,
+} from './journal-format.ts';
 import { type JournalPlace, JournalSpace } from './journal-space.ts';
 import type { JournaledLog, JournalMark, WrittenBytes } from './journaled-log.ts';
 import { SyncQueue } from './sync-queue.ts';
@@ -99,6 +105,10 @@ export class LogJournal implements Journal {
   readonly #releases = new Set<Promise<void>>();
   /** Random, so that no entry is mistaken for one of another journal. */
   #id: string | undefined;
+  /** Ends every group. Clients never see it, so their records cannot imitate a group. */
+  #secret: Uint8Array | undefined;
+  /** Whether the empty group is durable that tells recovery to require the secret. */
+  #isBegun = false;
   #writing: Promise<void> | undefined;
   #isStarted = false;
   #pausedUntilMs = Number.NEGATIVE_INFINITY;
@@ -205,8 +215,9 @@ export class LogJournal implements Journal {
     let name = this.#names.get(log);
     if (name !== undefined) return name;
     const { root } = this.#options;
-    if (!log.folder.startsWith(`${root}/`)) return undefined;
-    name = this.#encoder.encode(log.folder.slice(root.length + 1));
+    const path = log.folder.slice(root.length + 1);
+    if (!log.folder.startsWith(`${root}/`) || !isLogName(path)) return undefined;
+    name = this.#encoder.encode(path);
     this.#names.set(log, name);
     return name;
   }
@@ -215,12 +226,13 @@ export class LogJournal implements Journal {
     // Logs that write in the same turn share the group.
     await new Promise<void>((resolve) => this.#dependencies.clock.nextTurn(resolve));
     for (let group = this.#waiting.shift(); group !== undefined; group = this.#waiting.shift()) {
-      group.written.resolve(await this.#write(group));
+      this.#isBegun ||= await this.#write({ entries: [], entriesBytes: 0, logs: [] });
+      group.written.resolve(this.#isBegun && (await this.#write(group)));
     }
     this.#writing = undefined;
   }
 
-  async #write({ entries, entriesBytes, logs }: WaitingGroup): Promise<boolean> {
+  async #write({ entries, entriesBytes, logs }: Omit<WaitingGroup, 'written'>): Promise<boolean> {
     const groupBytes = journalGroupBytes(entriesBytes);
     const place = this.#space.place(groupBytes);
     if (place === undefined) return false;
@@ -230,8 +242,8 @@ export class LogJournal implements Journal {
     // A write that fails may be on the disk all the same.
     for (const log of logs) this.#logs.set(log.folder, log);
     try {
-      encodeJournalGroup({ sequence, releasedUpTo: this.#space.releasedUpTo, entries }, memory);
       const opened = await this.#open(place);
+      encodeJournalGroup({ sequence, releasedUpTo: this.#space.releasedUpTo, entries }, memory, this.#secret);
       const endBytes = place.position + groupBytes;
       const growth = endBytes > opened.sizeBytes ? this.#growthAfter(endBytes) : [];
       await opened.file.write([memory, ...growth], place.position);
@@ -266,7 +278,8 @@ export class LogJournal implements Journal {
   async #create(file: number): Promise<OpenFile> {
     const { disk, random } = this.#dependencies;
     const { folder } = this.#options;
-    this.#id ??= Buffer.from(random.bytes(8)).toString('hex');
+    this.#secret ??= random.bytes(journalSecretBytes);
+    this.#id ??= journalIdOf(this.#secret);
     await makeDurableDirectory(disk, folder);
     const opened = await disk.open(`${folder}/${journalFileName(this.#id, file)}`, 'durable');
     await disk.syncDirectory(folder);

@@ -9,9 +9,9 @@ import {
   toError,
 } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
-import { parseJournalFileName, removeJournalFiles } from '../journal/journal-files.ts';
-import { type JournalEntry, type JournalGroup, journalGroupsIn } from '../journal/journal-format.ts';
-
+import { isLogName, parseJournalFileName, removeJournalFiles } from '../journal/journal-files.ts';
+import type { JournalEntry } from '../journal/journal-format.ts';
+import { neededGroups } from '../journal/needed-groups.ts';
 import { segmentFileName } from '../segment/segment.ts';
 import { type Checkpoint, checkpointFileName, loadCheckpoint } from './checkpoint.ts';
 
@@ -60,6 +60,10 @@ export async function restoreJournal(
   const names = (await disk.list(folder)).map(({ name }) => name).filter((name) => parseJournalFileName(name));
   const entries = await readEntries(disk, folder, names);
   const restored = await mapLimited(clock, [...byLog(entries)], maxConcurrentLogs, async ([name, ofLog]) => {
+    if (!isLogName(name)) {
+      logger.warn({ folder, name }, 'ignoring journal entries whose log is outside the directory of the logs');
+      return 0;
+    }
     try {
       return await restoreLog(disk, `${root}/${name}`, ofLog);
     } catch (thrown) {
@@ -76,17 +80,14 @@ export async function restoreJournal(
 }
 
 async function readEntries(disk: Disk, folder: string, names: readonly string[]): Promise<FoundEntry[]> {
-  const found: { readonly id: string; readonly group: JournalGroup }[] = [];
-  for (const name of names) {
-    const { id } = parseJournalFileName(name) ?? {};
+  const journals: FoundEntry[][] = [];
+  for (const [id, ofJournal] of Map.groupBy(names, (name) => parseJournalFileName(name)?.id)) {
     if (id === undefined) continue;
-    for (const group of journalGroupsIn(await readWholeFile(disk, `${folder}/${name}`))) found.push({ id, group });
+    const files = await Promise.all(ofJournal.map((name) => readWholeFile(disk, `${folder}/${name}`)));
+    const groups = neededGroups(id, files);
+    journals.push(groups.flatMap(({ sequence, entries }) => entries.map((entry) => ({ ...entry, id, sequence }))));
   }
-  const releasedUpTo = found.reduce((latest, { group }) => Math.max(latest, group.releasedUpTo), 0);
-  return found
-    .filter(({ group }) => group.sequence > releasedUpTo)
-    .sort((one, other) => one.group.sequence - other.group.sequence)
-    .flatMap(({ id, group: { sequence, entries } }) => entries.map((entry) => ({ ...entry, id, sequence })));
+  return journals.flat();
 }
 
 function byLog(entries: readonly FoundEntry[]): Map<string, FoundEntry[]> {
