@@ -7,16 +7,23 @@ import {
 import { type ErrorName, offsetsTopicName } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import { lookupError, type PartitionManager } from '@streambus/partitions';
-import { PartitionError } from '@streambus/replication';
+import { type Partition, PartitionError } from '@streambus/replication';
 import { partitionErrorName } from '../errors/partition-error-name.ts';
 
 /** Writes markers into the partitions whose leader is this broker. */
 export interface PartitionMarkers {
   /**
-   * Ends the transaction of a producer in a partition. Resolves with `NONE` when the marker is replicated, however long that takes. A repeated call
-   * meanwhile waits for the same marker.
+   * Ends the transaction of a producer in a partition. Resolves with `NONE` when the marker is replicated, however long
+   * that takes. A retry uses the marker of the attempt before it.
    */
-  write(marker: DecisionMarker, partition: TransactionPartition): Promise<ErrorName>;
+  write(marker: DecisionMarker, partition: TransactionPartition, options?: MarkerOptions): Promise<ErrorName>;
+}
+
+interface MarkerOptions {
+  /** Resolves with the error to return if the marker is not replicated by then. */
+  readonly timeout?: Promise<ErrorName>;
+  /** An operator may repeat a marker on purpose, as in Apache Kafka. */
+  readonly isFromOperator?: boolean;
 }
 
 /** Dependencies of {@link createPartitionMarkers}. */
@@ -27,38 +34,78 @@ export interface PartitionMarkersDependencies {
   readonly coordinator: Pick<GroupCoordinator, 'endTransaction'>;
 }
 
+/** Bounds the markers that wait for a retry which never comes, because their coordinator has moved. */
+const maxUnreported = 10_000;
+
 /** Creates the service. */
 export function createPartitionMarkers(dependencies: PartitionMarkersDependencies): PartitionMarkers {
+  const { store, partitions } = dependencies;
   const pending = new Map<string, Promise<ErrorName>>();
+  /** Markers that were replicated after their request had timed out, oldest first. */
+  const unreported = new Set<string>();
+
+  const start = async (
+    key: string,
+    marker: DecisionMarker,
+    leader: Partition,
+    isRetry: boolean,
+  ): Promise<ErrorName> => {
+    try {
+      const error = await replicate(dependencies, marker, leader, isRetry);
+      if (error === 'NONE') unreported.add(key);
+      if (unreported.size > maxUnreported) unreported.delete(unreported.values().next().value ?? key);
+      return error;
+    } finally {
+      pending.delete(key);
+    }
+  };
+
   return {
-    write(marker, partition) {
-      const { producerId, producerEpoch, coordinatorEpoch, committed } = marker;
-      const { topic, partitionIndex } = partition;
-      const key = `${topic}-${partitionIndex} ${producerId} ${producerEpoch} ${coordinatorEpoch} ${committed}`;
-      const present = pending.get(key);
-      if (present !== undefined) return present;
-      const written = append(dependencies, marker, partition).finally(() => pending.delete(key));
+    async write(marker, { topic, partitionIndex }, { timeout, isFromOperator = false } = {}) {
+      const lookup = partitions.lookup(topic, partitionIndex);
+      if (lookup.kind !== 'leading') return lookupError({ store }, lookup, topic, partitionIndex);
+      const key = keyOf(marker, lookup.partition);
+      const isRetry = unreported.has(key) || (!isFromOperator && isUnique(marker, topic));
+      const written = pending.get(key) ?? start(key, marker, lookup.partition, isRetry);
       pending.set(key, written);
-      return written;
+      const error = await (timeout === undefined ? written : Promise.race([written, timeout]));
+      if (error === 'NONE') unreported.delete(key);
+      return error;
     },
   };
 }
 
-async function append(
-  { store, partitions, coordinator }: PartitionMarkersDependencies,
+/**
+ * Whether an equal marker in the log completes this transaction. From version 2 on, each transaction has its own epoch;
+ * before, the marker may be that of the previous one. Offsets are committed only once the group coordinator has applied it.
+ */
+function isUnique({ transactionVersion }: DecisionMarker, topic: string): boolean {
+  return transactionVersion >= 2 && topic !== offsetsTopicName;
+}
+
+function keyOf(marker: DecisionMarker, { topic, partition, leaderEpoch }: Partition): string {
+  const { producerId, producerEpoch, coordinatorEpoch, committed } = marker;
+  return `${topic}-${partition} ${leaderEpoch} ${producerId} ${producerEpoch} ${coordinatorEpoch} ${committed}`;
+}
+
+async function replicate(
+  { coordinator }: PartitionMarkersDependencies,
   marker: DecisionMarker,
-  { topic, partitionIndex }: TransactionPartition,
+  leader: Partition,
+  isRetry: boolean,
 ): Promise<ErrorName> {
-  const lookup = partitions.lookup(topic, partitionIndex);
-  if (lookup.kind !== 'leading') return lookupError({ store }, lookup, topic, partitionIndex);
   try {
-    if (topic === offsetsTopicName) return await coordinator.endTransaction(partitionIndex, marker);
-    const result = lookup.partition.endTransaction(marker, marker);
-    if (result.kind === 'refused') return result.code;
-    await lookup.partition.whenAcknowledged(result.endOffset);
+    let endOffset = isRetry ? leader.reuseMarker(marker, marker) : undefined;
+    if (endOffset === undefined) {
+      if (leader.topic === offsetsTopicName) return await coordinator.endTransaction(leader.partition, marker);
+      const result = leader.endTransaction(marker, marker);
+      if (result.kind === 'refused') return result.code;
+      endOffset = result.endOffset;
+    }
+    await leader.whenAcknowledged(endOffset);
     return 'NONE';
   } catch (thrown) {
-    // The marker may be written nevertheless. A coordinator writes it again, which changes nothing.
+    // The marker may be written nevertheless. The coordinator retries.
     if (thrown instanceof CoordinatorError) return 'NOT_LEADER_OR_FOLLOWER';
     if (thrown instanceof PartitionError) return partitionErrorName(thrown);
     throw thrown;

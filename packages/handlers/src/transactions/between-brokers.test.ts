@@ -12,7 +12,7 @@ const never = new AbortController().signal;
 function createBroker() {
   const clock = createManualClock();
   const partitionMarkers: PartitionMarkers = {
-    write: (_, { topic }) => (topic === slow ? new Promise(() => {}) : Promise.resolve('NONE')),
+    write: (_, { topic }, { timeout } = {}) => (topic === slow && timeout ? timeout : Promise.resolve('NONE')),
   };
   const addPartitions: TransactionCoordinator['addPartitions'] = async ({ transactionalId, partitions }, call) => {
     if (transactionalId === slow)

@@ -33,7 +33,7 @@ export function writeTxnMarkersHandler(
       const mayWrite = (['clusterAction', 'alter'] as const).some((operation) =>
         services.authorizer.allows(context, operation, 'cluster', clusterResource),
       );
-      if (mayWrite) return writeWithin(services, request, operatorTimeoutMs);
+      if (mayWrite) return writeWithin(services, request, { timeoutMs: operatorTimeoutMs, isFromOperator: true });
       return { markers: await resultsOf(request, async () => 'CLUSTER_AUTHORIZATION_FAILED') };
     },
   };
@@ -44,18 +44,18 @@ export function writeMarkersOfBroker(
   services: Services,
   request: WriteTxnMarkersRequest,
 ): Promise<WriteTxnMarkersResponseInput> {
-  return writeWithin(services, request, brokerTimeoutMs);
+  return writeWithin(services, request, { timeoutMs: brokerTimeoutMs, isFromOperator: false });
 }
 
 async function writeWithin(
   { clock, partitionMarkers }: Services,
   request: WriteTxnMarkersRequest,
-  timeoutMs: number,
+  { timeoutMs, isFromOperator }: { readonly timeoutMs: number; readonly isFromOperator: boolean },
 ): Promise<WriteTxnMarkersResponseInput> {
   const late = defer<ErrorName>();
   const timer = clock.setTimer(timeoutMs, () => late.resolve('REQUEST_TIMED_OUT'));
   const markers = await resultsOf(request, (marker, topic, partitionIndex) =>
-    Promise.race([partitionMarkers.write(marker, { topic, partitionIndex }), late.promise]),
+    partitionMarkers.write(marker, { topic, partitionIndex }, { timeout: late.promise, isFromOperator }),
   );
   timer.cancel();
   return { markers };

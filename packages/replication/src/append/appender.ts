@@ -111,9 +111,15 @@ export class Appender {
       producerEpoch,
       ...sequences,
     };
-    // The producer uses the epoch of such a marker for its next transaction, which may have been confirmed already.
-    const lastEpoch = transactionVersion >= 2 ? producerEpoch - 1 : producerEpoch;
-    return this.#take(batch, leadership.leaderEpoch, marker, lastEpoch);
+    return this.#take(batch, leadership.leaderEpoch, marker, lastEndedEpoch(marker, transactionVersion));
+  }
+
+  /** See {@link Partition.reuseMarker}. */
+  reuseMarker(marker: TransactionMarker, transactionVersion: number): number | undefined {
+    const offset = this.#parts.partitionState.producers.findMarker(marker);
+    if (offset === undefined) return undefined;
+    this.#guards.revoke(marker.producerId, lastEndedEpoch(marker, transactionVersion));
+    return offset + 1;
   }
 
   append(batch: Uint8Array | InspectedBatch, leadership: Leadership, options: BatchOptions = {}): AppendResult {
@@ -237,6 +243,11 @@ export class Appender {
       }
     }
   }
+}
+
+/** From version 2 on, the producer uses the marker's epoch for its next transaction, which may be confirmed already. */
+function lastEndedEpoch({ producerEpoch }: TransactionMarker, transactionVersion: number): number {
+  return transactionVersion >= 2 ? producerEpoch - 1 : producerEpoch;
 }
 
 function refused(code: AppendRefusalCode, message: string): Extract<AppendResult, { kind: 'refused' }> {

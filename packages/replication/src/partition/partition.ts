@@ -287,6 +287,12 @@ export interface Partition extends AsyncDisposable {
    */
   endTransaction(marker: TransactionMarker, options?: EndTransactionOptions): AppendResult;
   /**
+   * For a retry of {@link endTransaction}: ends the transaction with the marker that the log already has.
+   *
+   * @returns the offset for {@link whenAcknowledged}; undefined unless this marker is the producer's last entry
+   */
+  reuseMarker(marker: TransactionMarker, options?: EndTransactionOptions): number | undefined;
+  /**
    * The aborted transactions with a marker at or after `fromOffset` that begin before `toOffset`, in the order of their
    * markers.
    */

@@ -290,6 +290,10 @@ export class Replica implements Partition {
     return this.#appender.endTransaction(marker, transactionVersion, this.#leadership('all'));
   }
 
+  reuseMarker(marker: TransactionMarker, { transactionVersion = 0 }: EndTransactionOptions = {}): number | undefined {
+    return this.#appender.reuseMarker(marker, transactionVersion);
+  }
+
   abortedTransactions(fromOffset: number, toOffset: number): readonly AbortedTransaction[] {
     return this.#partitionState.transactions.aborted.between(fromOffset, toOffset);
   }

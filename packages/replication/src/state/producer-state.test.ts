@@ -135,7 +135,7 @@ it('never forgets a producer with an open transaction, neither for the limit nor
   table.expire(1000, 1);
   expect([table.size, table.firstOpenOffset]).toEqual([5, 0]);
   const marker = { producerId: 0, producerEpoch: 0, coordinatorEpoch: 0, committed: true };
-  expect(table.end(marker, 0, 1000)).toBe(0);
+  expect(table.end(marker, { firstOffset: 20, lastOffset: 20, timestampMs: 0 }, 1000)).toBe(0);
   expect(table.firstOpenOffset).toBe(1);
   table.expire(2000, 1);
   expect(table.size).toBe(4);

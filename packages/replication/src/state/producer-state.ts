@@ -67,6 +67,8 @@ interface ProducerState {
   coordinatorEpoch: number;
   /** Where its open transaction begins, -1 without one. */
   openSinceOffset: number;
+  /** Its last marker, unless it has written a batch since. Not saved in snapshots. */
+  marker: { readonly offset: number; readonly committed: boolean } | undefined;
 }
 
 const append: ProducerVerdict = { kind: 'append' };
@@ -159,6 +161,13 @@ export class ProducerStateTable {
     };
   }
 
+  /** The offset of this marker, if it is the last thing that its producer has written. */
+  findMarker({ producerId, producerEpoch, coordinatorEpoch, committed }: TransactionMarker): number | undefined {
+    const state = this.#find(producerId);
+    if (state?.epoch !== producerEpoch || state.coordinatorEpoch !== coordinatorEpoch) return undefined;
+    return state.marker?.committed === committed ? state.marker.offset : undefined;
+  }
+
   /**
    * Stores the sequence numbers of an appended batch. A transactional one opens a transaction.
    *
@@ -166,6 +175,7 @@ export class ProducerStateTable {
    */
   record(batch: SequencedBatch, stored: StoredBatch, nowMs: number): void {
     const state = this.#heard(batch, stored.timestampMs, nowMs);
+    state.marker = undefined;
     if (batch.firstSequence >= 0) {
       state.batches.push({
         firstSequence: batch.firstSequence,
@@ -184,8 +194,9 @@ export class ProducerStateTable {
   }
 
   /** Stores a marker. @returns the first offset of the transaction that it ends; undefined if none was open */
-  end(marker: TransactionMarker, timestampMs: number, nowMs: number): number | undefined {
-    const state = this.#heard(marker, timestampMs, nowMs);
+  end(marker: TransactionMarker, stored: StoredBatch, nowMs: number): number | undefined {
+    const state = this.#heard(marker, stored.timestampMs, nowMs);
+    state.marker = { offset: stored.lastOffset, committed: marker.committed };
     state.coordinatorEpoch = marker.coordinatorEpoch;
     if (state.openSinceOffset < 0) return undefined;
     const { openSinceOffset } = state;
@@ -240,6 +251,7 @@ export class ProducerStateTable {
         heardMs: nowMs,
         coordinatorEpoch,
         openSinceOffset,
+        marker: undefined,
       };
       (openSinceOffset < 0 ? this.#idle : this.#open).set(producerId, state);
     }
@@ -257,7 +269,15 @@ export class ProducerStateTable {
   ): ProducerState {
     const known = this.#find(producerId);
     if (known === undefined) {
-      const state = { epoch, batches: [], lastTimestampMs, heardMs, coordinatorEpoch: -1, openSinceOffset: -1 };
+      const state = {
+        epoch,
+        batches: [],
+        lastTimestampMs,
+        heardMs,
+        coordinatorEpoch: -1,
+        openSinceOffset: -1,
+        marker: undefined,
+      };
       this.#addIdle(producerId, state);
       return state;
     }

@@ -48,7 +48,7 @@ export class TransactionState {
     }
     const { producerId, committed } = marker;
     const { lastOffset } = stored;
-    const firstOffset = this.producers.end(marker, stored.timestampMs, nowMs);
+    const firstOffset = this.producers.end(marker, stored, nowMs);
     if (firstOffset === undefined) return;
     this.#ended.add({ firstOffset, markerOffset: lastOffset });
     if (!committed) this.aborted.add({ producerId, firstOffset, lastOffset });
