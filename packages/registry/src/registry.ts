@@ -144,7 +144,9 @@ export class Registry implements Startable {
       const { code, message } = this.describeError(error, request);
       const number = errorCodes[code];
       const status = Number(String(number).slice(0, 3));
-      return answer(status, JSON.stringify({ error_code: number, message }));
+      const refusal = answer(status, JSON.stringify({ error_code: number, message }));
+      if (code !== 'METHOD_NOT_ALLOWED') return refusal;
+      return { ...refusal, headers: { ...refusal.headers, allow: this.router.methodsOf(request.path).join(', ') } };
     }
   }
 
@@ -153,9 +155,8 @@ export class Registry implements Startable {
     request: RegistryRequest,
     caller: RegistryCaller,
   ): Promise<RouteAnswer> {
-    const { subject } = parameters;
-    if (route.operation !== undefined)
-      checkAccess(caller, route.operation, subject === undefined ? undefined : subjectInContext(subject, context));
+    const { subject = '' } = parameters;
+    if (route.operation !== undefined) checkAccess(caller, route.operation, subjectInContext(subject, context));
     const query = new Query(request.query);
     const details = { parameters, query, body: readBody(request), caller, context, operation: route.operation };
     if (route.isLasting && !query.flag('fetchMaxId')) {

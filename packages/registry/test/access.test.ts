@@ -34,3 +34,47 @@ it('shows clients only what they are allowed to see, and does only what they are
   expect(await statusOf('PUT', '/config', { compatibility: 'NONE' })).toBe(403);
   expect(await statusOf('PUT', '/mode/orders', { mode: 'READONLY' })).toBe(403);
 });
+
+/** A client that may use every subject but `payroll`, and not the registry itself. */
+async function startWithDeniedSubject() {
+  const admin = await startTestRegistry();
+  await admin.register('payroll', 'int');
+  const caller: RegistryCaller = { allows: (_operation, subject) => subject !== undefined && subject !== 'payroll' };
+  const { send } = await startTestRegistry({ log: admin.log, caller });
+  return { admin, send };
+}
+
+it.each([
+  ['/subjects/:.:payroll', 403],
+  ['/subjects/:.::.:payroll', 422],
+  ['/subjects/:.::.::.:payroll', 422],
+  ['/contexts/.x/subjects/:.::.:payroll', 422],
+])('authorizes %s by the name under which it would be stored', async (path, status) => {
+  const { admin, send } = await startWithDeniedSubject();
+  expect(await send('POST', `${path}/versions`, { schema: '"string"' })).toMatchObject({ status });
+  expect(await send('PUT', path.replace('subjects', 'mode'), { mode: 'READONLY' })).toMatchObject({ status });
+  expect((await admin.send('GET', '/subjects/payroll/versions/1')).body).toMatchObject({ schema: '"int"' });
+});
+
+it.each([
+  [':.:payroll', 403],
+  [':.::.:payroll', 422],
+  [':.:', 422],
+  ['__reserved_ids', 422],
+])('does not write through the alias %s', async (alias, status) => {
+  const { admin, send } = await startWithDeniedSubject();
+  expect(await send('PUT', '/config/mine', { alias })).toMatchObject({ status: 200 });
+  expect(await send('POST', '/subjects/mine/versions', { schema: '"string"' })).toMatchObject({ status });
+  expect((await admin.send('GET', '/subjects/payroll/versions/1')).body).toMatchObject({ schema: '"int"' });
+});
+
+it.each([':.:', ':.staging:', ':.__GLOBAL:', '/'])(
+  'requires the permission on the registry for the settings of the context %s',
+  async (context) => {
+    const { admin, send } = await startWithDeniedSubject();
+    expect(await send('PUT', `/mode/${context}`, { mode: 'READONLY' })).toMatchObject({ status: 403 });
+    expect(await send('PUT', `/config/${context}`, { compatibility: 'NONE' })).toMatchObject({ status: 403 });
+    expect(await send('DELETE', `/config/${context}`)).toMatchObject({ status: 403 });
+    expect(await admin.send('PUT', `/mode/${context}`, { mode: 'READONLY' })).toMatchObject({ status: 200 });
+  },
+);

@@ -45,20 +45,32 @@ export class Router {
     this.routes = routes.map((route) => ({ route, parts: splitPath(route.path) }));
   }
 
+  /** HEAD finds the route of GET; the server leaves out the body. */
   find(method: string, path: string): Match {
+    const found = this.matchesOf(path);
+    const fitting = found.find(({ route }) => route.method === (method === 'HEAD' ? 'GET' : method));
+    if (fitting !== undefined) return fitting;
+    if (found.length === 0) refuse('NOT_FOUND', `there is no ${path}`);
+    return refuse('METHOD_NOT_ALLOWED', `${path} does not allow ${method}, but ${this.methodsOf(path).join(', ')}`);
+  }
+
+  /** The methods that a path allows. */
+  methodsOf(path: string): readonly string[] {
+    const methods = this.matchesOf(path).flatMap(({ route: { method } }) =>
+      method === 'GET' ? ['GET', 'HEAD'] : [method],
+    );
+    return [...new Set(methods)];
+  }
+
+  private matchesOf(path: string): readonly Match[] {
     const all = splitPath(path).map(decodePart);
     const hasContext = all[0] === 'contexts' && all.length > 2;
     const context = hasContext ? (all[1] as string) : undefined;
     const parts = hasContext ? all.slice(2) : all;
-    const found = this.routes.flatMap(({ route, parts: wanted }) => {
+    return this.routes.flatMap(({ route, parts: wanted }) => {
       const parameters = match(wanted, parts);
       return parameters === undefined ? [] : [{ route, parameters, context }];
     });
-    const fitting = found.find(({ route }) => route.method === method);
-    if (fitting !== undefined) return fitting;
-    if (found.length === 0) refuse('NOT_FOUND', `there is no ${path}`);
-    const allowed = [...new Set(found.map(({ route }) => route.method))];
-    return refuse('METHOD_NOT_ALLOWED', `${path} does not allow ${method}, but ${allowed.join(', ')}`);
   }
 }
 
@@ -94,7 +106,7 @@ const noBody = new Body({});
 
 /** Reads the body of a request that has one. @throws RegistryError */
 export function readBody({ method, headers, body }: RegistryRequest): Body {
-  if (method === 'GET' || method === 'DELETE') return noBody;
+  if (method === 'GET' || method === 'HEAD' || method === 'DELETE') return noBody;
   const type = (headers['content-type'] ?? 'application/json').split(';')[0]?.trim().toLowerCase() ?? '';
   if (!requestTypes.includes(type))
     refuse('UNSUPPORTED_MEDIA_TYPE', `the content type "${type}" is not supported; use ${requestTypes[0]}`);

@@ -8,7 +8,7 @@ import type { Version } from '../state/model.ts';
 import { isReservation } from '../state/records.ts';
 import { resolveAlias } from '../state/settings.ts';
 import type { Subject } from '../state/subject.ts';
-import { parseSubject, subjectInContext } from '../state/subject-name.ts';
+import { normalizeSubject, parseSubject, subjectInContext } from '../state/subject-name.ts';
 
 /** What routes work with. */
 export interface Services {
@@ -17,26 +17,34 @@ export interface Services {
   readonly catalog: Catalog;
 }
 
-/** @throws RegistryError FORBIDDEN */
-export function checkAccess(caller: RegistryCaller, operation: RegistryOperation, subject: string | undefined): void {
+/**
+ * Authorizes an operation on a name as it is stored. The name of a context, such as `:.:`, stands for the settings of all its
+ * subjects, so it needs the permission on the registry.
+ *
+ * @throws RegistryError FORBIDDEN; INVALID_SUBJECT if the name would be stored as another one
+ */
+export function checkAccess(caller: RegistryCaller, operation: RegistryOperation, name: string): void {
+  // Names are normalized again when they are read from the log (CWE-180).
+  if (normalizeSubject(name) !== name)
+    refuse('INVALID_SUBJECT', `"${name}" is not a valid subject name: the default context ":.:" is given twice`);
+  const subject = parseSubject(name).name === '' ? undefined : name;
   if (caller.allows(operation, subject)) return;
   const resource = subject === undefined ? 'the registry' : `subject "${subject}"`;
   refuse('FORBIDDEN', `the client is not allowed ${operation} on ${resource}`);
 }
 
-/** The subject in the path, with its context. @throws RegistryError INVALID_SUBJECT */
-export function givenSubject({ parameters, context }: RouteRequest): string {
-  const subject = subjectInContext(parameters['subject'] ?? '', context);
+/** @throws RegistryError INVALID_SUBJECT */
+function checkSubjectName(subject: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are refused.
   if (parseSubject(subject).name === '' || isReservation(subject) || /[\u0000-\u001f\u007f]/.test(subject))
-    refuse('INVALID_SUBJECT', `"${subject}" is no name of a subject`);
+    refuse('INVALID_SUBJECT', `"${subject}" is not a valid subject name`);
   return subject;
 }
 
 /** The subject that the one in the path stands for. @throws RegistryError FORBIDDEN if the client may not use that one */
 export function targetSubject({ reader }: Services, request: RouteRequest): string {
-  const given = givenSubject(request);
-  const target = resolveAlias(reader.state, given);
+  const given = checkSubjectName(subjectInContext(request.parameters['subject'] ?? '', request.context));
+  const target = checkSubjectName(resolveAlias(reader.state, given));
   if (target !== given && request.operation !== undefined) checkAccess(request.caller, request.operation, target);
   return target;
 }

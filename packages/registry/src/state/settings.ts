@@ -1,6 +1,6 @@
 import type { Config, Mode } from './model.ts';
 import type { RegistryState } from './state.ts';
-import { defaultContext, globalContext, parseSubject, settingsOfContext } from './subject-name.ts';
+import { defaultContext, globalContext, normalizeSubject, parseSubject, settingsOfContext } from './subject-name.ts';
 
 /** The names whose settings apply to a subject, the strongest first: the subject, its context, all contexts. */
 function scopesOf(subject: string): readonly string[] {
@@ -35,5 +35,5 @@ export function modeInScope({ modes }: RegistryState, subject: string): Mode {
 /** The subject that a name stands for. */
 export function resolveAlias({ configs }: RegistryState, subject: string): string {
   const alias = configs.get(subject)?.alias;
-  return alias === undefined || alias === '' ? subject : alias;
+  return alias === undefined || alias === '' ? subject : normalizeSubject(alias);
 }
