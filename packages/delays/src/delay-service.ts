@@ -15,7 +15,7 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import type { CheckedBatch, Partition } from '@streambus/replication';
-import { type Clock, defer, type Logger, type Random } from '@streambus/runtime';
+import { type Clock, defer, type Logger, type Random, rethrowProgrammingError } from '@streambus/runtime';
 import { ClusterClock } from './clock/cluster-clock.ts';
 import { DelayedRecordRequests } from './delayed-record-requests.ts';
 import { maxWaitingBytes } from './headers/find-delayed.ts';
@@ -50,6 +50,8 @@ export interface DelaysDependencies extends Pick<OutboxDependencies, 'allocatePr
   leading(topic: string, partition: number): Partition | undefined;
   /** Resolves when the replicas of a topic on this broker have their roles. */
   settled(topic: string): Promise<void>;
+  /** Whether a client, as it was passed with a request for schedules, may write to a topic. */
+  mayWrite(client: string, topic: string): boolean;
   /** Creates the internal topic. */
   createTopic(name: string): Promise<void>;
   /** Appends a batch to a partition on any broker. */
@@ -87,6 +89,7 @@ export class DelayService {
         const { topics, topicNamesById } = store.state;
         return topics.get(topicNamesById.get(topicId) ?? '')?.partitions.length;
       },
+      mayWrite: (client, topicId) => this.#mayWrite(client, topicId),
       deliver: (target, batch, signal) => this.#deliver(target, batch, signal),
       onDelivered: () => {},
     });
@@ -244,7 +247,8 @@ export class DelayService {
       const { errorCode: code, offset, count, duplicates } = answer;
       const position = offset < 0 ? undefined : { leaderEpoch: answer.leaderEpoch, offset, count };
       return { error: errorName(code), position, duplicates };
-    } catch {
+    } catch (thrown) {
+      rethrowProgrammingError(thrown);
       return { error: 'NETWORK_EXCEPTION', position: undefined };
     } finally {
       timer.cancel();
@@ -257,6 +261,16 @@ export class DelayService {
     if (store.state.topicNamesById.has(topicId)) return false;
     const { topicNamesById } = await store.read({ barrier: true });
     return !topicNamesById.has(topicId);
+  }
+
+  /** This broker may not know a new ACL yet, so it asks the metadata quorum before it denies. */
+  async #mayWrite(client: string, topicId: string): Promise<boolean> {
+    if (client === '') return true;
+    const { store, mayWrite } = this.#dependencies;
+    const known = store.state.topicNamesById.get(topicId);
+    if (known !== undefined && mayWrite(client, known)) return true;
+    const name = (await store.read({ barrier: true })).topicNamesById.get(topicId);
+    return name === undefined || mayWrite(client, name);
   }
 
   async #deliver(

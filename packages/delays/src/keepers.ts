@@ -9,6 +9,7 @@ import {
   type ResponseOf,
 } from '@streambus/kafka';
 import { PartitionError } from '@streambus/replication';
+import { rethrowProgrammingError } from '@streambus/runtime';
 import { RefusedAppend } from './queue/queue-log.ts';
 
 /** Dependencies of {@link Keepers}. */
@@ -17,7 +18,7 @@ export interface KeepersDependencies<A extends Api> {
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly api: A;
   /** Answers a request for what this broker keeps. */
-  execute(request: RequestOf<A>): Promise<ResponseInputOf<A>>;
+  execute(request: RequestOf<A>, client: string): Promise<ResponseInputOf<A>>;
   failed(error: ErrorName, message: string): ResponseInputOf<A>;
 }
 
@@ -31,38 +32,48 @@ export class Keepers<A extends Api> {
 
   /** Handles the requests that other brokers pass on. */
   get peerHandler(): PeerHandler<A> {
-    return { api: this.#dependencies.api, handle: (_from, request) => this.#answerHere(request) };
+    return {
+      api: this.#dependencies.api,
+      handle: (_from, request, _signal, client) => this.#answerHere(request, client ?? ''),
+    };
   }
 
-  /** Asks each leader of these partitions once, be it this broker or another one. */
+  /**
+   * Asks each leader of these partitions once, be it this broker or another one.
+   *
+   * @param client - on whose behalf; it travels as the client id, which older brokers ignore
+   */
   ask(
     partitions: readonly { readonly leader: number | undefined }[],
     request: RequestOf<A> & RequestInputOf<A>,
     signal: AbortSignal,
+    client = '',
   ): Promise<readonly (ResponseInputOf<A> | ResponseOf<A>)[]> {
     const leaders = new Set(partitions.map(({ leader }) => leader));
-    return Promise.all(Array.from(leaders, (leader) => this.#ask(leader, request, signal)));
+    return Promise.all(Array.from(leaders, (leader) => this.#ask(leader, request, signal, client)));
   }
 
   async #ask(
     leader: number | undefined,
     request: RequestOf<A> & RequestInputOf<A>,
     signal: AbortSignal,
+    client: string,
   ): Promise<ResponseInputOf<A> | ResponseOf<A>> {
     const { nodeId, peers, api, failed } = this.#dependencies;
     if (leader === undefined) return failed('COORDINATOR_NOT_AVAILABLE', `${delaysTopicName} has no leader`);
-    if (leader === nodeId) return this.#answerHere(request);
+    if (leader === nodeId) return this.#answerHere(request, client);
     try {
-      return await callPeer(peers, leader, { api, version: 0 }, request, signal);
-    } catch {
+      return await callPeer(peers, leader, { api, version: 0 }, request, signal, client);
+    } catch (thrown) {
+      rethrowProgrammingError(thrown);
       return failed('COORDINATOR_NOT_AVAILABLE', `broker ${leader} does not answer`);
     }
   }
 
-  async #answerHere(request: RequestOf<A>): Promise<ResponseInputOf<A>> {
+  async #answerHere(request: RequestOf<A>, client: string): Promise<ResponseInputOf<A>> {
     const { execute, failed } = this.#dependencies;
     try {
-      return await execute(request);
+      return await execute(request, client);
     } catch (thrown) {
       if (!(thrown instanceof RefusedAppend || thrown instanceof PartitionError)) throw thrown;
       return failed('COORDINATOR_NOT_AVAILABLE', `${delaysTopicName} is not available: ${thrown.message}`);

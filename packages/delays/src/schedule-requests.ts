@@ -18,7 +18,7 @@ import type { Clock } from '@streambus/runtime';
 import { Keepers } from './keepers.ts';
 import { type DelayQueues, ledPartitions, queueOfName } from './queue/delay-queues.ts';
 import type { StoredSchedule } from './records/stored-records.ts';
-import { CronError, type CronTimes, parseCron } from './schedules/cron.ts';
+import { CronError, type CronTimes, checkTimeZone, parseCron } from './schedules/cron.ts';
 import { contentOf, type NamedSchedule } from './schedules/schedules.ts';
 
 /** A request for schedules. */
@@ -37,7 +37,7 @@ const maxRecordBytes = 512 * 1024;
 export interface ScheduleRequestsDependencies {
   readonly nodeId: number;
   readonly clock: Clock;
-  readonly store: Pick<MetadataStore, 'state'>;
+  readonly store: Pick<MetadataStore, 'read' | 'state'>;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly queues: DelayQueues;
   createTopic(name: string): Promise<void>;
@@ -53,13 +53,17 @@ export class ScheduleRequests {
     this.#keepers = new Keepers({
       ...dependencies,
       api: manageSchedules,
-      execute: (request) => this.#execute(request),
+      execute: (request, client) => this.#execute(request, client),
       failed,
     });
   }
 
-  /** Answers a request of a client that has the rights for it. */
-  async answer(request: ScheduleRequest, signal: AbortSignal): Promise<ScheduleResponse> {
+  /**
+   * Answers a request that was authorized.
+   *
+   * @param client - owns the schedules that it creates or resumes; empty on a broker without authorization
+   */
+  async answer(request: ScheduleRequest, signal: AbortSignal, client = ''): Promise<ScheduleResponse> {
     const { store, createTopic } = this.#dependencies;
     const action = scheduleActions[request.action];
     if (action === 'create' || action === 'replace' || action === 'preview') {
@@ -77,7 +81,7 @@ export class ScheduleRequests {
       action === 'list' && request.name === ''
         ? partitions
         : partitions.slice(queueOfName(request.name, partitions.length)).slice(0, 1);
-    const responses = await this.#keepers.ask(wanted, request, signal);
+    const responses = await this.#keepers.ask(wanted, request, signal, client);
     const refusal = responses.find((response) => response.errorCode !== 0);
     return refusal ?? succeeded(responses.flatMap(({ schedules }) => schedules));
   }
@@ -88,7 +92,7 @@ export class ScheduleRequests {
   }
 
   /** Executes a request for schedules that this broker keeps. */
-  async #execute(request: ScheduleRequest): Promise<ScheduleResponse> {
+  async #execute(request: ScheduleRequest, client: string): Promise<ScheduleResponse> {
     const { nodeId, queues, store } = this.#dependencies;
     const action = scheduleActions[request.action] ?? 'list';
     if (action === 'list') {
@@ -99,6 +103,9 @@ export class ScheduleRequests {
         if (schedules === undefined) return loading();
         found.push(...schedules.list());
       }
+      // Permissions are checked on the name of the topic, which lagging metadata does not have yet.
+      if (found.some(({ schedule }) => !store.state.topicNamesById.has(schedule.topicId)))
+        await store.read({ barrier: true });
       return succeeded(
         found.filter(({ name }) => request.name === '' || name === request.name).map((each) => this.#describe(each)),
       );
@@ -110,14 +117,14 @@ export class ScheduleRequests {
     const change = await (async () => {
       switch (action) {
         case 'delete':
-          return schedules.delete(name);
+          return schedules.delete(name, client);
         case 'pause':
         case 'resume':
-          return schedules.pause(name, action === 'pause');
+          return schedules.pause(name, client, action === 'pause');
         case 'run':
-          return schedules.run(name);
+          return schedules.run(name, client);
         default: {
-          const schedule = this.#toStore(request);
+          const schedule = this.#toStore(request, client);
           const message = `this broker does not know the topic ${request.topic}`;
           if (schedule === undefined) return { error: 'UNKNOWN_TOPIC_OR_PARTITION', message } as const;
           return schedules.create(name, schedule, action === 'replace');
@@ -131,6 +138,7 @@ export class ScheduleRequests {
   #problemOf(request: ScheduleRequest, action: ScheduleAction): ScheduleResponse | undefined {
     const { name, topic, partition, cron, timeZone, key, value } = request;
     try {
+      checkTimeZone(timeZone);
       parseCron(cron, timeZone);
     } catch (thrown) {
       if (thrown instanceof CronError) return failed('INVALID_REQUEST', thrown.message);
@@ -154,14 +162,14 @@ export class ScheduleRequests {
     return succeeded([shown]);
   }
 
-  #toStore(request: ScheduleRequest): StoredSchedule | undefined {
+  #toStore(request: ScheduleRequest, owner: string): StoredSchedule | undefined {
     const { topic, partition, cron, timeZone, key, value, sendsMissed } = request;
     const { store, clock } = this.#dependencies;
     const topicId = store.state.topics.get(topic)?.topicId;
     if (topicId === undefined) return undefined;
     const nextMs = parseCron(cron, timeZone).next(clock.wallTimeMs()) ?? 0;
     const batch = encodeRecordBatch([{ key, value }]);
-    return { topicId, partition, cron, timeZone, batch, sendsMissed, isPaused: false, nextMs };
+    return { topicId, partition, cron, timeZone, batch, sendsMissed, isPaused: false, nextMs, owner };
   }
 
   #describe({ name, schedule }: NamedSchedule): DescribedSchedule {

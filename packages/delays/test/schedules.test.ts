@@ -1,8 +1,9 @@
 import { scheduleActions } from '@streambus/broker-api';
-import { errorCodes } from '@streambus/kafka';
+import { decodeMessage, encodeMessage, encodeRecordBatch, errorCodes } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
 import { QueueLog } from '../src/queue/queue-log.ts';
-import { scheduleRecord } from '../src/records/stored-records.ts';
+import { scheduleValue } from '../src/records/schemas.ts';
+import { decodeStoredRecord, scheduleRecord } from '../src/records/stored-records.ts';
 import { createWorld } from './world.ts';
 
 const minuteMs = 60_000;
@@ -14,12 +15,12 @@ const encoder = new TextEncoder();
 
 type World = Awaited<ReturnType<typeof createWorld>>;
 
-function ask({ clock, delays }: World, action: (typeof scheduleActions)[number], changes: object = {}) {
+function ask({ clock, delays }: World, action: (typeof scheduleActions)[number], changes: object = {}, client = '') {
   const request = {
     ...{ action: scheduleActions.indexOf(action), name: 'report', topic: 'jobs', partition: -1 },
     ...{ cron: '*/10 * * * *', timeZone: 'UTC', key: null, value: encoder.encode('report'), sendsMissed: true },
   };
-  return clock.until(delays.schedules.answer({ ...request, ...changes }, signal));
+  return clock.until(delays.schedules.answer({ ...request, ...changes }, signal, client));
 }
 
 async function timesOf({ clock, read }: World): Promise<number[]> {
@@ -157,5 +158,79 @@ it('names the internal topic when that refuses a schedule, with an error after w
     errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE,
     errorMessage: expect.stringContaining('__streambus_delays is not available'),
   });
+  await world.clock.until(world.close());
+});
+
+describe('the owner of a schedule', () => {
+  it('pauses it by losing the permission, until another client resumes it', async () => {
+    const world = await createWorld(1);
+    const { clock, denied } = world;
+    await clock.advance(100);
+    await ask(world, 'create', {}, 'alice');
+    await clock.advance(10 * minuteMs);
+    await clock.until(world.crash());
+    denied.add('alice');
+    await clock.advance(hourMs);
+    expect(await timesOf(world)).toHaveLength(1);
+    expect(await ask(world, 'list')).toMatchObject({ schedules: [{ isPaused: true }] });
+    for (const action of ['resume', 'run', 'replace', 'delete'] as const)
+      expect(await ask(world, action, {}, 'alice')).toMatchObject({ errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED });
+    await ask(world, 'resume', {}, 'bob');
+    await clock.advance(10 * minuteMs);
+    expect(await timesOf(world)).toHaveLength(8);
+    await clock.until(world.close());
+  });
+
+  it('is stored so that brokers with and without owners read each other’s schedules', () => {
+    const { owner: _, ...fields } = scheduleValue.fields;
+    const withoutOwner = { ...scheduleValue, fields };
+    const { key, value } = scheduleRecord('report', { ...storedSchedule, owner: 'alice' });
+    expect(decodeMessage(withoutOwner, 0, value as Uint8Array, 2, false)).toMatchObject({ nextMs: 7 });
+    const earlier = encodeMessage(withoutOwner, 0, storedSchedule, true);
+    expect(decodeStoredRecord(key as Uint8Array, earlier)).toMatchObject({ schedule: { nextMs: 7, owner: '' } });
+  });
+});
+
+const storedSchedule = {
+  topicId: '11111111-2222-4333-8444-555555555555',
+  partition: -1,
+  cron: '0 7 * * *',
+  timeZone: 'BST',
+  batch: encodeRecordBatch([{ value: 'report' }]),
+  sendsMissed: false,
+  isPaused: false,
+  nextMs: 7,
+};
+
+describe('the time zone of a schedule', () => {
+  it('is a name of the tz database', async () => {
+    const world = await createWorld(1);
+    await world.clock.advance(100);
+    for (const timeZone of ['BST', 'ist', 'AST', 'PST']) {
+      for (const action of ['create', 'preview'] as const)
+        expect((await ask(world, action, { timeZone })).errorMessage).toContain('abbreviations are ambiguous');
+    }
+    for (const timeZone of ['utc', 'GMT', 'CET', 'Japan', 'Europe/London', '+05:30'])
+      expect(await ask(world, 'replace', { timeZone }), timeZone).toMatchObject({ errorCode: 0 });
+    await world.clock.until(world.close());
+  });
+
+  it('keeps its meaning in a schedule that was stored with an abbreviation', async () => {
+    const world = await createWorld(1);
+    const { clock } = world;
+    await clock.advance(100);
+    const record = scheduleRecord('report', { ...storedSchedule, owner: '' });
+    await clock.until(new QueueLog(world.queue, clock).append([record]));
+    await clock.until(world.crash());
+    await clock.advance(24 * hourMs);
+    expect((await timesOf(world)).map((ms) => new Date(ms).getUTCHours())).toEqual([1]);
+    expect(await ask(world, 'pause')).toMatchObject({ errorCode: 0 });
+    await clock.until(world.close());
+  });
+});
+
+it.each(['constructor', '__proto__'])('refuses the cron expression %s', async (cron) => {
+  const world = await createWorld(1);
+  expect(await ask(world, 'preview', { cron })).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST });
   await world.clock.until(world.close());
 });

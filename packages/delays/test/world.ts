@@ -77,6 +77,14 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
   const epochs = { jobs: 0, queue: 0 };
   /** Whether requests fail, before or after they have an effect. */
   const faults = { isOn: false };
+  /** Clients without the Write permission. */
+  const denied = new Set<string>();
+  /** Brings lagging metadata up to date. */
+  let catchUp = (): void => {};
+  const read = async () => {
+    catchUp();
+    return state;
+  };
   const fails = (): boolean => faults.isOn && random.below(4) === 0;
 
   /** What was sent arrives, also if the sender gives up. */
@@ -90,9 +98,10 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
   const create = (nodeId: number): DelayService =>
     new DelayService({
       ...{ nodeId, clock, random, logger: silentLogger },
-      store: { state, subscribe: () => () => {}, read: async () => state } as never,
+      store: { state, subscribe: () => () => {}, read } as never,
       peers: { call },
       leading: (name) => (name === 'jobs' ? jobs : queue),
+      mayWrite: (client) => !denied.has(client),
       settled: async () => {},
       createTopic: async () => {},
       allocateProducerId: async () => producerId++,
@@ -112,6 +121,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
     clock,
     random,
     faults,
+    denied,
     jobs,
     queue,
     get delays() {
@@ -150,6 +160,15 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
       }
       // As the metadata names it as the leader.
       if (hitsLeader) void delays.takeOver('jobs', 0);
+    },
+    /** The broker's metadata lacks the topic, and has these denials, until it next asks the quorum. */
+    lag({ lacksTopic = false, denies = '' }): void {
+      if (lacksTopic) state.topicNamesById.delete(topicId);
+      denied.add(denies);
+      catchUp = () => {
+        state.topicNamesById.set(topicId, 'jobs');
+        denied.delete(denies);
+      };
     },
     /** The topic is deleted, and one with the same name is created. */
     recreateTopic(newId: string): void {

@@ -560,11 +560,12 @@ export class Broker implements RunningBroker {
     this.#closers.add(() => contact.stop());
     const producerIds = this.#createProducerIds(store, session);
     const live = this.#live.config;
+    const authorizer = createBrokerAuthorizer(config, store);
     const coordinators = await startCoordinators(
       live,
       {
         ...{ ...this.#ports, logger: this.#loggers.groups, store, partitions, peers: this.#peers, producerIds },
-        ...{ contact, meters, transactionMeters: this.#metrics.transactions },
+        ...{ authorizer, contact, meters, transactionMeters: this.#metrics.transactions },
       },
       this.#closers,
     );
@@ -584,7 +585,7 @@ export class Broker implements RunningBroker {
       logLevels: this.#logLevels,
       audit: this.#loggers.audit,
       store,
-      authorizer: createBrokerAuthorizer(config, store),
+      authorizer,
       delegationTokens: this.#delegationTokens,
       elections,
       lostBrokers,

@@ -25,6 +25,7 @@ import type { TransactionMeters } from '../metrics/index.ts';
 export interface CoordinatorParts extends BrokerPorts {
   readonly store: MetadataStore;
   readonly partitions: PartitionManager;
+  readonly authorizer: BrokerServices['authorizer'];
   readonly contact: ControllerContact;
   readonly peers: PeerRpc;
   readonly producerIds: ProducerIdAllocator;

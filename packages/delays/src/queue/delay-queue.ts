@@ -11,7 +11,7 @@ import {
   type WaitingRecord,
   waitingRecord,
 } from '../records/stored-records.ts';
-import { Schedules } from '../schedules/schedules.ts';
+import { Schedules, type SchedulesDependencies } from '../schedules/schedules.ts';
 import type { DueRecord } from './due-times.ts';
 import { type FindNextOptions, findNext, type WaitingInLog } from './find-next.ts';
 import { Outbox, type OutboxDependencies } from './outbox.ts';
@@ -47,7 +47,9 @@ export interface Collected {
 }
 
 /** Dependencies of a {@link DelayQueue}. */
-export interface DelayQueueDependencies extends Omit<OutboxDependencies, 'log' | 'signal'> {
+export interface DelayQueueDependencies
+  extends Omit<OutboxDependencies, 'log' | 'signal'>,
+    Pick<SchedulesDependencies, 'mayWrite'> {
   readonly log: QueueLog;
   readonly clock: Clock;
   readonly logger: Logger;

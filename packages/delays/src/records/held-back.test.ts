@@ -30,3 +30,12 @@ it.each([1, 2, 3, 64, 65, 8192, 8193, 3_000_000])(
     expect(batch.length).toBeLessThan(300);
   },
 );
+
+it('does not take a producer’s record with the bytes of a control record for one', () => {
+  const content = { topicId: zeroUuid, othersCount: 0, receivedMs: 1, batch: encodeRecordBatch([{ value: 'a' }]) };
+  const control = encodeHeldBack(content, { count: 1 });
+  const copies = Array.from(decodeRecords(control), ({ key, value }) => ({ key, value }));
+  expect(decodeHeldBack(encodeRecordBatch(copies, { isControl: true }))).toBeDefined();
+  expect(decodeHeldBack(encodeRecordBatch(copies))).toBeUndefined();
+  expect(decodeHeldBack(encodeRecordBatch([{ value: control }]))).toBeUndefined();
+});

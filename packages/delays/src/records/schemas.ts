@@ -109,6 +109,11 @@ export const scheduleValue = {
     isPaused: { type: 'boolean', versions: '0+' },
     /** The next time, in milliseconds since 1970. */
     nextMs: { type: 'int64', versions: '0+' },
+    /**
+     * The client whose Write permission the schedule uses; empty if it was stored without authorization. A tagged field, so that
+     * brokers without owners read the record.
+     */
+    owner: { type: 'string', versions: '0+', tag: 0, tagged: '0+', default: '' },
   },
 } as const;
 

@@ -30,15 +30,20 @@ const fields: readonly Field[] = [
   { name: 'day of the week', min: 0, max: 7, names: weekdays },
 ];
 
-const shortForms: Readonly<Record<string, string>> = {
-  '@hourly': '0 * * * *',
-  '@daily': '0 0 * * *',
-  '@midnight': '0 0 * * *',
-  '@weekly': '0 0 * * 0',
-  '@monthly': '0 0 1 * *',
-  '@yearly': '0 0 1 1 *',
-  '@annually': '0 0 1 1 *',
-};
+const shortForms: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    '@hourly': '0 * * * *',
+    '@daily': '0 0 * * *',
+    '@midnight': '0 0 * * *',
+    '@weekly': '0 0 * * 0',
+    '@monthly': '0 0 1 * *',
+    '@yearly': '0 0 1 1 *',
+    '@annually': '0 0 1 1 *',
+  }),
+);
+
+/** The only names of three letters in the tz database. */
+const threeLetterZones = ['CET', 'EET', 'EST', 'GMT', 'HST', 'MET', 'MST', 'PRC', 'ROC', 'ROK', 'UCT', 'UTC', 'WET'];
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -56,7 +61,7 @@ const maxDays = 9 * 366;
  * @throws CronError for an invalid expression or time zone, and for one that never comes true
  */
 export function parseCron(expression: string, timeZone: string): CronTimes {
-  const texts = (shortForms[expression.trim().toLowerCase()] ?? expression).trim().split(/\s+/);
+  const texts = (shortForms.get(expression.trim().toLowerCase()) ?? expression).trim().split(/\s+/);
   if (texts.length !== fields.length) {
     const message = `${JSON.stringify(expression)} has ${texts.length} fields; a cron expression has ${fields.length}: minute, hour, day of the month, month, day of the week`;
     throw new CronError(message);
@@ -78,6 +83,18 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
   if (cron.next(Date.UTC(2024, 0, 1)) === undefined)
     throw new CronError(`${JSON.stringify(expression)} never comes true: no such month has such a day`);
   return cron;
+}
+
+/**
+ * Refuses the abbreviations that ICU accepts beside the tz database, where `BST` is Bangladesh and `AST` Alaska. Only new schedules are
+ * checked: stored ones keep their times.
+ *
+ * @throws CronError
+ */
+export function checkTimeZone(timeZone: string): void {
+  if (!/^[a-z]{3}$/i.test(timeZone) || threeLetterZones.includes(timeZone.toUpperCase())) return;
+  const reason = 'abbreviations are ambiguous; use a name such as Europe/London, or UTC';
+  throw new CronError(`${JSON.stringify(timeZone)} is not a time zone of the tz database: ${reason}`);
 }
 
 function readZone(timeZone: string): Zone {

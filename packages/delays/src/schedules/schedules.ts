@@ -49,6 +49,8 @@ export interface SchedulesDependencies {
   onWaiting(record: { readonly offset: number; readonly dueMs: number }): void;
   /** The number of partitions of a topic; undefined if it was deleted. */
   partitionCount(topicId: string): Promise<number | undefined>;
+  /** Whether a client may write to a topic. False only if the newest metadata has the topic and denies it. */
+  mayWrite(client: string, topicId: string): Promise<boolean>;
 }
 
 interface Running {
@@ -68,6 +70,8 @@ interface Firing {
 /**
  * The schedules in one partition of the internal topic. Each time of a schedule is stored together with its record, so there is one
  * record for each, whichever broker continues.
+ *
+ * Changes are authorized here again: the schedule may have moved to another topic since the client's broker checked.
  */
 export class Schedules {
   readonly #dependencies: SchedulesDependencies;
@@ -90,36 +94,40 @@ export class Schedules {
     return Array.from(this.#running, ([name, { schedule }]) => ({ name, schedule }));
   }
 
-  /** Adds a schedule. */
+  /** Adds a schedule for its owner. */
   create(name: string, schedule: StoredSchedule, replaces: boolean): Promise<ScheduleChange> {
     return this.#changes.run(async () => {
-      const topicId = replaces ? undefined : this.#running.get(name)?.schedule.topicId;
-      if (topicId !== undefined && (await this.#dependencies.partitionCount(topicId)) !== undefined)
-        return refused('INVALID_REQUEST', `there is a schedule ${name} already; replace it, or choose another name`);
+      const { partitionCount, mayWrite } = this.#dependencies;
+      const topicId = this.#running.get(name)?.schedule.topicId;
+      if (topicId !== undefined && (await partitionCount(topicId)) !== undefined) {
+        if (!replaces)
+          return refused('INVALID_REQUEST', `there is a schedule ${name} already; replace it, or choose another name`);
+        if (!(await mayWrite(schedule.owner, topicId))) return refused('TOPIC_AUTHORIZATION_FAILED', null);
+      }
       return this.#replace(name, schedule);
     });
   }
 
-  delete(name: string): Promise<ScheduleChange> {
-    return this.#change(name, async ({ schedule }) => {
+  delete(name: string, client: string): Promise<ScheduleChange> {
+    return this.#change(name, client, async ({ schedule }) => {
       await this.#remove(name);
       return { error: 'NONE', message: null, schedule };
     });
   }
 
-  /** Pauses a schedule, or lets it continue. */
-  pause(name: string, isPaused: boolean): Promise<ScheduleChange> {
-    return this.#change(name, ({ schedule, times }) => {
+  /** Pauses or resumes a schedule. The client that resumes it becomes its owner. */
+  pause(name: string, client: string, isPaused: boolean): Promise<ScheduleChange> {
+    return this.#change(name, client, ({ schedule, times }) => {
       const nowMs = this.#dependencies.clock.wallTimeMs();
       const isBehind = !isPaused && !schedule.sendsMissed && schedule.nextMs <= nowMs;
       const nextMs = isBehind ? (times.next(nowMs) ?? schedule.nextMs) : schedule.nextMs;
-      return this.#replace(name, { ...schedule, isPaused, nextMs });
+      return this.#replace(name, { ...schedule, isPaused, nextMs, owner: isPaused ? schedule.owner : client });
     });
   }
 
   /** Sends the record of a schedule now, besides those at its times. */
-  run(name: string): Promise<ScheduleChange> {
-    return this.#change(name, async ({ schedule }) => {
+  run(name: string, client: string): Promise<ScheduleChange> {
+    return this.#change(name, client, async ({ schedule }) => {
       await this.#store(await this.#fire(name, schedule, [this.#dependencies.clock.wallTimeMs()], schedule));
       return { error: 'NONE', message: null, schedule };
     });
@@ -136,10 +144,16 @@ export class Schedules {
     this.#timer?.cancel();
   }
 
-  #change(name: string, change: (running: Running) => Promise<ScheduleChange>): Promise<ScheduleChange> {
-    return this.#changes.run(() => {
+  #change(
+    name: string,
+    client: string,
+    change: (running: Running) => Promise<ScheduleChange>,
+  ): Promise<ScheduleChange> {
+    return this.#changes.run(async () => {
       const running = this.#running.get(name);
-      return running === undefined ? refused('RESOURCE_NOT_FOUND', `there is no schedule ${name}`) : change(running);
+      if (running === undefined) return refused('RESOURCE_NOT_FOUND', `there is no schedule ${name}`);
+      const isAllowed = await this.#dependencies.mayWrite(client, running.schedule.topicId);
+      return isAllowed ? change(running) : refused('TOPIC_AUTHORIZATION_FAILED', null);
     });
   }
 
@@ -203,7 +217,13 @@ export class Schedules {
   }
 
   async #fireTimes(name: string, { schedule, times }: Running): Promise<readonly Firing[]> {
-    const nowMs = this.#dependencies.clock.wallTimeMs();
+    const { clock, logger, mayWrite } = this.#dependencies;
+    if (!(await mayWrite(schedule.owner, schedule.topicId))) {
+      const message = 'paused a schedule, because its owner has no Write permission on its topic';
+      logger.warn({ schedule: name, owner: schedule.owner }, message);
+      return [{ name, due: [], records: [], next: { ...schedule, isPaused: true } }];
+    }
+    const nowMs = clock.wallTimeMs();
     const due: number[] = [];
     const most = Math.min(maxTimesAtOnce, Math.max(1, Math.floor(maxBytesAtOnce / schedule.batch.length)));
     const fromMs = schedule.sendsMissed ? 0 : nowMs - missedAfterMs;
@@ -260,7 +280,7 @@ export class Schedules {
   }
 }
 
-async function refused(error: ErrorName, message: string): Promise<ScheduleChange> {
+function refused(error: ErrorName, message: string | null): ScheduleChange {
   return { error, message };
 }
 

@@ -122,7 +122,7 @@ export const apiRights: ReadonlyMap<Api, RightsOfApi> = new Map<Api, RightsOfApi
   [manageBrokers, ['describe cluster', 'alter cluster']],
   [manageDelayedRecords, ['read topic', 'write topic', 'delete topic']],
   [manageMirrors, ['describe cluster', 'alter cluster']],
-  [manageSchedules, ['write topic', 'describe topic']],
+  [manageSchedules, ['write topic', 'describe topic', 'read topic']],
 ]);
 
 /** Fails for an API without a line above, so that a broker with such a handler does not start. */

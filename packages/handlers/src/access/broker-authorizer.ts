@@ -1,16 +1,28 @@
+import { delaysTopicName } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
-import { type Authorizer, createAuthorizer, openAuthorizer } from '@streambus/security';
+import { type Authorizer, clusterResource, createAuthorizer, openAuthorizer } from '@streambus/security';
 import { type BrokerConfig, hasAuthorizer, superUsersOf } from '@streambus/settings';
 import type { BrokerServices } from '../services/services.ts';
 
 /** Creates the authorizer that the settings ask for. It follows the access rules in the metadata. */
 export function createBrokerAuthorizer(config: BrokerConfig, store: Pick<MetadataStore, 'state'>): Authorizer {
   if (!hasAuthorizer(config)) return openAuthorizer;
-  return createAuthorizer({
-    rules: () => store.state.accessRules,
-    superUsers: superUsersOf(config),
-    allowsWithoutRule: config.allowEveryoneIfNoAclFound,
-  });
+  const create = (allowsWithoutRule: boolean): Authorizer =>
+    createAuthorizer({ rules: () => store.state.accessRules, superUsers: superUsersOf(config), allowsWithoutRule });
+  const authorizer = create(config.allowEveryoneIfNoAclFound);
+  /** Knows only permissions that were granted explicitly. */
+  let strict = config.allowEveryoneIfNoAclFound ? undefined : authorizer;
+  return {
+    isEnabled: true,
+    allows(client, operation, resourceType, name) {
+      if (!authorizer.allows(client, operation, resourceType, name)) return false;
+      if (operation !== 'read' || resourceType !== 'topic' || name !== delaysTopicName) return true;
+      // This topic holds records of all other topics, so neither a wildcard nor a missing ACL may open it.
+      strict ??= create(false);
+      return strict.allows(client, 'clusterAction', 'cluster', clusterResource);
+    },
+    allowsAny: (client, operation, resourceType) => authorizer.allowsAny(client, operation, resourceType),
+  };
 }
 
 /** Tells the operator of a cluster in which no client has any right, not even that to add rules. */

@@ -1,0 +1,57 @@
+import { manageSchedules, type ScheduleAction, scheduleActions } from '@streambus/broker-api';
+import { apis, delaysTopicName, errorCodes } from '@streambus/kafka';
+import { describe, expect, it } from 'vitest';
+import { patience } from '../patience.ts';
+import { createTopic, useBroker } from './test-broker.ts';
+
+const [topicType, clusterType] = [2, 4];
+const operations = { all: 2, read: 3, clusterAction: 9 };
+const permissions = { deny: 2, allow: 3 };
+
+describe('delayed records and schedules on a broker where resources without ACLs are open', () => {
+  const test = useBroker({
+    config: { 'authorizer.class.name': 'StandardAuthorizer', 'allow.everyone.if.no.acl.found': true },
+  });
+
+  async function addAcl(resourceType: number, resourceName: string, permissionType: number, operation: number) {
+    const acl = { resourceType, resourceName, resourcePatternType: 3, principal: 'User:*', host: '*' };
+    const { results } = await test.client.call(apis.createAcls, 2, {
+      creations: [{ ...acl, operation, permissionType }],
+    });
+    expect(results).toMatchObject([{ errorCode: 0 }]);
+  }
+
+  function ask(action: ScheduleAction, name: string) {
+    const record = { key: Buffer.from('eve'), value: Buffer.from('815') };
+    const request = { action: scheduleActions.indexOf(action), name, topic: name, cron: '@yearly', ...record };
+    return test.client.call(manageSchedules, 0, request);
+  }
+
+  async function createSchedule(name: string): Promise<void> {
+    await createTopic(test.client, name);
+    await expect.poll(() => ask('replace', name), patience).toMatchObject({ errorCode: 0 });
+  }
+
+  it('shows the key and value of a schedule only with Read on its topic', async () => {
+    await createSchedule('payroll');
+    await addAcl(topicType, 'payroll', permissions.allow, operations.all);
+    expect((await ask('list', 'payroll')).schedules[0]?.value).toHaveLength(3);
+    await addAcl(topicType, 'payroll', permissions.deny, operations.read);
+    for (const action of ['list', 'pause', 'resume', 'run', 'delete'] as const)
+      expect(await ask(action, 'payroll'), action).toMatchObject({ schedules: [{ key: null, value: null }] });
+  });
+
+  it('serves the internal topic only with an ACL for ClusterAction', async () => {
+    await createSchedule('bonus');
+    const fetchError = async (): Promise<number | undefined> => {
+      const topics = [{ topic: delaysTopicName, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }] }];
+      const { responses } = await test.client.call(apis.fetch, 12, { maxWaitMs: 0, minBytes: 0, topics });
+      return responses[0]?.partitions[0]?.errorCode;
+    };
+    expect(await fetchError()).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    await addAcl(topicType, '*', permissions.allow, operations.all);
+    expect(await fetchError()).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    await addAcl(clusterType, 'kafka-cluster', permissions.allow, operations.clusterAction);
+    await expect.poll(fetchError, patience).toBe(0);
+  });
+});

@@ -1,0 +1,71 @@
+import { scheduleActions } from '@streambus/broker-api';
+import { describe, expect, it } from 'vitest';
+import { batchOf, createWorld } from './world.ts';
+
+const minuteMs = 60_000;
+const signal = new AbortController().signal;
+
+/** A delayed record and a schedule of alice, each due once within ten minutes. */
+async function createBusyWorld() {
+  const world = await createWorld(1);
+  const { clock, delays } = world;
+  await clock.advance(100);
+  const delayed = { value: 'delayed', headers: { 'streambus.delay-ms': String(5 * minuteMs) } };
+  await clock.until(world.produce(batchOf([delayed], clock.wallTimeMs(), 0)));
+  const ask = (action: 'create' | 'list') => {
+    const request = {
+      action: scheduleActions.indexOf(action),
+      name: 'report',
+      topic: 'jobs',
+      partition: -1,
+      cron: '*/10 * * * *',
+      timeZone: 'UTC',
+      key: null,
+      value: Buffer.from('scheduled'),
+      sendsMissed: true,
+    };
+    return clock.until(delays.schedules.answer(request, signal, 'alice'));
+  };
+  await ask('create');
+  const finish = async (): Promise<readonly string[]> => {
+    await clock.advance(10 * minuteMs);
+    const records = await clock.until(world.read());
+    await clock.until(world.close());
+    return records.map(({ value }) => value).toSorted();
+  };
+  return { world, ask, finish };
+}
+
+describe('metadata that lags behind', () => {
+  it('removes nothing when deleted topics are swept', async () => {
+    const { world, finish } = await createBusyWorld();
+    world.lag({ lacksTopic: true });
+    world.delays.queues.forgetDeleted();
+    expect(await finish()).toEqual(['delayed', 'scheduled']);
+  });
+
+  it('removes nothing that is due', async () => {
+    const { world, finish } = await createBusyWorld();
+    world.lag({ lacksTopic: true });
+    expect(await finish()).toEqual(['delayed', 'scheduled']);
+  });
+
+  it('pauses no schedule', async () => {
+    const { world, finish } = await createBusyWorld();
+    world.lag({ denies: 'alice' });
+    expect(await finish()).toEqual(['delayed', 'scheduled']);
+  });
+
+  it('lists no schedule without the topic on which it is authorized', async () => {
+    const { world, ask, finish } = await createBusyWorld();
+    world.lag({ lacksTopic: true });
+    expect(await ask('list')).toMatchObject({ schedules: [{ topic: 'jobs' }] });
+    await finish();
+  });
+});
+
+it('delivers nothing of a deleted topic to a new one with its name', async () => {
+  const { world, finish } = await createBusyWorld();
+  world.recreateTopic('99999999-2222-4333-8444-555555555555');
+  expect(await finish()).toEqual([]);
+});
