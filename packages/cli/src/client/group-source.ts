@@ -10,6 +10,7 @@ export interface GroupSourceOptions {
   readonly group: string;
   /** 1 to read committed records only. */
   readonly isolationLevel: number;
+  readonly checkCrcs: boolean;
   /** The start position of a group without committed offsets. */
   readonly fromBeginning: boolean;
   /** Ends at the offsets that the assigned partitions had at the start. */
@@ -41,6 +42,7 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
   const consumer = new GroupConsumer(cluster, describe(topic), {
     // A command that joins a group for a moment does not change the protocol of the others.
     isClassic: true,
+    checkCrcs: options.checkCrcs,
     ...{ group, from: fromBeginning ? 'beginning' : 'end', uncommitted: isolationLevel === 0, rebalanceTimeoutMs },
     onMissing: ({ partition, from, to }) =>
       notice(`${topic}-${partition} continues behind offset ${to - 1}: records from offset ${from} on are gone`),

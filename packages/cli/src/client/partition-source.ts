@@ -14,6 +14,7 @@ import type { StartPosition } from './start-position.ts';
 /** Options of {@link createPartitionSource}. */
 export interface PartitionSourceOptions extends StartParts {
   readonly from: StartPosition;
+  readonly checkCrcs: boolean;
   /** Ends at the offsets that the partitions had at the start. */
   readonly exitOnEnd: boolean;
   readonly stop: AbortSignal;
@@ -29,10 +30,10 @@ const lookEveryMs = 1000;
 
 /** Reads partitions without a consumer group, so that nothing is stored in the cluster. */
 export async function createPartitionSource(options: PartitionSourceOptions): Promise<RecordSource> {
-  const { cluster, topic, from, exitOnEnd, stop, isolationLevel } = options;
+  const { cluster, topic, from, exitOnEnd, stop, isolationLevel, checkCrcs } = options;
   const { Fetcher: Reader } = await import('@streambus/client/tools');
   const starts = await findStarts(options, from);
-  const fetcher = new Reader(cluster, { maxAheadBytes, isCommittedOnly: isolationLevel === 1, rack: '' });
+  const fetcher = new Reader(cluster, { maxAheadBytes, isCommittedOnly: isolationLevel === 1, checkCrcs, rack: '' });
   const open = new Map<PartitionFetch, StartOffset>();
   for (const start of starts) {
     const { partition, end } = start;

@@ -64,6 +64,7 @@ interface ConsumeOptions extends TextOptions, TopicOption, ConnectionOptions {
   readonly timeoutMs?: number;
   readonly exitOnEnd?: true;
   readonly isolationLevel: keyof typeof isolationLevels;
+  readonly checkCrcs: boolean;
   readonly json?: true;
   readonly jsonValues?: true;
   readonly filter?: RecordFilter;
@@ -97,7 +98,8 @@ export function define(command: Command, context: CliContext): void {
       new Option('--isolation-level <LEVEL>', 'whether records of open and aborted transactions are printed')
         .choices(Object.keys(isolationLevels))
         .default('read_committed'),
-    );
+    )
+    .option('--no-check-crcs', 'print the records of batches with a wrong checksum instead of failing');
   addWriterOptions(command);
   command
     .option('--filter <EXPRESSION>', 'print the records that match, such as "value.total > 100"', filterOption)
@@ -220,14 +222,14 @@ async function openSource(
   stop: AbortSignal,
 ): Promise<RecordSource> {
   const reached = await requireBroker(connection, `cannot consume ${topic}`);
-  const { group, partition, from } = options;
+  const { group, partition, from, checkCrcs } = options;
   const isolationLevel = isolationLevels[options.isolationLevel];
   const exitOnEnd = options.exitOnEnd === true;
   const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
   const cluster = await openCluster(reached, { patienceMs });
   try {
     await findTopic(cluster, topic, { partition });
-    const common = { cluster, topic, isolationLevel, exitOnEnd, stop, notice };
+    const common = { cluster, topic, isolationLevel, checkCrcs, exitOnEnd, stop, notice };
     return group === undefined
       ? await createPartitionSource({ ...common, partition, from, findLast: lastRecordsOf(topic, reached) })
       : await createGroupSource({ ...common, group, fromBeginning: from.kind === 'beginning' });

@@ -15,6 +15,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `CLIENT_TOO_LARGE`: a record is larger than the topic allows, or than this client sends.
  * - `CLIENT_BUFFER_FULL`: the records that wait to be sent have reached `maxBufferedBytes`. The record was not taken.
  * - `CLIENT_RECORDS_MISSING`: records that should have been read do not exist any more.
+ * - `CLIENT_CORRUPT`: a fetched batch has a wrong checksum. The records before it were delivered.
  * - `CLIENT_TIMEOUT`: the time that the application allows has passed. `outcome` says whether the request may have taken effect.
  * - `CLIENT_FENCED`: a newer producer uses the same transactional id, or a newer member the same instance id.
  * - `CLIENT_ABORTED`: the transaction was aborted.
@@ -33,6 +34,7 @@ export const clientErrorCodes = [
   'CLIENT_TOO_LARGE',
   'CLIENT_BUFFER_FULL',
   'CLIENT_RECORDS_MISSING',
+  'CLIENT_CORRUPT',
   'CLIENT_TIMEOUT',
   'CLIENT_FENCED',
   'CLIENT_ABORTED',

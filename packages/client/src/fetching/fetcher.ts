@@ -17,6 +17,8 @@ export interface FetcherOptions {
   readonly maxAheadBytes: number;
   /** Leaves out records of transactions that are open or aborted. */
   readonly isCommittedOnly: boolean;
+  /** Verifies the checksum of each batch. Default true. */
+  readonly checkCrcs?: boolean | undefined;
   /** Where this program runs, to read from the closest replica. */
   readonly rack: string;
 }
@@ -35,9 +37,9 @@ export class Fetcher {
   readonly #refreshBackoff: Backoff;
   #isClosed = false;
 
-  constructor(link: ClusterLink, { maxAheadBytes, isCommittedOnly, rack }: FetcherOptions) {
+  constructor(link: ClusterLink, { maxAheadBytes, isCommittedOnly, checkCrcs, rack }: FetcherOptions) {
     this.#link = link;
-    this.#core = new FetchCore(link.view, link.ports.random, { maxAheadBytes, isCommittedOnly });
+    this.#core = new FetchCore(link.view, link.ports.random, { maxAheadBytes, isCommittedOnly, checkCrcs });
     this.#lane = link.openLane('fetch');
     this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
     this.#parts = { link, lane: this.#lane, isolationLevel: isCommittedOnly ? 1 : 0, rackId: rack };

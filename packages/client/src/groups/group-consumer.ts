@@ -71,6 +71,7 @@ export class GroupConsumer implements PartitionOwner {
     this.#fetcher = new Fetcher(link, {
       maxAheadBytes: options.maxAheadBytes ?? defaultAheadBytes,
       isCommittedOnly: options.uncommitted !== true,
+      checkCrcs: options.checkCrcs,
       rack: options.rack ?? '',
     });
     this.#reader = new RecordReader({

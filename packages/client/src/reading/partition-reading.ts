@@ -34,6 +34,7 @@ export class PartitionReading implements RecordSource {
     this.#fetcher = new Fetcher(link, {
       maxAheadBytes: options.maxAheadBytes ?? defaultAheadBytes,
       isCommittedOnly: options.uncommitted !== true,
+      checkCrcs: options.checkCrcs,
       rack: options.rack ?? '',
     });
     this.#reader = new RecordReader({

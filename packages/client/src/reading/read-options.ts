@@ -20,6 +20,8 @@ export interface ReadLimits {
   readonly onMissing?: (missing: MissingPart) => void;
   /** Also read records of transactions that are not committed yet, or aborted. Default false. */
   readonly uncommitted?: boolean;
+  /** Verifies the checksum of each batch, and fails with `CLIENT_CORRUPT` at a wrong one. Default true. */
+  readonly checkCrcs?: boolean;
   /** The size of all records that are fetched ahead of the application, in bytes. Default 64 MiB. */
   readonly maxAheadBytes?: number;
   /** Where this program runs (`broker.rack`), to read from the closest replica. Default: read from leaders. */
@@ -54,6 +56,7 @@ const isOffsets = (value: object): boolean =>
 export const limitRules: { readonly [Name in keyof ReadLimits]-?: OptionRule } = {
   onMissing: { allowed: 'a function', isAllowed: (value) => typeof value === 'function' },
   uncommitted: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
+  checkCrcs: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
   maxAheadBytes: {
     allowed: 'a number of bytes from 1024',
     isAllowed: (value) => isCount(value) && Number(value) >= 1024,

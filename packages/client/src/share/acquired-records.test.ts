@@ -1,4 +1,4 @@
-import { createCompression, encodeRecordBatch, recordSection, retainRecords } from '@streambus/kafka';
+import { batchPlaces, createCompression, encodeRecordBatch, recordSection, retainRecords } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { type AcquiredRange, readAcquiredRecords } from './acquired-records.ts';
 
@@ -14,13 +14,19 @@ async function makeRecords(): Promise<Uint8Array> {
   return Buffer.concat([first, marker, encodeRecordBatch(values('8', '9'), { baseOffset: 8, codec })]);
 }
 
-async function read(bytes: Uint8Array, ranges: readonly AcquiredRange[]): Promise<readonly string[]> {
+async function read(bytes: Uint8Array, ranges: readonly AcquiredRange[], checkCrcs = true): Promise<readonly string[]> {
   const found: string[] = [];
-  await readAcquiredRecords(bytes, ranges, createCompression(), {
-    onRecord: ({ offset, value }, count) => found.push(`${offset}=${Buffer.from(value ?? [])} x${count}`),
-    onGap: ({ firstOffset, lastOffset }) => found.push(`gap ${firstOffset}-${lastOffset}`),
-    onMissing: ({ firstOffset, lastOffset }) => found.push(`missing ${firstOffset}-${lastOffset}`),
-  });
+  await readAcquiredRecords(
+    bytes,
+    ranges,
+    { compression: createCompression(), checkCrcs },
+    {
+      onCorrupt: (offset) => found.push(`corrupt ${offset}`),
+      onRecord: ({ offset, value }, count) => found.push(`${offset}=${Buffer.from(value ?? [])} x${count}`),
+      onGap: ({ firstOffset, lastOffset }) => found.push(`gap ${firstOffset}-${lastOffset}`),
+      onMissing: ({ firstOffset, lastOffset }) => found.push(`missing ${firstOffset}-${lastOffset}`),
+    },
+  );
   return found;
 }
 
@@ -46,4 +52,24 @@ it('does not take records for compacted that the response does not contain', asy
     'missing 10-12',
   ]);
   expect(await read(new Uint8Array(), [{ firstOffset: 3, lastOffset: 4, deliveryCount: 1 }])).toEqual(['missing 3-4']);
+});
+
+it('neither delivers nor acknowledges the offsets of a corrupt batch', async () => {
+  const batchAt = (baseOffset: number) =>
+    Buffer.from(encodeRecordBatch([{ value: 'a' }, { value: 'b' }], { baseOffset }));
+  const all = [{ firstOffset: 0, lastOffset: 5, deliveryCount: 1 }];
+  const corrupt = batchAt(2);
+  corrupt.writeInt32BE(1000, batchPlaces.lastOffsetDelta);
+  expect(await read(Buffer.concat([batchAt(0), corrupt, batchAt(4)]), all)).toEqual([
+    '0=a x1',
+    '1=b x1',
+    'corrupt 2',
+    '4=a x1',
+    '5=b x1',
+  ]);
+  expect(await read(Buffer.concat([batchAt(0), corrupt]), all)).toEqual(['0=a x1', '1=b x1', 'corrupt 2']);
+  expect(await read(corrupt, [{ firstOffset: 2, lastOffset: 3, deliveryCount: 1 }], false)).toEqual([
+    '2=a x1',
+    '3=b x1',
+  ]);
 });

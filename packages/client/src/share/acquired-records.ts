@@ -1,8 +1,11 @@
 import {
+  batchBaseOffset,
   batchCompression,
+  batchCrc,
   batchIsControl,
   batchLastOffset,
   type Compression,
+  computeBatchCrc,
   decodeRecords,
   type KafkaRecord,
   nextBatch,
@@ -26,23 +29,36 @@ export interface AcquiredHandlers {
   onGap(gap: OffsetRange): void;
   /** Offsets behind the last received batch. */
   onMissing(missing: OffsetRange): void;
+  /**
+   * A batch has a wrong checksum. Its offsets reach no other handler: they stay locked, so that the broker delivers them
+   * again after the lock timeout instead of using up their delivery attempts at once.
+   */
+  onCorrupt(baseOffset: number): void;
 }
 
 /**
  * Finds the acquired records among those of a response, which contains whole batches.
  *
  * @param ranges - with ascending offsets
- * @throws KafkaError for a corrupt batch
+ * @throws KafkaError for a malformed batch
  */
 export async function readAcquiredRecords(
   bytes: Uint8Array,
   ranges: readonly AcquiredRange[],
-  compression: Compression,
+  { compression, checkCrcs = true }: { readonly compression: Compression; readonly checkCrcs?: boolean | undefined },
   handlers: AcquiredHandlers,
 ): Promise<void> {
   const walk = new RangeWalk(ranges);
   let coveredOffset = -1;
-  for (let place = 0; place < bytes.length; place = nextBatch(bytes, place)) {
+  for (let place = 0, next = 0; place < bytes.length; place = next) {
+    next = nextBatch(bytes, place);
+    if (checkCrcs && computeBatchCrc(bytes, place) !== batchCrc(bytes, place)) {
+      handlers.onCorrupt(batchBaseOffset(bytes, place));
+      walk.skipTo(coveredOffset + 1, handlers.onGap);
+      // Its own last offset may be the corrupt part.
+      walk.skipTo(next < bytes.length ? batchBaseOffset(bytes, next) : Number.MAX_SAFE_INTEGER, () => {});
+      continue;
+    }
     coveredOffset = batchLastOffset(bytes, place);
     if (batchIsControl(bytes, place)) continue;
     const type = batchCompression(bytes, place) ?? 'none';

@@ -1,4 +1,5 @@
 import type { Clock } from '@streambus/runtime';
+import { ClientError } from '../errors/client-error.ts';
 import { acknowledgeTypes } from './acknowledgements.ts';
 import type { Delivery } from './delivery.ts';
 import { ShareError, type ShareErrorCode } from './share-error.ts';
@@ -44,7 +45,8 @@ export class ErrorReports {
     const problem = this.#problems.get(error.message) ?? { sinceMs: nowMs, lastMs: nowMs, isReported: false };
     this.#problems.set(error.message, problem);
     problem.lastMs = nowMs;
-    if (problem.isReported || (this.#wasReached && nowMs - problem.sinceMs < patienceMs)) return;
+    const isCorrupt = error.cause instanceof ClientError && error.cause.code === 'CLIENT_CORRUPT';
+    if (problem.isReported || (this.#wasReached && !isCorrupt && nowMs - problem.sinceMs < patienceMs)) return;
     problem.isReported = true;
     this.#report(error);
   }

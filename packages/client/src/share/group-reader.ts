@@ -17,6 +17,7 @@ export interface GroupReaderOptions {
   readonly groupId: string;
   readonly topics: readonly string[];
   readonly fromBeginning: boolean;
+  readonly checkCrcs: boolean | undefined;
   readonly store: RecordStore;
   readonly reports: ErrorReports;
   /** Records that a worker has are no longer locked. */
@@ -201,8 +202,9 @@ export class GroupReader implements RecordTaker {
   }
 
   #open(address: SocketAddress): LeaderLink {
-    const { groupId, onFatal } = this.#options;
+    const { groupId, checkCrcs, onFatal } = this.#options;
     return new LeaderLink({
+      checkCrcs,
       groupId,
       memberId: this.#memberId,
       address,

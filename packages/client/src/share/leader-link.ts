@@ -12,6 +12,7 @@ export interface LeaderLinkOptions {
   readonly address: SocketAddress;
   readonly link: ShareLink;
   readonly compression: Compression;
+  readonly checkCrcs: boolean | undefined;
   readonly taker: RecordTaker;
   /** The connection is closed, and no partition needs another one. */
   onIdle(): void;

@@ -82,6 +82,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
       groupId: options.groupId,
       topics: options.topics,
       fromBeginning: options.fromBeginning ?? false,
+      checkCrcs: options.checkCrcs,
       store: this.#store,
       reports: this.#reports,
       onLost: (records, error) => this.#lose(records, error),

@@ -13,7 +13,7 @@ import type { ShareRecord } from './share-record.ts';
  * - `SHARE_UNCONFIRMED`: the connection closed before an acknowledgement was confirmed, so the records may be delivered again.
  * - `SHARE_UNREACHABLE`: no broker, or not the one that is needed, can be reached. The consumer continues to try.
  * - `SHARE_TOPIC_MISSING`: a topic does not exist. The consumer reads it as soon as it does.
- * - `SHARE_BROKER_FAILED`: a broker reports an internal error, such as a failing disk. The consumer continues to try.
+ * - `SHARE_BROKER_FAILED`: a broker reports an internal error, such as a failing disk, or sends a corrupt batch. The consumer continues to try.
  * - `SHARE_ACCESS_DENIED`: the login was refused, or the user lacks a right. The consumer has stopped.
  * - `SHARE_UNSUPPORTED`: the cluster has no share groups. The consumer has stopped.
  * - `SHARE_GROUP_REFUSED`: the group id belongs to a group of another type, or the group is full. The consumer has stopped.

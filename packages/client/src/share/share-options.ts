@@ -29,6 +29,8 @@ export interface ShareConsumerOptions {
    * minutes. Default 1000; 0 delivers it again at once.
    */
   readonly retryDelayMs?: number;
+  /** Verifies the checksum of each batch. The records of a corrupt one are not delivered, and `onError` is told. Default true. */
+  readonly checkCrcs?: boolean;
   /**
    * Receives what the consumer cannot throw: errors of handlers, and problems with brokers while it continues to try. Default: they are
    * emitted as warnings of the process, which Node.js prints.
@@ -48,6 +50,7 @@ const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
     isAllowed: (value) => Array.isArray(value) && value.length > 0 && value.every(isText),
   },
   fromBeginning: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
+  checkCrcs: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
   retryDelayMs: {
     allowed: 'a number of milliseconds, 0 or more',
     isAllowed: (value) => typeof value === 'number' && value >= 0 && Number.isFinite(value),

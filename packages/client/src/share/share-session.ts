@@ -1,6 +1,7 @@
 import { apis, type Compression, type ShareFetchResponse } from '@streambus/kafka';
 import { Backoff, type Clock, delay, type Random, toError } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
+import { corruptBatchError } from '../errors/corrupt-batch.ts';
 import { AcknowledgementSender } from './acknowledgement-sender.ts';
 import { type AcknowledgeType, acknowledgeTypes } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
@@ -36,6 +37,7 @@ export interface ShareSessionOptions {
   readonly memberId: string;
   readonly connection: BrokerConnection;
   readonly compression: Compression;
+  readonly checkCrcs?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly taker: RecordTaker;
@@ -265,11 +267,15 @@ export class ShareSession implements Acknowledger {
     lockedAtMs: number,
     deliveries: Delivery[],
   ): Promise<void> {
-    await readAcquiredRecords(records ?? new Uint8Array(), acquiredRecords, this.#options.compression, {
+    await readAcquiredRecords(records ?? new Uint8Array(), acquiredRecords, this.#options, {
       onRecord: (record, deliveryCount) =>
         deliveries.push(new Delivery(from, record, { deliveryCount, lockedAtMs, acknowledger: this })),
       onGap: (gap) => this.#sender.add(from, { ...gap, type: acknowledgeTypes.gap }),
       onMissing: (missing) => this.#sender.add(from, { ...missing, type: acknowledgeTypes.release }),
+      onCorrupt: (offset) => {
+        const cause = corruptBatchError(from, offset);
+        this.#options.taker.onFailure(new ShareError('SHARE_BROKER_FAILED', cause.message, { cause }));
+      },
     });
   }
 

@@ -201,7 +201,15 @@ export class SimulatedBrokers {
         const { safeEnd } = found;
         if (fetchOffset > found.end) return { ...nothing, errorCode: errorCodes.OFFSET_OUT_OF_RANGE };
         const records = found.read(fetchOffset);
-        return { ...nothing, errorCode: 0, highWatermark: safeEnd, lastStableOffset: safeEnd, records };
+        const abortedTransactions = found.abortedFrom(fetchOffset);
+        return {
+          partitionIndex,
+          errorCode: 0,
+          highWatermark: safeEnd,
+          lastStableOffset: safeEnd,
+          abortedTransactions,
+          records,
+        };
       }),
     }));
     const hasNews = responses.some(({ partitions }) =>

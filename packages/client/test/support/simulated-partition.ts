@@ -1,4 +1,5 @@
 import {
+  type AbortedTransactionStart,
   batchBaseSequence,
   batchProducerEpoch,
   batchProducerId,
@@ -6,6 +7,7 @@ import {
   decodeRecords,
   errorCodes,
   stampBatch,
+  TransactionTracker,
 } from '@streambus/kafka';
 
 interface Stored {
@@ -54,6 +56,11 @@ export class SimulatedPartition {
       if (sequence < expected) return { errorCode: errorCodes.DUPLICATE_SEQUENCE_NUMBER };
       if (sequence > expected) return { errorCode: errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER };
     }
+    return this.store(records);
+  }
+
+  /** Appends any batch, such as a transaction marker, without checks. */
+  store(records: Uint8Array): Stored {
     const offset = this.end;
     const bytes = Uint8Array.from(records);
     stampBatch(bytes, 0, offset, this.epoch);
@@ -74,6 +81,16 @@ export class SimulatedPartition {
   read(offset: number): Uint8Array {
     const found = this.#batches.filter(({ end }) => end > offset && end <= this.safeEnd).slice(0, 3);
     return Buffer.concat(found.map(({ bytes }) => bytes));
+  }
+
+  /** The aborted transactions from an offset on, in the order of their markers, as Apache Kafka lists them. */
+  abortedFrom(offset: number): AbortedTransactionStart[] {
+    const tracker = new TransactionTracker();
+    return this.#batches.flatMap(({ bytes }) => {
+      const ended = tracker.add(bytes);
+      if (ended?.firstOffset === undefined || ended.committed || ended.markerOffset < offset) return [];
+      return [{ producerId: ended.producerId, firstOffset: ended.firstOffset }];
+    });
   }
 
   /** The end of the last epoch up to this one. */

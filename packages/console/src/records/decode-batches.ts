@@ -4,7 +4,6 @@ import {
   batchBaseSequence,
   batchBaseTimestamp,
   batchCompression,
-  batchIsControl,
   batchIsTransactional,
   batchLastOffset,
   batchMaxTimestamp,
@@ -12,8 +11,8 @@ import {
   batchProducerEpoch,
   batchProducerId,
   batchTimestampType,
+  CommittedFilter,
   createRecordCursor,
-  decodeTransactionMarker,
   headersOf,
   nextBatch,
   type RecordCursor,
@@ -138,21 +137,14 @@ export async function visitRecords(
   const turns = createTurns(clock, maxTurnMs);
   // The leader may have read the batches in this turn.
   await turns.next();
-  const waiting = abortedTransactions.toSorted((one, other) => one.firstOffset - other.firstOffset);
-  const aborted = new Set<number>();
+  const filter = new CommittedFilter(abortedTransactions);
   let position = from;
   for (let at = 0; at < bytes.length && position < to; ) {
     const end = nextBatch(bytes, at);
     const batch = bytes.subarray(at, end);
     at = end;
     const lastOffset = batchLastOffset(batch);
-    for (; waiting[0] !== undefined && waiting[0].firstOffset <= lastOffset; waiting.shift()) {
-      aborted.add(waiting[0].producerId);
-    }
-    const isAborted = batchIsTransactional(batch) && aborted.has(batchProducerId(batch));
-    if (batchIsControl(batch)) {
-      if (decodeTransactionMarker(batch)?.committed === false) aborted.delete(batchProducerId(batch));
-    } else if (lastOffset >= from && !isAborted) {
+    if (filter.classify(batch) === 'visible' && lastOffset >= from) {
       const section = await processor.decompress(batch);
       const cursor = createRecordCursor(section);
       const buffer = asBuffer(section);

@@ -2,11 +2,9 @@ import type { AcquiredRecords, ReadBatch } from '@streambus/coordinator';
 import {
   batchBaseOffset,
   batchBytes,
-  batchIsControl,
-  batchIsTransactional,
   batchLastOffset,
-  batchProducerId,
   batchRecordCount,
+  CommittedFilter,
   type ErrorName,
 } from '@streambus/kafka';
 import type { AbortedTransaction, Partition, PartitionFetchAnswer } from '@streambus/replication';
@@ -121,35 +119,17 @@ function sizeOf({ sizeBytes, logStartOffset, logEndOffset }: Partition, records:
 
 function locate(chunks: readonly Uint8Array[], aborted: readonly AbortedTransaction[]): LocatedBatch[] {
   const batches: LocatedBatch[] = [];
+  const filter = new CommittedFilter(aborted);
   for (const chunk of chunks) {
     for (let from = 0; from < chunk.length && batches.length < maxLoadedBatches; ) {
       const to = from + batchBytes(chunk, from);
       const firstOffset = batchBaseOffset(chunk, from);
-      const isDelivered =
-        !batchIsControl(chunk, from) &&
-        batchRecordCount(chunk, from) > 0 &&
-        !isAborted(chunk, from, firstOffset, aborted);
+      const isDelivered = filter.classify(chunk, from) === 'visible' && batchRecordCount(chunk, from) > 0;
       batches.push({ firstOffset, lastOffset: batchLastOffset(chunk, from), isDelivered, chunk, from, to });
       from = to;
     }
   }
   return batches;
-}
-
-function isAborted(
-  chunk: Uint8Array,
-  at: number,
-  firstOffset: number,
-  aborted: readonly AbortedTransaction[],
-): boolean {
-  if (aborted.length === 0 || !batchIsTransactional(chunk, at)) return false;
-  const producerId = batchProducerId(chunk, at);
-  return aborted.some(
-    (transaction) =>
-      transaction.producerId === producerId &&
-      transaction.firstOffset <= firstOffset &&
-      firstOffset < transaction.lastOffset,
-  );
 }
 
 /** Returns the batches that contain acquired records, as views. */

@@ -16,6 +16,7 @@ export interface ReaderSettings {
   readonly maxBytes: number;
   readonly maxBytesPerPartition: number;
   readonly isCommittedOnly: boolean;
+  readonly checkCrcs: boolean;
   readonly rack: string;
 }
 
@@ -38,8 +39,8 @@ export class PartitionReader {
     this.#link = link;
     this.#settings = settings;
     this.#paused = paused;
-    const { maxBytes, isCommittedOnly, rack } = settings;
-    this.#fetcher = new Fetcher(link, { maxAheadBytes: maxBytes, isCommittedOnly, rack });
+    const { maxBytes, isCommittedOnly, checkCrcs, rack } = settings;
+    this.#fetcher = new Fetcher(link, { maxAheadBytes: maxBytes, isCommittedOnly, checkCrcs, rack });
   }
 
   /** Reads a partition from its position on, again if it is read already. */

@@ -46,6 +46,7 @@ export function convertError(thrown: unknown): Error {
 /** What kafkajs has an error of the protocol for, and the client finds out by itself. */
 const codesOfClient: { readonly [Code in ClientError['code']]?: number } = {
   CLIENT_TOPIC_MISSING: errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+  CLIENT_CORRUPT: errorCodes.CORRUPT_MESSAGE,
   CLIENT_TOO_LARGE: errorCodes.MESSAGE_TOO_LARGE,
 };
 

@@ -47,6 +47,8 @@ export interface ConsumerConfig {
   maxInFlightRequests?: number;
   /** True to receive messages of transactions that are open or aborted. */
   readUncommitted?: boolean;
+  /** Not in kafkajs: verifies the checksum of each batch. Default true. */
+  checkCrcs?: boolean;
   /** Where this program runs, to read from the closest replica. */
   rackId?: string;
 }

@@ -28,6 +28,7 @@ const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
     isAllowed: (value) => isTextList(value) && value.every((name) => /^[\w.-]{1,249}$/.test(name)),
   },
   fromBeginning: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
+  checkCrcs: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
   clientId: { allowed: 'a text that is not empty', isAllowed: isText },
   tls: {
     allowed: 'true, false, or an object such as { ca }',

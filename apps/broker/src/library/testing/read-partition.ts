@@ -1,10 +1,8 @@
 import {
   apis,
   batchCompression,
-  batchIsControl,
-  batchIsTransactional,
   batchLastOffset,
-  batchProducerId,
+  CommittedFilter,
   type Compression,
   decodeRecords,
   errorCodes,
@@ -82,18 +80,10 @@ async function decode(
 ): Promise<number> {
   let next = from;
   if (bytes === null) return next;
-  const waiting = (abortedTransactions ?? []).toSorted((one, other) => one.firstOffset - other.firstOffset);
-  const aborted = new Set<number>();
+  const filter = new CommittedFilter(abortedTransactions);
   for (let at = 0; at < bytes.length; at = nextBatch(bytes, at)) {
     next = batchLastOffset(bytes, at) + 1;
-    for (let first = waiting[0]; first !== undefined && first.firstOffset < next; first = waiting[0]) {
-      aborted.add(first.producerId);
-      waiting.shift();
-    }
-    const producerId = batchProducerId(bytes, at);
-    if (batchIsControl(bytes, at)) {
-      aborted.delete(producerId);
-    } else if (!batchIsTransactional(bytes, at) || !aborted.has(producerId)) {
+    if (filter.classify(bytes, at) === 'visible') {
       const codec = await compression.load(batchCompression(bytes, at) ?? 'none');
       for (const record of decodeRecords(bytes, at, { codec })) if (record.offset >= from) records.push(record);
     }

@@ -1,17 +1,15 @@
 import {
+  type AbortedTransactionStart,
   apis,
   batchBaseOffset,
   batchBytes,
   batchCompression,
   batchHeaderBytes,
-  batchIsControl,
-  batchIsTransactional,
   batchLastOffset,
-  batchProducerId,
   batchRecordCount,
+  CommittedFilter,
   createCompression,
   decodeRecords,
-  decodeTransactionMarker,
 } from '@streambus/kafka';
 import { mapLimited } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
@@ -22,7 +20,7 @@ import type { GroupCluster } from './found-groups.ts';
 /** Batches from the one with an offset on. */
 export interface FetchedBatches {
   readonly bytes: Uint8Array;
-  readonly abortedTransactions: readonly { readonly producerId: number; readonly firstOffset: number }[];
+  readonly abortedTransactions: readonly AbortedTransactionStart[];
 }
 
 /** A part of a log, whose last records are searched. */
@@ -97,20 +95,10 @@ function* completeBatches(bytes: Uint8Array): Generator<Uint8Array> {
 }
 
 function committedBatches({ bytes, abortedTransactions }: FetchedBatches): readonly CountedBatch[] {
-  const waiting = abortedTransactions.toSorted((one, other) => one.firstOffset - other.firstOffset);
-  const aborted = new Set<number>();
-  const counted: CountedBatch[] = [];
-  for (const batch of completeBatches(bytes)) {
-    for (; waiting[0] !== undefined && waiting[0].firstOffset <= batchLastOffset(batch); waiting.shift()) {
-      aborted.add(waiting[0].producerId);
-    }
-    if (batchIsControl(batch)) {
-      if (decodeTransactionMarker(batch)?.committed === false) aborted.delete(batchProducerId(batch));
-    } else if (!(batchIsTransactional(batch) && aborted.has(batchProducerId(batch)))) {
-      counted.push({ baseOffset: batchBaseOffset(batch), records: batchRecordCount(batch) });
-    }
-  }
-  return counted;
+  const filter = new CommittedFilter(abortedTransactions);
+  return [...completeBatches(bytes)]
+    .filter((batch) => filter.classify(batch) === 'visible')
+    .map((batch) => ({ baseOffset: batchBaseOffset(batch), records: batchRecordCount(batch) }));
 }
 
 const compression = createCompression();

@@ -205,3 +205,11 @@ it('does not keep the responses of which one partition is read slowly', () => {
   }
   expect(most).toBeLessThanOrEqual(10_000 + 3000);
 });
+
+it('fetches nothing more after a corrupt batch, so that other partitions cannot hide the failure', () => {
+  const { core, first, fetch } = start();
+  const records = Buffer.from(batchAt(5));
+  records.write('X', records.length - 2);
+  core.answerFetch(fetch(0), new Map([[first, answer({ records })]]), 1);
+  expect([core.failure?.code, first.offset, core.plan(1000).fetches]).toEqual(['CLIENT_CORRUPT', 5, []]);
+});

@@ -1,11 +1,12 @@
-import { batchLastOffset, errorCodes, KafkaError } from '@streambus/kafka';
+import { type AbortedTransactionStart, batchLastOffset, errorCodes, KafkaError } from '@streambus/kafka';
 import { backoffMs, type Random, toError } from '@streambus/runtime';
 import type { ClusterView, NamedLeader } from '../../cluster/cluster-view.ts';
 import { retryBounds } from '../../cluster/patience.ts';
 import { ClientError } from '../../errors/client-error.ts';
+import { corruptBatchError } from '../../errors/corrupt-batch.ts';
 import { protocolError } from '../../errors/protocol-error.ts';
 import { edges, type FetchedBatch, type MissingRecords, type PartitionFetch } from './partition-fetch.ts';
-import { type AbortedTransaction, readableBatches } from './readable-batches.ts';
+import { readableBatches } from './readable-batches.ts';
 import { ResponseMemory } from './response-memory.ts';
 
 /** A Fetch request to send. */
@@ -38,7 +39,7 @@ export interface FetchAnswer {
   readonly errorCode: number;
   readonly highWatermark: number;
   readonly lastStableOffset: number;
-  readonly abortedTransactions: readonly AbortedTransaction[] | null;
+  readonly abortedTransactions: readonly AbortedTransactionStart[] | null;
   readonly preferredReadReplica: number;
   readonly currentLeader: NamedLeader;
   readonly records: Uint8Array | null;
@@ -49,6 +50,8 @@ export interface FetchLimits {
   /** The size of all records that were fetched ahead. */
   readonly maxAheadBytes: number;
   readonly isCommittedOnly: boolean;
+  /** Default true. */
+  readonly checkCrcs?: boolean | undefined;
 }
 
 /** As with Kafka's own clients. */
@@ -136,6 +139,8 @@ export class FetchCore {
 
   plan(nowMs: number): FetchPlan {
     let wakeAtMs = Number.POSITIVE_INFINITY;
+    // The application gets the failure after what was fetched before, so busy partitions must not keep adding to that.
+    if (this.#failure !== undefined) return { fetches: [], positions: [], needsMetadata: false, wakeAtMs };
     const ready = new Map<number, PartitionFetch[]>();
     const positions = new Map<string, PositionAction & { readonly partitions: PartitionFetch[] }>();
     for (const partition of this.#partitions) {
@@ -318,11 +323,12 @@ export class FetchCore {
   }
 
   #receive(partition: PartitionFetch, { records, abortedTransactions, ...answer }: FetchAnswer): void {
-    const { isCommittedOnly } = this.#limits;
+    const { isCommittedOnly, checkCrcs = true } = this.#limits;
     partition.succeed();
     try {
       const bytes = records ?? new Uint8Array();
-      const found = readableBatches(bytes, partition.offset, isCommittedOnly ? abortedTransactions : null);
+      const aborted = isCommittedOnly ? abortedTransactions : null;
+      const found = readableBatches(bytes, partition.offset, { aborted, checkCrcs });
       const { batches, nextOffset } = found;
       const leaderEpoch = found.leaderEpoch ?? partition.offsetEpoch;
       const { offset: fromOffset, topicId } = partition;
@@ -337,6 +343,7 @@ export class FetchCore {
       partition.offsetEpoch = leaderEpoch;
       partition.endOffset = isCommittedOnly ? answer.lastStableOffset : answer.highWatermark;
       partition.isCaughtUp = nextOffset >= partition.endOffset;
+      if (found.corruptOffset !== undefined) this.fail(corruptBatchError(partition, found.corruptOffset));
     } catch (thrown) {
       if (!(thrown instanceof KafkaError)) throw thrown;
       const place = `offset ${partition.offset} of partition ${partition.partition} of ${partition.topic}`;
