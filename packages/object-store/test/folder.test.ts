@@ -1,7 +1,10 @@
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { type Disk, DiskError } from '@streambus/runtime';
-import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryDisk, type DiskLoss, type DiskOperation } from '@streambus/runtime/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type ObjectStore, openFolderStore } from '../src/index.ts';
 import { objectStoreCompliance } from '../src/testing/index.ts';
 
@@ -77,4 +80,25 @@ describe('a folder on a file system without hard links', () => {
     disk.renameNew = async () => false;
     await run({ store: open(disk) });
   });
+});
+
+it.each([true, false])('fails while its file system is unmounted (the mount point stays: %s)', async (stays) => {
+  const root = mkdtempSync(join(tmpdir(), 'object-store-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const [mounted, away] = [join(root, 'mounted'), join(root, 'away')];
+  mkdirSync(mounted);
+  const store = openFolderStore(mounted, { disk: createNodeDisk(), clock: nodeClock, random: nodeRandom });
+  await store.put('a/b', one);
+  renameSync(mounted, away);
+  if (stays) mkdirSync(mounted);
+  const calls = [
+    () => store.get('a/b'),
+    () => store.stat('a/b'),
+    () => store.list().next(),
+    () => store.put('a/c', two),
+    () => store.remove(['a/b']),
+  ];
+  for (const call of calls) await expect(call(), String(call)).rejects.toMatchObject({ code: 'STORE_MISSING' });
+  renameSync(away, mounted);
+  expect(await keysOf(store)).toEqual(['a/b']);
 });

@@ -133,6 +133,7 @@ describe('a request that is refused', () => {
     const elsewhere = await open({ options: { bucket: 'other' } });
     await expect(elsewhere.put('a', bytes)).rejects.toMatchObject({ code: 'STORE_MISSING' });
     await expect(elsewhere.get('a')).rejects.toMatchObject({ code: 'STORE_MISSING' });
+    await expect(elsewhere.remove(['a'])).rejects.toMatchObject({ code: 'STORE_MISSING' });
     server.fault = () => failure(403, 'AccessDenied');
     await expect((await open()).get('a')).rejects.toMatchObject({ code: 'STORE_DENIED', retriable: false });
     await expect((await open({ environment: {} })).get('a')).rejects.toThrow('no credentials were found');
@@ -160,6 +161,80 @@ describe('a request that is refused', () => {
       'ap-south-1',
     ]);
   });
+});
+
+describe('a response that does not come from a working store', () => {
+  const page = { body: '<html>maintenance</html>', headers: { 'content-type': 'text/html' } };
+  const listing = (content: string): string => `<ListBucketResult xmlns="s3">${content}</ListBucketResult>`;
+  const whole = '<IsTruncated>false</IsTruncated>';
+
+  it.each([
+    '',
+    '<html>maintenance</html>',
+    `<ListBucketResult>${whole}<Contents><Key>p/a</Key><Size>1</Size></Contents>`,
+    listing(''),
+    listing('<IsTruncated>true</IsTruncated>'),
+    listing('<IsTruncated>true</IsTruncated><NextContinuationToken>same</NextContinuationToken>'),
+    listing(`${whole}<Contents><Key>other/a</Key><Size>1</Size></Contents>`),
+    listing(`${whole}<Contents><Key>p/a</Key></Contents>`),
+    listing(`${whole}<EncodingType>url</EncodingType><Contents><Key>p/%</Key><Size>1</Size></Contents>`),
+  ])('is not a listing: %s', async (body) => {
+    const store = await open({ options: { prefix: 'p', maxAttempts: 1 } });
+    server.fault = () => ({ status: 200, body });
+    await expect(store.list().next()).rejects.toMatchObject({ code: 'STORE_FAILED', retriable: true });
+  });
+
+  it.each([200, 404])(
+    'is neither an object, nor its absence, nor a deletion: a page with status %i',
+    async (status) => {
+      const store = await open({ options: { maxAttempts: 1 } });
+      server.fault = () => ({ status, ...page });
+      await expect(store.get('a')).rejects.toMatchObject({ code: 'STORE_FAILED' });
+      await expect(store.stat('a')).rejects.toMatchObject({ code: 'STORE_FAILED' });
+      await expect(store.remove(['a'])).rejects.toMatchObject({ code: 'STORE_FAILED' });
+    },
+  );
+
+  it('does not acknowledge a write', async () => {
+    const store = await open({ options: { maxAttempts: 1 } });
+    const upload = await store.startUpload('b');
+    for (const answer of [page, { body: 'ok' }, { body: '  ' }, failure(200, 'InternalError')]) {
+      server.fault = () => ({ ...answer, status: 200 });
+      await expect(store.put('a', bytes)).rejects.toMatchObject({ outcome: 'unknown' });
+      await expect(upload.complete()).rejects.toMatchObject({ outcome: 'unknown' });
+      await expect(store.startUpload('c')).rejects.toThrow('unexpected response');
+    }
+  });
+});
+
+it('fills a page of a listing from empty and short responses', async () => {
+  const store = await open();
+  for (const key of ['a', 'b', 'c']) await store.put(key, bytes);
+  const truncated = (token: string, content = '') => ({
+    status: 200,
+    body: `<ListBucketResult><IsTruncated>true</IsTruncated>${content}<NextContinuationToken>${token}</NextContinuationToken></ListBucketResult>`,
+  });
+  first(truncated('0'), truncated('a', '<Contents><Key>a</Key><Size>7</Size></Contents>'));
+  const pages: string[][] = [];
+  for await (const { objects } of store.list({ pageSize: 2 })) pages.push(objects.map(({ key }) => key));
+  expect(pages).toEqual([['a', 'b'], ['c']]);
+});
+
+it('writes to a bucket with Object Lock, which requires a checksum', async () => {
+  const store = await open();
+  server.fault = ({ method, headers }) =>
+    method === 'PUT' && headers['content-md5'] === undefined ? failure(400, 'InvalidRequest') : undefined;
+  await store.put('a', bytes);
+  const upload = await store.startUpload('b');
+  await upload.addPart(bytes);
+  expect(await upload.complete()).toMatchObject({ sizeBytes: bytes.length });
+});
+
+it('retries an upload that stalled or was damaged', async () => {
+  const store = await open();
+  first(failure(400, 'RequestTimeout'), failure(400, 'BadDigest'));
+  await store.put('a', bytes);
+  expect(server.requests).toHaveLength(3);
 });
 
 it('refuses a store that ignores conditions', async () => {
@@ -252,5 +327,19 @@ describe('locations', () => {
     ['s3://-', '"-" is no name of a bucket'],
   ])('%s is refused', (location, message) => {
     expect(() => openObjectStore(location, ports)).toThrow(message);
+  });
+
+  it.each([
+    's3://bucket?endpoint=http://user:hunter2@127.0.0.1',
+    's3://bucket?endpoint=http%3A%2F%2Fuser%3Ahunter2%40127.0.0.1',
+    's3://bucket?endpoint=http://user:a&hunter2@127.0.0.1',
+    's3://bucket?instance=http://user:1/hunter2@127.0.0.1',
+    's3://user:hunter2@bucket/main',
+    's3://user:hunter2/x@bucket/main',
+    's3://bucket?secret_key=hunter2',
+    'https://user:hunter2@127.0.0.1/bucket',
+  ])('%s is refused without showing the secret', (location) => {
+    const error = { code: 'STORE_INVALID', message: expect.not.stringContaining('hunter2') };
+    expect(() => openObjectStore(location, ports)).toThrow(expect.objectContaining(error));
   });
 });

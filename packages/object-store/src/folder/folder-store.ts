@@ -48,6 +48,8 @@ class FolderStore implements ObjectStore {
   readonly location: string;
   readonly #folder: string;
   readonly #dependencies: FolderStoreDependencies;
+  /** A subdirectory that was seen. The store never removes one, so it tells an unmounted file system from an empty store. */
+  #seenDirectory: string | undefined;
 
   constructor(folder: string, dependencies: FolderStoreDependencies) {
     this.#folder = folder;
@@ -63,6 +65,7 @@ class FolderStore implements ObjectStore {
         const from = Math.min(range?.from ?? 0, sizeBytes);
         const bytes = new Uint8Array(Math.max(0, Math.min(range?.to ?? sizeBytes, sizeBytes) - from));
         const length = await file.read(bytes, from);
+        this.#noteDirectoryOf(key);
         return { bytes: bytes.subarray(0, length), sizeBytes };
       } finally {
         await file.close();
@@ -73,8 +76,10 @@ class FolderStore implements ObjectStore {
   stat(key: string): Promise<ObjectFacts | undefined> {
     return this.#try('read', key, async () => {
       const path = this.#pathOf(key);
-      if ((await this.#dependencies.disk.stat(path))?.kind !== 'file') return undefined;
-      return this.#factsOf(await readWholeFile(this.#dependencies.disk, path));
+      const { disk } = this.#dependencies;
+      if ((await disk.stat(path))?.kind === 'file') return this.#factsOf(await readWholeFile(disk, path));
+      await this.#requireFolder();
+      return undefined;
     });
   }
 
@@ -101,6 +106,7 @@ class FolderStore implements ObjectStore {
         throw thrown;
       }
       await disk.syncDirectory(parent);
+      this.#noteDirectoryOf(key);
       return this.#factsOf(body);
     });
   }
@@ -111,6 +117,8 @@ class FolderStore implements ObjectStore {
     await this.#try('list', prefix, async () => {
       await this.#requireFolder();
       await this.#collect(prefix.slice(0, prefix.lastIndexOf('/') + 1), options, found);
+      // What disappeared during the walk was left out.
+      await this.#requireFolder();
     });
     yield* pagesOf(found, options);
   }
@@ -121,6 +129,7 @@ class FolderStore implements ObjectStore {
         const { disk } = this.#dependencies;
         const path = this.#pathOf(key);
         if ((await disk.stat(path))?.kind === 'file') await disk.remove(path);
+        else await this.#requireFolder();
       });
     }
   }
@@ -180,7 +189,8 @@ class FolderStore implements ObjectStore {
           if (await this.#hasObject(`${path}/${name}`)) found.push({ key: `${inner}0`, sizeBytes: 0 });
         } else await this.#collect(inner, options, found);
       } else if (kind === 'file' && whole.startsWith(prefix) && whole > after) {
-        found.push({ key: whole, sizeBytes: (await disk.stat(`${path}/${name}`))?.sizeBytes ?? 0 });
+        const sizeBytes = (await disk.stat(`${path}/${name}`))?.sizeBytes;
+        if (sizeBytes !== undefined) found.push({ key: whole, sizeBytes });
       }
     }
   }
@@ -202,14 +212,32 @@ class FolderStore implements ObjectStore {
     return { sizeBytes: bytes.length, etag: await hashInTurns(bytes, this.#dependencies.clock) };
   }
 
+  #noteDirectoryOf(key: string): void {
+    if (key.includes('/')) this.#seenDirectory ??= pathOf(this.#folder, key.slice(0, key.indexOf('/')));
+  }
+
+  /** An absent file means an absent object only while the store itself is there. */
   async #requireFolder(): Promise<void> {
-    if ((await this.#dependencies.disk.stat(this.#folder))?.kind === 'directory') return;
-    throw new ObjectStoreError('STORE_MISSING', `the folder ${this.#folder} does not exist; create or mount it`);
+    const { disk } = this.#dependencies;
+    const seen = this.#seenDirectory;
+    if (seen !== undefined && (await disk.stat(seen)) !== undefined) return;
+    if ((await disk.stat(this.#folder))?.kind !== 'directory')
+      throw new ObjectStoreError('STORE_MISSING', `the folder ${this.#folder} does not exist; create or mount it`);
+    const entries = await disk.list(this.#folder);
+    if (seen !== undefined && entries.length === 0) {
+      const message = `the directory ${this.#folder} had objects and is empty now; mount it again, or restart if it was emptied on purpose`;
+      throw new ObjectStoreError('STORE_MISSING', message);
+    }
+    const name = entries.find(({ kind }) => kind === 'directory')?.name;
+    if (name !== undefined) this.#seenDirectory = `${this.#folder}/${name}`;
   }
 
   async #try<Result>(what: string, key: string, work: () => Promise<Result>): Promise<Result> {
     try {
-      return await work();
+      return await work().catch(async (thrown: unknown) => {
+        if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') await this.#requireFolder();
+        throw thrown;
+      });
     } catch (thrown) {
       if (!(thrown instanceof DiskError)) throw thrown;
       const { code, retriable, message } = thrown;

@@ -1,4 +1,4 @@
-const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
+const entities = new Map(Object.entries({ lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" }));
 
 /** The text of the first element with this name. Enough for the answers of S3, whose elements have no attributes. */
 export function elementOf(text: string, name: string): string | undefined {
@@ -19,7 +19,7 @@ export function* elementsOf(text: string, name: string): Generator<string, undef
 
 function decode(text: string): string {
   return text.replace(/&(?:#x([0-9a-f]+)|#([0-9]+)|(\w+));/gi, (all: string, hex, decimal, name) => {
-    if (name !== undefined) return entities[String(name)] ?? all;
+    if (name !== undefined) return entities.get(String(name)) ?? all;
     const point = hex === undefined ? Number(decimal) : Number.parseInt(String(hex), 16);
     return point <= 0x10ffff ? String.fromCodePoint(point) : all;
   });

@@ -1,8 +1,10 @@
 import { openFolderStore } from '../folder/folder-store.ts';
+import { parseEndpoint } from '../s3/endpoint.ts';
 import type { S3Options } from '../s3/options.ts';
 import { openS3Store, type S3Dependencies } from '../s3/s3-store.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import type { ObjectStore } from '../store/object-store.ts';
+import { quoteWithoutSecrets } from '../store/without-secrets.ts';
 
 const parameters = ['endpoint', 'region', 'addressing', 'instance'] as const;
 const forms = 's3://BUCKET/PREFIX or file:/FOLDER';
@@ -24,6 +26,9 @@ export function parseLocation(location: string): string | S3Options {
   if (folder !== undefined) return folder;
   const [, bucket, path = '', query = ''] = /^s3:\/\/([^/?]+)(?:\/([^?]*))?(?:\?(.*))?$/.exec(location) ?? [];
   if (bucket === undefined) throw invalid(location, `use ${forms}`);
+  // With a slash in the secret key, the "@" after it is in the path, and only the colon is in the bucket.
+  if (bucket.includes('@') || (bucket.includes(':') && path.includes('@')) || query.includes('@'))
+    throw invalid(location, 'it contains credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY instead');
   const given = new URLSearchParams(query);
   for (const name of given.keys()) {
     if (!parameters.some((known) => known === name)) {
@@ -34,6 +39,7 @@ export function parseLocation(location: string): string | S3Options {
   if (addressing !== undefined && addressing !== 'path' && addressing !== 'host') {
     throw invalid(location, `addressing is path or host, not ${JSON.stringify(addressing)}`);
   }
+  for (const address of [endpoint, instance]) if (address) parseEndpoint(address);
   const prefix = path.replace(/^\/+|\/+$/g, '');
   return {
     ...{ bucket, prefix },
@@ -45,5 +51,5 @@ export function parseLocation(location: string): string | S3Options {
 }
 
 function invalid(location: string, why: string): ObjectStoreError {
-  return new ObjectStoreError('STORE_INVALID', `${JSON.stringify(location)} is no location of a store: ${why}`);
+  return new ObjectStoreError('STORE_INVALID', `${quoteWithoutSecrets(location)} is no location of a store: ${why}`);
 }

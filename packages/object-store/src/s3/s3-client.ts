@@ -1,23 +1,28 @@
-import { createHash } from 'node:crypto';
-import { backoffMs, type Clock, delay, type Random, toError } from '@streambus/runtime';
+import { createHash, getFips } from 'node:crypto';
+import { backoffMs, type Clock, delay, type Random, rethrowProgrammingError, toError } from '@streambus/runtime';
 import type { CachedCredentials, Credentials } from '../credentials/credentials.ts';
 import { type HttpAnswer, type SendRequest, textOf } from '../http/http.ts';
 import { elementOf } from '../http/xml.ts';
 import { ObjectStoreError, type ObjectStoreErrorCode } from '../store/errors.ts';
 import { hashInTurns } from '../store/hash.ts';
 import { conditionalStores } from '../store/require-conditions.ts';
-import { signRequest } from './signature.ts';
+import { isRegion } from './endpoint.ts';
+import { encodeStrictly, signRequest } from './signature.ts';
 
 /** A request to the bucket. */
 export interface S3Call {
   /** For messages: `write "a/b"`. */
   readonly what: string;
   readonly method: string;
-  readonly url: URL;
+  /** The whole key. Absent for a request to the bucket itself. */
+  readonly key?: string;
+  readonly query?: Readonly<Record<string, string>>;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array;
   /** Statuses that the caller handles. */
   readonly expected?: readonly number[];
+  /** Says why a response with a status of success cannot be one of this operation. The request is then retried. */
+  problemOf?(answer: HttpAnswer): string | undefined;
 }
 
 /** An answer, and whether an earlier attempt may have had an effect that nobody has heard of. */
@@ -32,6 +37,7 @@ export interface S3ClientDependencies {
   readonly clock: Clock;
   readonly random: Random;
   readonly location: string;
+  bucketUrl(region: string): URL;
   readonly maxAttempts: number;
   /** Aborted when the store is closed: nothing is tried again then. */
   readonly signal: AbortSignal;
@@ -44,6 +50,8 @@ const noBodyHash = createHash('sha256').digest('hex');
 const maxOffsetMs = 10 * 60_000;
 
 const denied = ['AccessDenied', 'InvalidAccessKeyId', 'SignatureDoesNotMatch', 'AccountProblem', 'AllAccessDisabled'];
+/** Sent with status 400, although the same request may succeed: the upload stalled, or was damaged on its way. */
+const transient = ['RequestTimeout', 'RequestTimeoutException', 'IncompleteBody', 'BadDigest'];
 const expired = ['ExpiredToken', 'ExpiredTokenException', 'TokenRefreshRequired', 'InvalidToken'];
 
 /** Signs requests, and repeats those that failed for a reason that may pass: too many requests, lost connections, an old token, a wrong clock or region. */
@@ -61,10 +69,11 @@ export class S3Client {
   async call(call: S3Call): Promise<S3Answer> {
     const { clock, random, maxAttempts, signal } = this.#dependencies;
     const bodyHash = call.body === undefined ? noBodyHash : await hashInTurns(call.body, clock);
+    const sent = { ...call, headers: { ...call.headers, ...(await checksumOf(call, clock)) } };
     let mayRepeat = false;
     let corrections = 0;
     for (let attempt = 1; ; attempt++) {
-      const failure = await this.#attempt(call, bodyHash);
+      const failure = await this.#attempt(sent, bodyHash);
       if (failure.answer !== undefined) return { ...failure.answer, mayRepeat };
       mayRepeat ||= failure.error.outcome === 'unknown';
       // Each of clock, region and credentials can be wrong once.
@@ -77,33 +86,43 @@ export class S3Client {
   }
 
   async #attempt(call: S3Call, bodyHash: string): Promise<Attempt> {
-    const { credentials, send, clock } = this.#dependencies;
+    const { credentials, send, clock, bucketUrl } = this.#dependencies;
     const identity = await credentials.get();
-    const { method, url, headers = {}, body } = call;
+    const { method, headers = {}, body } = call;
+    const { region } = this;
+    const url = urlOf(bucketUrl(region), call);
     const unsigned = { method, url, headers, bodyHash };
-    const scope = { region: this.region, timeMs: clock.wallTimeMs() + this.#clockOffsetMs };
+    const scope = { region, timeMs: clock.wallTimeMs() + this.#clockOffsetMs };
     const signed = identity === undefined ? headers : signRequest(unsigned, identity, scope);
     let answer: HttpAnswer;
     try {
       answer = await send({ method, url, headers: signed, ...(body && { body }) });
     } catch (thrown) {
+      rethrowProgrammingError(thrown);
       const error = toError(thrown);
       const reason = `${url.origin} does not answer: ${error.message || ('code' in error ? String(error.code) : error.name)}`;
       return { error: this.#error('STORE_UNREACHABLE', call, reason, true, thrown) };
     }
-    const isDone = answer.status < 300 || call.expected?.includes(answer.status) === true;
-    return isDone ? { answer } : this.#failed(call, answer, identity);
+    if (answer.status >= 300 && !call.expected?.includes(answer.status))
+      return this.#failed(call, answer, identity, region);
+    const problem = isWebPage(answer) ? 'it is a web page' : answer.status < 300 && call.problemOf?.(answer);
+    if (!problem) return { answer };
+    const reason = `unexpected response with status ${answer.status} from ${url.origin}: ${problem}`;
+    const isInternal = elementOf(textOf(answer), 'Code') !== undefined;
+    return { error: this.#error(isInternal ? 'STORE_BUSY' : 'STORE_FAILED', call, reason, true) };
   }
 
-  #failed(call: S3Call, answer: HttpAnswer, identity: Credentials | undefined): Attempt {
+  #failed(call: S3Call, answer: HttpAnswer, identity: Credentials | undefined, sentRegion: string): Attempt {
     const { status, headers } = answer;
     const text = textOf(answer);
     const code = elementOf(text, 'Code') ?? '';
     const reason = `${[status, code].join(' ').trim()}${describe(elementOf(text, 'Message'))}`;
     const region = headers['x-amz-bucket-region'] ?? elementOf(text, 'Region');
-    if (region !== undefined && region !== this.region && [301, 307, 400].includes(status)) {
+    const isElsewhere = status === 301 || (region !== sentRegion && [307, 400].includes(status));
+    if (region !== undefined && isRegion(region) && isElsewhere) {
       this.region = region;
-      return { error: this.#error('STORE_FAILED', call, reason), isCorrected: true };
+      const why = `${reason}; the bucket is in the region ${region}: check the options region and endpoint`;
+      return { error: this.#error('STORE_FAILED', call, why), isCorrected: region !== sentRegion };
     }
     const offsetMs = Date.parse(headers['date'] ?? '') - this.#dependencies.clock.wallTimeMs();
     // The answer to HEAD has no code.
@@ -132,7 +151,7 @@ export class S3Client {
       const why = `${reason}: it has no conditional writes. ${conditionalStores}`;
       return { error: this.#error('STORE_UNCONDITIONAL', call, why) };
     }
-    const isBusy = status === 408 || status === 409 || status === 429 || (status >= 500 && status !== 501);
+    const isBusy = [408, 409, 429].includes(status) || transient.includes(code) || (status >= 500 && status !== 501);
     return { error: this.#error(isBusy ? 'STORE_BUSY' : 'STORE_FAILED', call, reason, isBusy) };
   }
 
@@ -152,6 +171,28 @@ export class S3Client {
 type Attempt =
   | { readonly answer: HttpAnswer }
   | { readonly answer?: undefined; readonly error: ObjectStoreError; readonly isCorrected?: boolean };
+
+function urlOf(bucket: URL, { key, query = {} }: S3Call): URL {
+  const url = new URL(bucket);
+  if (key !== undefined)
+    url.pathname = `${url.pathname.replace(/\/$/, '')}/${key.split('/').map(encodeStrictly).join('/')}`;
+  // As the signature has it: `URLSearchParams` would write a space as a plus.
+  url.search = Object.entries(query)
+    .map(([name, value]) => `${encodeStrictly(name)}=${encodeStrictly(value)}`)
+    .join('&');
+  return url;
+}
+
+/** Buckets with Object Lock refuse uploads without it. OpenSSL has no MD5 in FIPS mode. */
+async function checksumOf({ method, body }: S3Call, clock: Clock): Promise<Readonly<Record<string, string>>> {
+  if (method !== 'PUT' || body === undefined || getFips() === 1) return {};
+  return { 'content-md5': Buffer.from(await hashInTurns(body, clock, 'md5'), 'hex').toString('base64') };
+}
+
+/** Proxies and portals send pages with any status, which say nothing about an object. A stored page has an ETag. */
+function isWebPage({ headers }: HttpAnswer): boolean {
+  return headers['etag'] === undefined && /^text\/html\b/i.test(headers['content-type'] ?? '');
+}
 
 function isConditional({ headers = {} }: S3Call): boolean {
   return 'if-none-match' in headers || 'if-match' in headers;

@@ -1,12 +1,13 @@
-import { type Clock, createLimiter, type Disk, type Random } from '@streambus/runtime';
+import { assert, type Clock, createLimiter, type Disk, type Random } from '@streambus/runtime';
 import { CachedCredentials } from '../credentials/credentials.ts';
 import { findCredentials } from '../credentials/find-credentials.ts';
 import { createHttpClient, type HttpAnswer, type HttpClient, textOf } from '../http/http.ts';
-import { elementOf, elementsOf } from '../http/xml.ts';
+import { elementOf } from '../http/xml.ts';
 import { checkKey } from '../store/check-key.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import {
   type ByteRange,
+  type ListedObject,
   type ListOptions,
   type ListPage,
   maxPageSize,
@@ -17,9 +18,10 @@ import {
   type WriteCondition,
 } from '../store/object-store.ts';
 import { conditionFailed } from '../store/writes.ts';
+import { bucketUrl, parseEndpoint } from './endpoint.ts';
+import { type Listing, parseListing } from './listing.ts';
 import type { S3Options } from './options.ts';
 import { type S3Answer, S3Client } from './s3-client.ts';
-import { encodeStrictly } from './signature.ts';
 
 /** Dependencies of an S3 bucket. */
 export interface S3Dependencies {
@@ -42,7 +44,6 @@ export function openS3Store(options: S3Options, dependencies: S3Dependencies): O
 
 class S3Store implements ObjectStore {
   readonly location: string;
-  readonly #base: URL;
   readonly #prefix: string;
   readonly #http: HttpClient;
   readonly #client: S3Client;
@@ -55,15 +56,16 @@ class S3Store implements ObjectStore {
     if (prefix !== '') checkKey(prefix);
     this.location = `s3://${bucket}${prefix && `/${prefix}`}`;
     const region = options.region || environment['AWS_REGION'] || environment['AWS_DEFAULT_REGION'] || 'us-east-1';
-    const custom = options.endpoint || environment['AWS_ENDPOINT_URL_S3'] || environment['AWS_ENDPOINT_URL'];
-    this.#base = addressOf(options, custom, region);
+    const urlIn = (name: string): URL => bucketUrl(options, environment, name);
+    // Invalid options are refused now, not at the first request.
+    urlIn(region);
     this.#http = createHttpClient({ silenceMs, maxConnections, environment }, clock);
     const { send } = this.#http;
-    const instance = options.instanceEndpoint === undefined ? undefined : urlOf(options.instanceEndpoint);
+    const instance = options.instanceEndpoint === undefined ? undefined : parseEndpoint(options.instanceEndpoint);
     const source = findCredentials({ clock, disk, send, environment }, () => this.#client.region, instance);
     const credentials = new CachedCredentials(source, clock);
     const shared = { send, credentials, clock, random, location: this.location, signal: this.#closing.signal };
-    this.#client = new S3Client(region, { ...shared, maxAttempts });
+    this.#client = new S3Client(region, { ...shared, maxAttempts, bucketUrl: urlIn });
     this.#random = random;
   }
 
@@ -74,11 +76,16 @@ class S3Store implements ObjectStore {
       return { bytes: new Uint8Array(0), sizeBytes: facts.sizeBytes };
     }
     const answer = await this.#client.call({
-      ...{ what: `read ${JSON.stringify(key)}`, method: 'GET', url: this.#urlOf(key) },
+      what: `read ${JSON.stringify(key)}`,
+      method: 'GET',
+      key: this.#wholeKey(key),
       ...(range && { headers: { range: `bytes=${range.from}-${range.to - 1}` } }),
       expected: [404, 416],
     });
-    if (answer.status === 404) throw this.#missing(key, answer);
+    if (answer.status === 404) {
+      this.#requireBucket(answer);
+      throw this.#notFound(key);
+    }
     const total = Number(/\/(\d+)$/.exec(answer.headers['content-range'] ?? '')?.[1] ?? answer.body.length);
     // The range begins after the end.
     if (answer.status === 416) return { bytes: new Uint8Array(0), sizeBytes: total };
@@ -94,7 +101,11 @@ class S3Store implements ObjectStore {
   async put(key: string, body: Uint8Array, condition?: WriteCondition): Promise<ObjectFacts> {
     const writer = Buffer.from(this.#random.bytes(12)).toString('hex');
     const answer = await this.#client.call({
-      ...{ what: `write ${JSON.stringify(key)}`, method: 'PUT', url: this.#urlOf(key), body },
+      what: `write ${JSON.stringify(key)}`,
+      method: 'PUT',
+      key: this.#wholeKey(key),
+      body,
+      problemOf: writeProblem,
       headers: { [writerHeader]: writer, ...conditionHeaders(condition) },
       expected: condition === undefined ? [] : [404, 412],
     });
@@ -102,64 +113,43 @@ class S3Store implements ObjectStore {
   }
 
   async *list(options: ListOptions = {}): AsyncGenerator<ListPage, void, void> {
-    const { prefix = '', after, inFolders = false, pageSize = maxPageSize } = options;
-    for (let token: string | undefined, isFirst = true; isFirst || token !== undefined; isFirst = false) {
-      const url = new URL(this.#base);
-      const query = {
-        ...{
-          'list-type': '2',
-          'encoding-type': 'url',
-          prefix: `${this.#prefix}${prefix}`,
-          'max-keys': String(pageSize),
-        },
-        ...(inFolders && { delimiter: '/' }),
-        ...(after && { 'start-after': `${this.#prefix}${after}` }),
-        ...(token !== undefined && { 'continuation-token': token }),
-      };
-      setQuery(url, query);
-      const text = textOf(
-        await this.#client.call({
-          what: `list ${prefix === '' ? 'the objects' : JSON.stringify(prefix)}`,
-          method: 'GET',
-          url,
-        }),
-      );
-      const isEncoded = elementOf(text, 'EncodingType') === 'url';
-      const keyOf = (content: string, name: string): string => {
-        const key = elementOf(content, name) ?? '';
-        return (isEncoded ? decodeURIComponent(key.replaceAll('+', ' ')) : key).slice(this.#prefix.length);
-      };
-      yield {
-        objects: Array.from(elementsOf(text, 'Contents'), (content) => ({
-          key: keyOf(content, 'Key'),
-          sizeBytes: Number(elementOf(content, 'Size')),
-        })),
-        folders: Array.from(elementsOf(text, 'CommonPrefixes'), (content) => keyOf(content, 'Prefix')),
-      };
-      token = elementOf(text, 'IsTruncated') === 'true' ? elementOf(text, 'NextContinuationToken') : undefined;
-    }
+    const { pageSize = maxPageSize } = options;
+    const own = (key: string): string => key.slice(this.#prefix.length);
+    let token: string | undefined;
+    do {
+      const objects: ListedObject[] = [];
+      const folders: string[] = [];
+      // S3 may return fewer keys than it has, even none. Callers that read one page must not take that for the end.
+      do {
+        const listing = await this.#listOnce(options, pageSize - objects.length - folders.length, token);
+        objects.push(...listing.objects.map(({ key, sizeBytes }) => ({ key: own(key), sizeBytes })));
+        folders.push(...listing.folders.map(own));
+        token = listing.nextToken;
+      } while (token !== undefined && objects.length + folders.length < pageSize);
+      yield { objects, folders };
+    } while (token !== undefined);
   }
 
   async remove(keys: readonly string[]): Promise<void> {
     const limited = createLimiter(removedAtOnce);
+    const removeOne = async (key: string): Promise<void> => {
+      const what = `remove ${JSON.stringify(key)}`;
+      const answer = await this.#client.call({ what, method: 'DELETE', key: this.#wholeKey(key), expected: [404] });
+      if (answer.status === 404) this.#requireBucket(answer);
+    };
     // Some compatible stores cannot remove several objects with one request, and S3 does not bill these.
-    await Promise.all(
-      keys.map((key) =>
-        limited(() =>
-          this.#client.call({
-            ...{ what: `remove ${JSON.stringify(key)}`, method: 'DELETE', url: this.#urlOf(key), expected: [404] },
-          }),
-        ),
-      ),
-    );
+    await Promise.all(keys.map((key) => limited(() => removeOne(key))));
   }
 
   async startUpload(key: string): Promise<Upload> {
-    const what = `write ${JSON.stringify(key)}`;
+    const target = { what: `write ${JSON.stringify(key)}`, key: this.#wholeKey(key) };
     const writer = Buffer.from(this.#random.bytes(12)).toString('hex');
     const started = await this.#client.call({
-      ...{ what, method: 'POST', url: setQuery(this.#urlOf(key), { uploads: '' }) },
+      ...target,
+      method: 'POST',
+      query: { uploads: '' },
       headers: { [writerHeader]: writer },
+      problemOf: (answer) => (elementOf(textOf(answer), 'UploadId') ? undefined : 'it has no UploadId'),
     });
     const uploadId = elementOf(textOf(started), 'UploadId') ?? '';
     const etags: string[] = [];
@@ -168,17 +158,20 @@ class S3Store implements ObjectStore {
       addPart: async (body) => {
         const partNumber = ++partCount;
         sizeBytes += body.length;
-        const url = setQuery(this.#urlOf(key), { partNumber: String(partNumber), uploadId });
-        const { headers } = await this.#client.call({ what, method: 'PUT', url, body });
+        const query = { partNumber: String(partNumber), uploadId };
+        const { headers } = await this.#client.call({ ...target, method: 'PUT', query, body, problemOf: writeProblem });
         etags[partNumber - 1] = headers['etag'] ?? '';
       },
       complete: async (condition) => {
         const parts = etags.map((etag, at) => `<Part><PartNumber>${at + 1}</PartNumber><ETag>${etag}</ETag></Part>`);
-        const body = new TextEncoder().encode(`<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`);
         const answer = await this.#client.call({
-          ...{ what, method: 'POST', url: setQuery(this.#urlOf(key), { uploadId }), body },
+          ...target,
+          method: 'POST',
+          query: { uploadId },
+          body: new TextEncoder().encode(`<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`),
           headers: { 'content-type': 'application/xml', ...conditionHeaders(condition) },
           expected: [404, 412],
+          problemOf: completionProblem,
         });
         const facts = await this.#written(key, sizeBytes, answer, writer);
         isOver = true;
@@ -187,13 +180,8 @@ class S3Store implements ObjectStore {
       abort: async () => {
         if (isOver) return;
         isOver = true;
-        const url = setQuery(this.#urlOf(key), { uploadId });
-        await this.#client.call({
-          what: `abort the upload of ${JSON.stringify(key)}`,
-          method: 'DELETE',
-          url,
-          expected: [404],
-        });
+        const what = `abort the upload of ${JSON.stringify(key)}`;
+        await this.#client.call({ ...target, what, method: 'DELETE', query: { uploadId }, expected: [404] });
       },
     };
   }
@@ -203,10 +191,41 @@ class S3Store implements ObjectStore {
     this.#http.close();
   }
 
+  async #listOnce(options: ListOptions, maxKeys: number, token: string | undefined): Promise<Listing> {
+    const { prefix = '', after, inFolders = false } = options;
+    const sent = { prefix: `${this.#prefix}${prefix}`, token };
+    let listing: Listing | undefined;
+    await this.#client.call({
+      what: `list ${prefix === '' ? 'the objects' : JSON.stringify(prefix)}`,
+      method: 'GET',
+      query: {
+        'list-type': '2',
+        'encoding-type': 'url',
+        prefix: sent.prefix,
+        'max-keys': String(maxKeys),
+        ...(inFolders && { delimiter: '/' }),
+        ...(after && { 'start-after': `${this.#prefix}${after}` }),
+        ...(token !== undefined && { 'continuation-token': token }),
+      },
+      problemOf(answer) {
+        const parsed = parseListing(textOf(answer), sent);
+        if (typeof parsed === 'string') return parsed;
+        listing = parsed;
+        return undefined;
+      },
+    });
+    assert(listing !== undefined, 'a call succeeds only with a listing');
+    return listing;
+  }
+
   async #head(key: string): Promise<{ readonly facts: ObjectFacts; readonly writer: string | undefined } | undefined> {
-    const url = this.#urlOf(key);
     const what = `read ${JSON.stringify(key)}`;
-    const { status, headers } = await this.#client.call({ what, method: 'HEAD', url, expected: [404] });
+    const { status, headers } = await this.#client.call({
+      what,
+      method: 'HEAD',
+      key: this.#wholeKey(key),
+      expected: [404],
+    });
     if (status === 404) return undefined;
     const facts = { sizeBytes: Number(headers['content-length']), etag: headers['etag'] ?? '' };
     return { facts, writer: headers[writerHeader] };
@@ -214,63 +233,40 @@ class S3Store implements ObjectStore {
 
   async #written(key: string, sizeBytes: number, answer: S3Answer, writer: string): Promise<ObjectFacts> {
     const { status, headers, mayRepeat } = answer;
-    const text = textOf(answer);
-    if (status < 300) {
-      // S3 may begin to answer a completion before it knows the outcome.
-      const code = elementOf(text, 'Code');
-      if (!text.includes('<Error>')) return { sizeBytes, etag: headers['etag'] ?? elementOf(text, 'ETag') ?? '' };
-      throw new ObjectStoreError('STORE_BUSY', `cannot write ${key} in ${this.location}: ${code}`, { retriable: true });
-    }
-    if (elementOf(text, 'Code') === 'NoSuchBucket') throw this.#missing(key, answer);
+    if (status < 300) return { sizeBytes, etag: headers['etag'] ?? elementOf(textOf(answer), 'ETag') ?? '' };
+    this.#requireBucket(answer);
     // The answer to an earlier attempt was lost, and that attempt may be the one that has written the object.
     const found = mayRepeat ? await this.#head(key) : undefined;
     if (found?.writer === writer) return found.facts;
     throw conditionFailed(key, this.location);
   }
 
-  #missing(key: string, answer: HttpAnswer): ObjectStoreError {
-    if (elementOf(textOf(answer), 'Code') !== 'NoSuchBucket') return this.#notFound(key);
-    return new ObjectStoreError('STORE_MISSING', `the bucket of ${this.location} does not exist`);
+  #requireBucket(answer: HttpAnswer): void {
+    if (elementOf(textOf(answer), 'Code') === 'NoSuchBucket')
+      throw new ObjectStoreError('STORE_MISSING', `the bucket of ${this.location} does not exist`);
   }
 
   #notFound(key: string): ObjectStoreError {
     return new ObjectStoreError('STORE_NOT_FOUND', `there is no object ${JSON.stringify(key)} in ${this.location}`);
   }
 
-  #urlOf(key: string): URL {
+  #wholeKey(key: string): string {
     checkKey(key);
-    const url = new URL(this.#base);
-    const path = `${this.#prefix}${key}`.split('/').map(encodeStrictly).join('/');
-    url.pathname = `${url.pathname.replace(/\/$/, '')}/${path}`;
-    return url;
+    return `${this.#prefix}${key}`;
   }
 }
 
-function addressOf({ bucket, addressing }: S3Options, custom: string | undefined, region: string): URL {
-  if (!/^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$/i.test(bucket)) {
-    const rule = '3 to 63 letters, digits, dots and hyphens';
-    throw new ObjectStoreError('STORE_INVALID', `${JSON.stringify(bucket)} is no name of a bucket: ${rule}`);
-  }
-  const url = urlOf(custom || `https://s3.${region}.amazonaws.com`);
-  const isInPath = addressing === undefined ? Boolean(custom) || bucket.includes('.') : addressing === 'path';
-  if (isInPath) url.pathname = `${url.pathname.replace(/\/$/, '')}/${bucket}`;
-  else url.hostname = `${bucket}.${url.hostname}`;
-  return url;
+/** S3 may send status 200 before it knows the outcome, and an error in the body. */
+function completionProblem(answer: HttpAnswer): string | undefined {
+  const text = textOf(answer);
+  if (text.includes('<Error>')) return `it has the error ${elementOf(text, 'Code')}`;
+  const hasEtag = answer.headers['etag'] !== undefined || elementOf(text, 'ETag') !== undefined;
+  return hasEtag ? undefined : 'it has no ETag';
 }
 
-function urlOf(text: string): URL {
-  const url = URL.canParse(text) ? new URL(text) : undefined;
-  if (url !== undefined && ['http:', 'https:'].includes(url.protocol)) return url;
-  const message = `${JSON.stringify(text)} is no address of a store; it begins with https:// or http://`;
-  throw new ObjectStoreError('STORE_INVALID', message);
-}
-
-/** As the signature has it: `URLSearchParams` would write a space as a plus. */
-function setQuery(url: URL, query: Readonly<Record<string, string>>): URL {
-  url.search = Object.entries(query)
-    .map(([name, value]) => `${encodeStrictly(name)}=${encodeStrictly(value)}`)
-    .join('&');
-  return url;
+/** The response to a PUT has no body. */
+function writeProblem(answer: HttpAnswer): string | undefined {
+  return answer.body.length === 0 ? undefined : completionProblem(answer);
 }
 
 function conditionHeaders(condition: WriteCondition | undefined): Readonly<Record<string, string>> {

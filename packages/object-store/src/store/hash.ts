@@ -3,9 +3,13 @@ import { type Clock, createTurns } from '@streambus/runtime';
 
 const hashedAtOnce = 1024 * 1024;
 
-/** The SHA-256 of many bytes, in hex, without blocking the event loop. */
-export async function hashInTurns(bytes: Uint8Array, clock: Clock): Promise<string> {
-  const hash = createHash('sha256');
+/** The hash of many bytes, in hex, without blocking the event loop. */
+export async function hashInTurns(
+  bytes: Uint8Array,
+  clock: Clock,
+  algorithm: 'md5' | 'sha256' = 'sha256',
+): Promise<string> {
+  const hash = createHash(algorithm);
   const turns = createTurns(clock, undefined, 1);
   for (let at = 0; at < bytes.length; at += hashedAtOnce) {
     if (at > 0 && turns.isOver()) await turns.next();

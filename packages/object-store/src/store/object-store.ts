@@ -44,7 +44,7 @@ export interface ListOptions {
   readonly pageSize?: number;
 }
 
-/** A part of a list, in the order of the keys. */
+/** A part of a list, in the order of the keys. Only the last page has fewer entries than the page size. */
 export interface ListPage {
   readonly objects: readonly ListedObject[];
   /** Each ends with `/`. */

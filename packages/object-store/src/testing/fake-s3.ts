@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createMemoryStore } from '../memory/memory-store.ts';
 import { isStoreError } from '../store/errors.ts';
@@ -124,6 +125,9 @@ class FakeS3Server implements FakeS3 {
   }
 
   async #put(call: Call): Promise<Answer> {
+    const md5 = call.request.headers['content-md5'];
+    if (md5 !== undefined && md5 !== createHash('md5').update(call.body).digest('base64'))
+      return s3Failure(400, 'BadDigest');
     const upload = this.#uploads.get(call.query.get('uploadId') ?? '');
     if (upload === undefined) return this.#write(call, call.body, writerOf(call));
     upload.parts.set(Number(call.query.get('partNumber')), call.body);
