@@ -30,6 +30,7 @@ export {
   writeMirrorSettings,
 } from './apis/manage-mirrors.ts';
 export { manageSchedules, type ScheduleAction, scheduleActions } from './apis/manage-schedules.ts';
+export { manageUpgrade } from './apis/manage-upgrade.ts';
 export { readClock } from './apis/read-clock.ts';
 export { readSchemas } from './apis/read-schemas.ts';
 export { readSurvivingRecords } from './apis/read-surviving-records.ts';

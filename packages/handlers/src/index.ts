@@ -10,6 +10,7 @@ export { createBrokerAuthorizer } from './access/broker-authorizer.ts';
 export { auditedApis } from './audit/changes.ts';
 export { type BackupState, describeBackupHandler } from './cluster/describe-backup.ts';
 export { describeKnownBrokersHandler } from './cluster/describe-known-brokers.ts';
+export { manageUpgradeHandler } from './cluster/manage-upgrade.ts';
 export { checkReassignmentsHandler } from './cluster/reassignments.ts';
 export { describeReplicasHandler, electReplicasHandler } from './cluster/unclean-elections.ts';
 export { withdrawReplicasHandler } from './cluster/withdraw-replicas.ts';

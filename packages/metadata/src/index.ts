@@ -17,8 +17,10 @@ export {
   refusalCodes,
   storeErrorCodes,
 } from './errors/errors.ts';
+export { holdFeature, holdsLevel, isLevelHeld } from './features/level-hold.ts';
 export {
   delaysFromLevel,
+  highestLevelOf,
   journalFromLevel,
   latestMetadataLevel,
   managedGroupsFromLevel,

@@ -49,11 +49,14 @@ function numberText(value: number): string {
 
 const special = /[\\"\n]/g;
 
+/** Labels whose values are node ids. */
+const brokerLabels = new Set(['peer', 'leader', 'follower']);
+
 function labelsText(names: readonly string[], values: LabelValues): string {
   return names
     .map((name, index) => {
       const value = values[index] ?? '';
-      const shown = name === 'peer' ? textForOutside(value) : value;
+      const shown = brokerLabels.has(name) ? textForOutside(value) : value;
       return `${name}="${shown.replace(special, (one) => (one === '\n' ? '\\n' : `\\${one}`))}"`;
     })
     .join(',');

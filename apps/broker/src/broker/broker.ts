@@ -35,6 +35,7 @@ import {
   describeReplicasHandler,
   electReplicasHandler,
   followLostBrokers,
+  manageUpgradeHandler,
   produceForBroker,
   SchemaChecks,
   shareStatePeerHandler,
@@ -289,6 +290,7 @@ export class Broker implements RunningBroker {
       describeReplicasHandler(services),
       electReplicasHandler(services),
       checkReassignmentsHandler(services),
+      manageUpgradeHandler(quorum, services, this.#loggers.controller),
     ] as readonly Handler[];
     const ownHandlers = createHandlers(services, [...own, ...forwarder.handlers]);
     const handlers = this.#observer.replaceHandlers?.(ownHandlers, this.#server) ?? ownHandlers;
@@ -414,7 +416,7 @@ export class Broker implements RunningBroker {
 
   #startQuorum(folder: DataFolder, security: PeerSecurity | undefined): Promise<Quorum> {
     const options = {
-      config: this.#config,
+      config: this.#live.config,
       folder,
       peers: this.#peers,
       security,
@@ -441,6 +443,7 @@ export class Broker implements RunningBroker {
         endpoints,
         rack: this.#config.brokerRack,
         machine: sharedMachineOf(this.#config),
+        holdsLevel: !this.#config.upgradeAutoFinalize,
         onReplaced: (error) => this.#fail(error),
       },
       { ...this.#ports, store, folder },

@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import { type RunningBroker, startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { connectClient, type ProtocolClient } from './protocol-client.ts';
-import { errorName, given, zeroId } from './test-broker.ts';
+import { errorName, given, produceValues, valuesFrom, zeroId } from './test-broker.ts';
 
 const network = `127.${3 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}`;
 const peers = [0, 1].map((id) => ({ id, address: { host: `${network}.${200 + id}`, port: 9093 } }));
@@ -15,7 +15,11 @@ describe('a cluster with a broker 0', () => {
 
   beforeAll(async () => {
     const config = { peers, offsetsTopicNumPartitions: 1, offsetsTopicReplicationFactor: 2 };
-    brokers = await Promise.all([0, 1].map((nodeId) => startBroker({ config: { ...config, nodeId } })));
+    brokers = await Promise.all(
+      [0, 1].map((nodeId) =>
+        startBroker({ storage: 'temp', adminPort: 0, config: { ...config, nodeId, tailCacheBytes: 0 } }),
+      ),
+    );
     clients = await Promise.all(brokers.map(({ bootstrap }) => connectClient(bootstrap)));
     const assignments = [
       { partitionIndex: 0, brokerIds: [0, 1] },
@@ -44,6 +48,20 @@ describe('a cluster with a broker 0', () => {
     expect(voters.sort()).toEqual([0, 1]);
   });
 
+  it('sends records from their files', async () => {
+    const client = given(clients[0]);
+    const values = Array.from({ length: 8 }, (_, index) => `${index}`.repeat(100_000));
+    for (const value of values) await produceValues(client, topic, [value]);
+    for (let read = 0; read < 3; read++) expect(await valuesFrom(client, topic)).toEqual(values);
+  });
+
+  it('has that id in the labels of metrics', async () => {
+    const scrape = async (id: number) =>
+      (await fetch(`http://127.0.0.1:${given(brokers[id]?.adminAddress).port}/metrics`)).text();
+    await expect.poll(() => scrape(1)).toContain('leader="0"');
+    expect(`${await scrape(0)}${await scrape(1)}`).not.toMatch(/="2147480000"/);
+  });
+
   it('takes the id in requests about brokers and replicas', async () => {
     const client = given(clients[1]);
     const partitions = [{ partitionIndex: 1, replicas: [0] }];
@@ -51,9 +69,13 @@ describe('a cluster with a broker 0', () => {
       ...{ topics: [{ name: topic, partitions }], timeoutMs: 10_000 },
     });
     expect(errorName(moved.errorCode)).toBe('NONE');
-    const resources = [{ resourceType: 4, resourceName: '0', configurationKeys: ['node.id'] }];
+    const resources = [{ resourceType: 4, resourceName: '0', configurationKeys: ['node.id', 'broker.id'] }];
     const { results } = await given(clients[0]).call(apis.describeConfigs, 4, { resources });
-    expect(given(results[0])).toMatchObject({ errorCode: 0, resourceName: '0', configs: [{ value: '0' }] });
+    expect(given(results[0])).toMatchObject({
+      errorCode: 0,
+      resourceName: '0',
+      configs: [{ value: '0' }, { value: '0' }],
+    });
   });
 
   it('is checked where a client says which broker it means', async () => {

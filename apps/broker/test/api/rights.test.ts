@@ -4,6 +4,7 @@ import {
   manageDelayedRecords,
   manageMirrors,
   manageSchedules,
+  manageUpgrade,
   mirrorActions,
   scheduleActions,
 } from '@streambus/broker-api';
@@ -102,6 +103,7 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   [apis.listGroups, () => [{ statesFilter: [], typesFilter: [] }]],
   [apis.describeTopicPartitions, () => [{ cursor: null }]],
   [manageBrokers, () => ['describe', 'drain'].map((action) => ({ action }))],
+  [manageUpgrade, () => ['describe', 'finalize'].map((action) => ({ action }))],
   [manageMirrors, () => (['list', 'pause'] as const).map((action) => ({ action: mirrorActions.indexOf(action) }))],
   [manageDelayedRecords, () => delayedRecordActions.map((_name, action) => ({ action }))],
   [

@@ -19,6 +19,7 @@ import { defineElectLeader } from './cluster/elect-leader.ts';
 import { defineLoggers } from './cluster/loggers.ts';
 import { defineReassign, untilArrived } from './cluster/reassign.ts';
 import { defineSettings } from './cluster/settings.ts';
+import { defineUpgrade } from './cluster/upgrade.ts';
 import { defineWatch } from './cluster/watch.ts';
 
 const examples = `
@@ -27,6 +28,7 @@ Examples:
   streambus cluster watch                a live view
   streambus cluster reassign --spread    after a broker was added
   streambus cluster balance --on         lets the cluster do that by itself
+  streambus cluster upgrade status       whether an upgrade can be rolled back
   streambus cluster drain 4              before broker 4 is stopped
   streambus cluster remove 4 --move      after its replicas were moved
   streambus cluster add 4                after its disk was lost`;
@@ -42,6 +44,7 @@ export function define(command: Command, context: CliContext): void {
   defineTransferLeader(command.command('transfer-leader'), context);
   defineReassign(command.command('reassign'), context);
   defineBalance(command.command('balance'), context);
+  defineUpgrade(command.command('upgrade'), context);
   defineElectLeader(command.command('elect-leader'), context);
   defineSettings(command.command('settings'), context);
   defineLoggers(command.command('loggers'), context);
@@ -164,7 +167,16 @@ function formatCluster({ clusterId, controller, brokers, ...counts }: ClusterDes
   const machine = hasShared ? ['MACHINE'] : [];
   const headings = ['BROKER', 'STATUS', 'ADDRESS', 'RACK', ...machine, 'LEADS', 'REPLICAS', 'METADATA', 'LAG'];
   return `cluster ${clusterId}  controller=${controller < 0 ? 'none' : controller}
-${formatTable(headings, rows)}${counts.partitions} partitions, ${counts.underReplicated} under-replicated, ${counts.offline} offline\n${counts.offline > 0 && counts.waitsFor === null ? offlineAdvice : ''}${formatLost(counts.lostReplicas)}`;
+${formatTable(headings, rows)}${counts.partitions} partitions, ${counts.underReplicated} under-replicated, ${counts.offline} offline\n${counts.offline > 0 && counts.waitsFor === null ? offlineAdvice : ''}${formatLost(counts.lostReplicas)}${counts.waitsFor === null ? formatAbsentVoters(brokers) : ''}`;
+}
+
+function formatAbsentVoters(brokers: ClusterDescription['brokers']): string {
+  const voters = brokers.filter(({ metadata }) => metadata === 'voter' || metadata === 'leader');
+  const absent = voters.filter(({ status }) => status !== 'active' && status !== 'draining').map(({ id }) => id);
+  if (absent.length === 0) return '';
+  const spare = voters.length - absent.length - (Math.floor(voters.length / 2) + 1);
+  return `voters of the metadata quorum that are down: ${absent.join(', ')}. The quorum tolerates ${spare > 0 ? `${spare} more failure` : 'no further failure'}.
+Start them, or remove those that are lost: "streambus cluster remove ID --move" gives the vote to a learner, if there is one.\n`;
 }
 
 const shownReplicas = 20;

@@ -1,5 +1,7 @@
 import {
   type CommandOf,
+  highestLevelOf,
+  isLevelHeld,
   latestMetadataLevel,
   type MetadataState,
   metadataFeature,
@@ -16,7 +18,7 @@ export interface MetadataLevelDependencies extends ReconcilerDependencies {
 }
 
 /**
- * The command that raises the metadata level to the highest one that every broker supports; undefined if that is the current one.
+ * The command that raises the metadata level to the highest one that every broker supports; undefined if that is the current one, or if a broker holds the level.
  *
  * @param memberIds - members of the metadata quorum: one that has not registered yet may run an older version
  */
@@ -24,10 +26,10 @@ export function possibleLevelUpgrade(
   state: Pick<MetadataState, 'brokers' | 'featureLevels'>,
   memberIds: Iterable<number>,
 ): CommandOf<'setFeatureLevel'> | undefined {
+  if (isLevelHeld(state)) return undefined;
   let level = latestMetadataLevel;
   for (const id of new Set([...memberIds, ...state.brokers.keys()])) {
-    const supported = state.brokers.get(id)?.supportedFeatures.find(({ name }) => name === metadataFeature);
-    level = Math.min(level, supported?.maxLevel ?? 0);
+    level = Math.min(level, highestLevelOf(state.brokers.get(id)));
   }
   return level > metadataLevel(state) ? { kind: 'setFeatureLevel', name: metadataFeature, level } : undefined;
 }
@@ -37,11 +39,7 @@ export function brokersBelowLatestLevel(
   { brokers }: Pick<MetadataState, 'brokers'>,
   memberIds: Iterable<number>,
 ): readonly number[] {
-  const isBehind = (id: number): boolean =>
-    brokers
-      .get(id)
-      ?.supportedFeatures.some(({ name, maxLevel }) => name === metadataFeature && maxLevel >= latestMetadataLevel) !==
-    true;
+  const isBehind = (id: number): boolean => highestLevelOf(brokers.get(id)) < latestMetadataLevel;
   return [...new Set([...memberIds, ...brokers.keys()])].filter(isBehind).sort((one, other) => one - other);
 }
 
@@ -71,7 +69,8 @@ export async function waitForMetadataLevel(
   timer.cancel();
 }
 
-function memberIds(node: Pick<RaftNode, 'status'>): readonly number[] {
+/** Voters and learners of the metadata quorum. */
+export function memberIds(node: Pick<RaftNode, 'status'>): readonly number[] {
   const { voters, votersOutgoing, learners } = node.status().members;
   return [...voters, ...votersOutgoing, ...learners];
 }
@@ -89,11 +88,18 @@ export function startMetadataLevelUpgrades(dependencies: MetadataLevelDependenci
   return whileMetadataLeader(node, () => {
     const timer = clock.setTimer(tellAfterMs, () => {
       const brokers = brokersBelowLatestLevel(store.state, memberIds(node));
-      if (brokers.length === 0) return;
-      logger.warn(
-        { brokers, level: metadataLevel(store.state), latest: latestMetadataLevel },
-        'the metadata level cannot be raised: start these brokers with the version of the others, or remove them from the cluster',
-      );
+      const levels = { level: metadataLevel(store.state), latest: latestMetadataLevel };
+      if (brokers.length > 0) {
+        logger.warn(
+          { brokers, ...levels },
+          'the metadata level cannot be raised: start these brokers with the version of the others, or remove them from the cluster',
+        );
+      } else if (levels.level < levels.latest) {
+        logger.warn(
+          levels,
+          'the metadata level is held: run "streambus cluster upgrade finalize" once no rollback is needed',
+        );
+      }
     });
     const end = startReconciler(dependencies, {
       isAffectedBy: ({ brokersChanged, brokersRemoved }) => brokersChanged.length + brokersRemoved.length > 0,

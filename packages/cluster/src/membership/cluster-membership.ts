@@ -7,10 +7,11 @@ import { type BrokerConfig, formatPeerAddress, formatSocketAddress, type PeerAdd
 import { type Asker, type Transport, TransportError } from '@streambus/transport';
 import type { DataFolder, FolderIdentity, FoundCluster } from '../data-folder/data-folder.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
+import { clusterIdOf } from './cluster-id.ts';
 import { findCluster, requestAdmission } from './join-client.ts';
 import { createJoinRequestSender, encodeJoinResponse, type SendJoinRequest } from './join-protocol.ts';
 import { JoinServer } from './join-server.ts';
-import { MembershipManager } from './membership-manager.ts';
+import { MembershipManager, type MembershipManagerDependencies } from './membership-manager.ts';
 import { PeerDiscovery } from './peer-discovery.ts';
 import { maySpeakFor, type PeerSecurity } from './peer-security.ts';
 import { sharedMachineOf } from './shared-machine.ts';
@@ -19,7 +20,8 @@ type MembershipPorts = Pick<BrokerPorts, 'clock' | 'logger' | 'network' | 'rando
 
 /** Options of a {@link ClusterMembership}. */
 export interface ClusterMembershipOptions {
-  readonly config: Pick<BrokerConfig, 'brokerMachine' | 'clusterId' | 'join' | 'listenInsecure' | 'nodeId' | 'peers'>;
+  readonly config: Pick<BrokerConfig, 'brokerMachine' | 'clusterId' | 'join' | 'listenInsecure' | 'nodeId' | 'peers'> &
+    MembershipManagerDependencies['config'];
   readonly folder: Pick<DataFolder, 'identity' | 'incarnations' | 'path' | 'saveIncarnation' | 'savePeers'>;
   /** Addresses of this broker. */
   readonly endpoints: readonly BrokerEndpoint[];
@@ -106,14 +108,14 @@ export class ClusterMembership {
 
   /** Starts to follow the metadata. Call it when the metadata is up to date. */
   start(node: RaftNode, store: MetadataStore): void {
-    const { folder, security } = this.#options;
+    const { config, folder, security } = this.#options;
     const { clock, random, logger } = this.#ports;
     this.#discovery.follow(store, node);
     const addressOf = (id: number): SocketAddress | undefined => this.#discovery.addressOf(id);
     const isTrusted = (nodeId: number, sender: Asker): boolean => maySpeakFor(nodeId, sender, security);
     const { clusterId } = folder.identity;
     this.#joinServer = new JoinServer({ clusterId, node, store, addressOf, logger, isTrusted });
-    this.#manager = new MembershipManager({ node, store, clock, random, logger });
+    this.#manager = new MembershipManager({ config, node, store, clock, random, logger });
     this.#manager.start();
   }
 
@@ -156,6 +158,8 @@ function assertOwnPeers(
 ): void {
   const others = identity.peers.filter(({ id }) => id !== nodeId).map(formatPeerAddress);
   if (!identity.formed || clusterId !== undefined || peers === undefined || others.length === 0) return;
+  // The list with which the cluster began stays valid, whichever brokers have joined or left since.
+  if (peers.every(({ id }) => id === nodeId) || clusterIdOf(peers) === identity.clusterId) return;
   if (peers.some((peer) => others.includes(formatPeerAddress(peer)))) return;
   throw new BrokerError(
     'BROKER_IDENTITY_MISMATCH',

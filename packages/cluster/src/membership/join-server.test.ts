@@ -10,10 +10,10 @@ import type { RaftNodeStatus } from '@streambus/raft-node';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { placeholderIncarnation } from '../session/placeholder.ts';
 import type { JoinRequest, JoinResponse } from './join-protocol.ts';
 import { JoinServer } from './join-server.ts';
 import { certificateNames, maySpeakFor, type PeerSecurity } from './peer-security.ts';
-import { placeholderIncarnation } from './placeholder.ts';
 
 const endpoints = (port: number) => [
   { listener: 'kafka', host: 'h', port },

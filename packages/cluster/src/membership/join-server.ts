@@ -10,6 +10,7 @@ import {
 import type { RaftNode } from '@streambus/raft-node';
 import type { Logger, SocketAddress } from '@streambus/runtime';
 import type { Asker } from '@streambus/transport';
+import { isPlaceholder } from '../session/placeholder.ts';
 import {
   decodeJoinRequest,
   encodeJoinResponse,
@@ -21,7 +22,6 @@ import {
 import { memberAddresses, memberIds } from './members.ts';
 import { peerAddressOf } from './peer-listener.ts';
 import { certificateNames } from './peer-security.ts';
-import { isPlaceholder } from './placeholder.ts';
 
 /** Dependencies of a {@link JoinServer}. */
 export interface JoinServerDependencies {

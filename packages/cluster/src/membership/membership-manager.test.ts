@@ -19,6 +19,7 @@ class Bench {
   readonly lagging = new Set<number>();
   /** Members that have not answered lately. */
   readonly silent = new Set<number>();
+  readonly config = { balanceEnable: true, balanceAbsenceSeconds: 900, balanceCheckIntervalSeconds: 30 };
   readonly store;
   readonly manager: MembershipManager;
   #listener: RaftNodeListener = () => {};
@@ -30,6 +31,7 @@ class Bench {
     const { clock } = this;
     this.store = createMetadataStore({}, { proposer: createLocalProposer(stateMachine), stateMachine, clock, random });
     this.manager = new MembershipManager({
+      config: this.config,
       node: {
         status: () => this.#status() as never,
         subscribe: (listener) => {
@@ -89,7 +91,7 @@ class Bench {
       this.voters.delete(id);
       this.learners.delete(id);
       if (type === 'promote') this.voters.add(id);
-      else if (type === 'addLearner') this.learners.add(id);
+      else if (type === 'addLearner' || type === 'demote') this.learners.add(id);
     }
     this.#listener({ type: 'membership', members: {} as never, index: 1 as never });
     return this.#status().members;
@@ -113,6 +115,40 @@ describe('members of the metadata quorum', () => {
     await bench.register(4);
     await bench.pass();
     expect(bench.changes.slice(3)).toEqual(['addLearner 4']);
+  });
+
+  async function withFencedVoter(): Promise<Bench> {
+    const bench = new Bench();
+    await bench.start();
+    for (const id of [2, 3, 4]) await bench.register(id);
+    await bench.pass();
+    bench.changes.length = 0;
+    await bench.store.fenceBroker({ brokerId: 2, incarnation: 'process-2' });
+    return bench;
+  }
+
+  it('the vote of a lost broker moves to a learner that has caught up, and stays there', async () => {
+    const bench = await withFencedVoter();
+    await bench.pass(890_000);
+    expect(bench.changes).toEqual([]);
+    bench.lagging.add(4);
+    await bench.pass(100_000);
+    expect(bench.changes).toEqual([]);
+    bench.lagging.clear();
+    await bench.pass(30_000);
+    await bench.store.unfenceBroker({ brokerId: 2, incarnation: 'process-2' });
+    await bench.pass(30_000);
+    expect(bench.changes).toEqual(['demote 2, promote 4']);
+  });
+
+  it('the vote of a lost broker moves only once balancing is on', async () => {
+    const bench = await withFencedVoter();
+    bench.config.balanceEnable = false;
+    await bench.pass(2_000_000);
+    expect(bench.changes).toEqual([]);
+    bench.config.balanceEnable = true;
+    await bench.pass(30_000);
+    expect(bench.changes).toEqual(['demote 2, promote 4']);
   });
 
   it('a failed change is retried, by the next leader if there is a new one', async () => {

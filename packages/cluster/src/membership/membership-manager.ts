@@ -2,12 +2,16 @@ import { BrokerError } from '@streambus/broker-api';
 import { MetadataError, type MetadataStore, supportedFeatures } from '@streambus/metadata';
 import { type MembershipChange, type RaftNode, RaftNodeError } from '@streambus/raft-node';
 import { type Clock, type Logger, type Random, type Timer, toError } from '@streambus/runtime';
+import type { BrokerConfig } from '@streambus/settings';
+import { BrokerPresence } from '../balance/broker-presence.ts';
 import { whileMetadataLeader } from '../controller/while-metadata-leader.ts';
-import { placeholderIncarnation } from './placeholder.ts';
-import { choosePromotions, type MemberStatus, planRemoval } from './voters.ts';
+import { placeholderIncarnation } from '../session/placeholder.ts';
+import { choosePromotions, chooseReplacement, type MemberStatus, planRemoval } from './voters.ts';
 
 /** Dependencies of a {@link MembershipManager}. */
 export interface MembershipManagerDependencies {
+  /** `balanceEnable` can change at run time. */
+  readonly config: Pick<BrokerConfig, 'balanceEnable' | 'balanceAbsenceSeconds' | 'balanceCheckIntervalSeconds'>;
   readonly node: Pick<RaftNode, 'status' | 'subscribe' | 'changeMembership'>;
   readonly store: Pick<
     MetadataStore,
@@ -26,7 +30,7 @@ const maxLagEntries = 500;
 
 /**
  * Changes the members of the metadata quorum, while this broker is its leader. A registered broker becomes a learner, and then a voter if one is
- * needed and it has caught up. Changes run one at a time, so that a new leader finds at most one incomplete change.
+ * needed and it has caught up. With balancing, a learner also takes over the vote of a lost broker. Changes run one at a time, so that a new leader finds at most one incomplete change.
  */
 export class MembershipManager {
   readonly #dependencies: MembershipManagerDependencies;
@@ -36,26 +40,31 @@ export class MembershipManager {
   #work: Promise<unknown> = Promise.resolve();
   #timer: Timer | undefined;
   #isChecking = false;
+  /** Counts from when this broker became the controller. */
+  #presence: BrokerPresence | undefined;
 
   constructor(dependencies: MembershipManagerDependencies) {
     this.#dependencies = dependencies;
   }
 
   start(): void {
-    const { node, store } = this.#dependencies;
+    const { node, store, clock } = this.#dependencies;
     this.#subscriptions.push(
       node.subscribe((event) => {
         if (event.type === 'membership') this.#checkAfter(0);
       }),
-      store.subscribe((delta) => {
+      store.subscribe((delta, state) => {
+        this.#presence?.follow(delta, state);
         if (delta.brokersChanged.length > 0) this.#checkAfter(0);
       }),
     );
     const stopLeading = whileMetadataLeader(node, () => {
       this.#leading = new AbortController();
+      this.#presence = new BrokerPresence(store, clock);
       this.#checkAfter(0);
       return () => {
         this.#timer?.cancel();
+        this.#presence = undefined;
         const why = 'this broker is no longer the controller; the new one continues';
         this.#leading.abort(new BrokerError('BROKER_NOT_CONTROLLER', why, { retriable: true }));
       };
@@ -174,13 +183,29 @@ export class MembershipManager {
     } finally {
       this.#isChecking = false;
     }
-    if (this.#isLeader && this.#isUnfinished()) this.#checkAfter(checkIntervalMs);
+    if (!this.#isLeader) return;
+    if (this.#isUnfinished()) this.#checkAfter(checkIntervalMs);
+    else if (this.#mayReplaceLater()) this.#checkAfter(this.#dependencies.config.balanceCheckIntervalSeconds * 1000);
   }
 
   async #step(): Promise<void> {
     if (!this.#isLeader) return;
     const joining = this.#brokersToAdd().map((id): MembershipChange => ({ type: 'addLearner', id }));
-    await this.#change(joining.length > 0 ? joining : choosePromotions(this.#members()));
+    const changes = joining.length > 0 ? joining : choosePromotions(this.#members());
+    await this.#change(changes.length > 0 ? changes : chooseReplacement(this.#members(), this.#lostBrokers()));
+  }
+
+  /** Brokers whose replicas balancing gives to others. */
+  #lostBrokers(): ReadonlySet<number> {
+    const { balanceEnable, balanceAbsenceSeconds } = this.#dependencies.config;
+    if (!balanceEnable || this.#presence === undefined) return new Set();
+    return this.#presence.inStatus('fenced', balanceAbsenceSeconds * 1000);
+  }
+
+  /** Whether a voter is down whose vote a learner could take over. */
+  #mayReplaceLater(): boolean {
+    const hoped = this.#members().map((member) => ({ ...member, isCaughtUp: true }));
+    return chooseReplacement(hoped, new Set(hoped.map(({ id }) => id))).length > 0;
   }
 
   get #isLeader(): boolean {

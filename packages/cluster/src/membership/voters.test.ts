@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { choosePromotions, type MemberStatus, planRemoval, wantedVoterCount } from './voters.ts';
+import { choosePromotions, chooseReplacement, type MemberStatus, planRemoval, wantedVoterCount } from './voters.ts';
 
 /**
  * Members by id: `V` votes, `L` learns and is ready, `l` learns and lags; `-` after it is one that is fenced, and a number the first broker on its
@@ -40,6 +40,17 @@ describe('voters of the metadata quorum', () => {
     ['another one on the machine votes while the first cannot', ['V', 'L-', 'L', 'L2'], [3, 4]],
   ])('after a broker joins: %s', (_, kinds, promoted) => {
     expect(choosePromotions(members(...kinds))).toEqual(promote(...promoted));
+  });
+
+  it.each([
+    ['a ready learner gets it', ['V', 'V-', 'V', 'l', 'L'], 5],
+    ['so does one on the same machine', ['V', 'V-', 'V', 'L2'], 4],
+    ['no machine gets a second vote', ['V', 'V-', 'V', 'L1'], undefined],
+    ['no fenced learner gets it', ['V', 'V-', 'V', 'L-'], undefined],
+    ['a broker that is back keeps it', ['V', 'V', 'V', 'L'], undefined],
+  ])('the vote of a lost broker: %s', (_, kinds, successor) => {
+    const changes = successor === undefined ? [] : [{ type: 'demote', id: 2 }, ...promote(successor)];
+    expect(chooseReplacement(members(...kinds), new Set([2]))).toEqual(changes);
   });
 
   it.each([

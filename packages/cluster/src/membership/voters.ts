@@ -37,6 +37,32 @@ export function choosePromotions(members: readonly MemberStatus[]): readonly Mem
 }
 
 /**
+ * The change that gives the vote of a lost broker to a learner; none if no learner is ready on a machine without a vote.
+ * Both steps are one joint change, so the number of voters never drops.
+ *
+ * @param lost - brokers that have been fenced for long
+ */
+export function chooseReplacement(
+  members: readonly MemberStatus[],
+  lost: ReadonlySet<number>,
+): readonly MembershipChange[] {
+  const sorted = members.toSorted((one, other) => one.id - other.id);
+  const voters = sorted.filter(({ isVoter }) => isVoter);
+  for (const absent of voters.filter(({ id, isLive }) => lost.has(id) && !isLive)) {
+    const taken = new Set(voters.filter((voter) => voter !== absent).map(({ machine }) => machine));
+    const ready = sorted.find(
+      (member) => !member.isVoter && member.isLive && member.isCaughtUp && !taken.has(member.machine),
+    );
+    if (ready !== undefined)
+      return [
+        { type: 'demote', id: absent.id },
+        { type: 'promote', id: ready.id },
+      ];
+  }
+  return [];
+}
+
+/**
  * The change that removes a member, with the promotions that replace its vote.
  *
  * @returns the reason where the remaining voters could not elect a leader

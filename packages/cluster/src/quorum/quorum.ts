@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { PeerRpc } from '@streambus/broker-api';
 import { createMetadataLogStateMachine, createMetadataProposer } from '@streambus/codec';
 import {
@@ -16,8 +15,8 @@ import {
 } from '@streambus/raft-node';
 import type { Closers } from '@streambus/runtime';
 import { defer } from '@streambus/runtime';
-import type { BrokerConfig, BrokerPorts, PeerAddress } from '@streambus/settings';
-import { formatPeerAddress, limits } from '@streambus/settings';
+import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
+import { limits } from '@streambus/settings';
 import { type AnyChannel, createTransport, type Transport } from '@streambus/transport';
 import type { DataFolder } from '../data-folder/data-folder.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
@@ -209,16 +208,4 @@ function createPeerTransport(
       ...(security !== undefined && { tls: security.tls }),
     },
   );
-}
-
-/** As long as a random cluster id. */
-const clusterIdLength = 22;
-
-/**
- * Derives the id of a new cluster from its list of peers, so that all brokers get the same id without communication. The list may change later.
- * Another cluster on the same addresses needs its own `cluster.id`; otherwise a data folder of the first one is rejected only by its Raft log.
- */
-export function clusterIdOf(peers: readonly PeerAddress[]): string {
-  const text = peers.map(formatPeerAddress).join(',');
-  return createHash('sha256').update(text).digest('base64url').slice(0, clusterIdLength);
 }

@@ -1,5 +1,11 @@
 import { BrokerError } from '@streambus/broker-api';
-import { type BrokerEndpoint, type MetadataState, type MetadataStore, supportedFeatures } from '@streambus/metadata';
+import {
+  type BrokerEndpoint,
+  holdFeature,
+  type MetadataState,
+  type MetadataStore,
+  supportedFeatures,
+} from '@streambus/metadata';
 import { type Clock, delay, type Logger, type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
 
 /** The incarnations that a data folder contains. */
@@ -27,6 +33,8 @@ export interface BrokerSessionOptions {
   readonly rack?: string | undefined;
   /** The first broker on its machine, if that is another one. */
   readonly machine?: number | undefined;
+  /** Whether the metadata level waits for an operator after an upgrade. Default false. */
+  readonly holdsLevel?: boolean;
   /** Called when another process has replaced this one, which must shut down. */
   readonly onReplaced: (error: Error) => void;
 }
@@ -99,7 +107,7 @@ export class BrokerSession {
   async #register(previous: string | null | undefined): Promise<void> {
     const { store, folder, logger } = this.#dependencies;
     const { mayBeLost: mayHaveLostTail } = folder.unsynced;
-    const { brokerId, endpoints, rack, machine } = this.#options;
+    const { brokerId, endpoints, rack, machine, holdsLevel } = this.#options;
     // Saved before the registration, so that a process that crashes after it can prove which broker it is.
     await folder.saveIncarnation(this.incarnation);
     const answer = await store.submit({
@@ -107,7 +115,7 @@ export class BrokerSession {
       brokerId,
       incarnation: this.incarnation,
       endpoints,
-      supportedFeatures,
+      supportedFeatures: holdsLevel ? [...supportedFeatures, holdFeature(store.state)] : supportedFeatures,
       ...(rack !== undefined && { rack }),
       ...(machine !== undefined && { machine }),
       ...(previous !== undefined && { previousIncarnation: previous }),

@@ -12,6 +12,7 @@ import {
   manageDelayedRecords,
   manageMirrors,
   manageSchedules,
+  manageUpgrade,
 } from '@streambus/broker-api';
 import { type Api, apis } from '@streambus/kafka';
 import { assert } from '@streambus/runtime';
@@ -119,6 +120,7 @@ export const apiRights: ReadonlyMap<Api, RightsOfApi> = new Map<Api, RightsOfApi
   [describeTopicSizes, ['describe cluster', 'describe topic']],
   [electReplicas, ['alter cluster']],
   [findTopics, ['describe topic']],
+  [manageUpgrade, ['describe cluster', 'alter cluster']],
   [manageBrokers, ['describe cluster', 'alter cluster']],
   [manageDelayedRecords, ['read topic', 'write topic', 'delete topic']],
   [manageMirrors, ['describe cluster', 'alter cluster']],

@@ -5,6 +5,7 @@ import {
   manageDelayedRecords,
   manageMirrors,
   manageSchedules,
+  manageUpgrade,
   mirrorActions,
   scheduleActions,
 } from '@streambus/broker-api';
@@ -194,6 +195,10 @@ const ofBrokers = [
 
   audit(manageBrokers, 'manage broker', ({ action, brokerId: broker }, response) =>
     action === 'describe' ? [] : [change({ action, broker }, response)],
+  ),
+
+  audit(manageUpgrade, 'finalize upgrade', ({ action }, response) =>
+    action === 'describe' ? [] : [change({ level: response.level }, response)],
   ),
 
   audit(apis.unregisterBroker, 'remove broker', ({ brokerId: broker }, response) => [change({ broker }, response)]),

@@ -1,3 +1,5 @@
+import { describeKnownBrokers, manageBrokers, manageUpgrade } from '@streambus/broker-api';
+import { apis } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import { idForOutside, idFromOutside, nodeZero, textForOutside } from '@streambus/metadata';
 import type { Handler } from '@streambus/server';
@@ -8,26 +10,31 @@ const ids = new Set(['nodeId', 'brokerId', 'leaderId', 'controllerId', 'preferre
 const idsOfResponses = new Set([...ids, 'replicaId']);
 /** Fields with lists of node ids. */
 const idLists = new Set([
-  ...['replicas', 'brokerIds', 'replicaNodes', 'isrNodes', 'offlineReplicas'],
+  ...['replicas', 'brokerIds', 'replicaNodes', 'isrNodes', 'offlineReplicas', 'from', 'to'],
   ...['eligibleLeaderReplicas', 'lastKnownElr', 'addingReplicas', 'removingReplicas'],
 ]);
-/** Text fields that may contain a node id. */
-const texts = new Set(['errorMessage', 'resourceName', 'value', 'waitsFor']);
+/** Messages of the broker, which may contain a node id. Text of users is never changed. */
+const messages = new Set(['errorMessage', 'waitsFor', 'reason', 'problem']);
 
 /** Types of configuration resources that are named by a node id. */
 const brokerResources: readonly unknown[] = [4, 8];
 
-/**
- * Shows clients the broker with `node.id=0` under that id instead of its internal one. Without such a broker in the cluster, requests and responses are
- * not touched.
- */
+/** APIs that also name members of the metadata quorum that have never registered. */
+const quorumApis: ReadonlySet<number> = new Set(
+  [apis.describeQuorum, apis.unregisterBroker, describeKnownBrokers, manageBrokers, manageUpgrade].map(
+    ({ key }) => key,
+  ),
+);
+
+/** Shows clients the broker with `node.id=0` under that id instead of its internal one. */
 export function withNodeZero(handler: Handler, store: Pick<MetadataStore, 'state'>): Handler {
+  const isAboutQuorum = quorumApis.has(handler.api.key);
   return {
     ...handler,
     handle(request, context) {
-      if (!store.state.brokers.has(nodeZero)) return handler.handle(request, context);
-      const answer = handler.handle(fromOutside(request) as typeof request, context);
-      return answer instanceof Promise ? answer.then(forOutside) : forOutside(answer);
+      if (!isAboutQuorum && !store.state.brokers.has(nodeZero)) return handler.handle(request, context);
+      const response = handler.handle(fromOutside(request) as typeof request, context);
+      return response instanceof Promise ? response.then(forOutside) : forOutside(response);
     },
   };
 }
@@ -35,32 +42,44 @@ export function withNodeZero(handler: Handler, store: Pick<MetadataStore, 'state
 function fromOutside(value: unknown): unknown {
   return mapFields(value, (name, field, fields) => {
     if (ids.has(name) && typeof field === 'number') return idFromOutside(field);
-    if (idLists.has(name) && Array.isArray(field)) return field.map(idFromOutside);
-    const isBroker = name === 'resourceName' && brokerResources.includes(fields['resourceType']);
-    return isBroker && field === '0' ? String(nodeZero) : fromOutside(field);
+    if (idLists.has(name) && Array.isArray(field) && field.includes(0)) return field.map(idFromOutside);
+    return field === '0' && namesBroker(name, fields) ? String(nodeZero) : fromOutside(field);
   });
 }
 
 function forOutside<Value>(value: Value): Value {
-  return mapFields(value, (name, field) => {
+  return mapFields(value, (name, field, fields) => {
     if (idsOfResponses.has(name) && typeof field === 'number') return idForOutside(field);
-    if (idLists.has(name) && Array.isArray(field))
-      return field.map((id) => (typeof id === 'number' ? idForOutside(id) : forOutside(id)));
-    return texts.has(name) && typeof field === 'string' ? textForOutside(field) : forOutside(field);
+    if (idLists.has(name) && Array.isArray(field) && field.includes(nodeZero)) return field.map(idForOutside);
+    if (typeof field !== 'string') return forOutside(field);
+    return messages.has(name) || namesBroker(name, fields) ? textForOutside(field) : field;
   }) as Value;
+}
+
+function namesBroker(name: string, fields: Fields): boolean {
+  return name === 'resourceName' && brokerResources.includes(fields['resourceType']);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Returns a copy with other fields, because responses share objects with the cluster's state. */
+/**
+ * Returns the value with changed fields. Responses share objects with the cluster's state, so an object is copied if
+ * one of its fields changes. All others keep their identity, class and hidden fields.
+ */
 function mapFields(value: unknown, change: (name: string, field: unknown, fields: Fields) => unknown): unknown {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
   if (Array.isArray(value)) {
-    const [first] = value;
-    // Lists of plain values and of record bytes have no fields.
-    return typeof first === 'object' && !(first instanceof Uint8Array)
-      ? value.map((item) => mapFields(item, change))
-      : value;
+    const items = value.map((item) => mapFields(item, change));
+    return items.every((item, index) => item === value[index]) ? value : items;
   }
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, change(name, field, value as Fields)]));
+  const fields = value as Fields;
+  let copy: Record<string, unknown> | undefined;
+  for (const [name, field] of Object.entries(fields)) {
+    // Record batches are bytes or ranges of open files.
+    const changed = name === 'records' ? field : change(name, field, fields);
+    if (Object.is(changed, field)) continue;
+    copy ??= { ...fields };
+    copy[name] = changed;
+  }
+  return copy ?? value;
 }

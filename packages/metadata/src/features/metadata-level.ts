@@ -70,6 +70,11 @@ export const supportedFeatures: readonly SupportedFeature[] = [
   { name: sessionsFeature, minLevel: 0, maxLevel: 1 },
 ];
 
+/** The highest metadata level that a broker supports; 0 for one that has not registered. */
+export function highestLevelOf(broker: Pick<Broker, 'supportedFeatures'> | undefined): number {
+  return broker?.supportedFeatures.find(({ name }) => name === metadataFeature)?.maxLevel ?? 0;
+}
+
 /** Whether a broker continues the sessions of group members. Brokers of earlier versions do not know the request. */
 export function resumesSessions(broker: Pick<Broker, 'supportedFeatures'> | undefined): boolean {
   return broker !== undefined && supportsLevel(broker.supportedFeatures, sessionsFeature, 1);

@@ -1,5 +1,6 @@
 import type * as net from 'node:net';
 import { toError } from '../base/errors.ts';
+import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { type FileRange, isFileRange, type SendablePiece } from '../ports/file-range.ts';
 import { returnMemory, takeMemory } from '../tools/reused-memory.ts';
 import { loadedSystemCalls } from './system-calls.ts';
@@ -135,6 +136,8 @@ export class FileSender {
       if (missingBytes > 0) throw new Error(`${file.path} has lost its last ${missingBytes} bytes while it is sent`);
       this.#write(target);
     } catch (thrown) {
+      // The response is incomplete, so the connection ends after a programming error too.
+      reportIfProgrammingError(thrown);
       this.#socket.destroy(toError(thrown));
     } finally {
       this.#isReading = false;

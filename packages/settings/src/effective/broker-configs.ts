@@ -3,6 +3,7 @@ import {
   type ConfigSource,
   type ConfigType,
   type ConfigValues,
+  idForOutside,
   type MetadataState,
   topicConfigs,
 } from '@streambus/metadata';
@@ -151,7 +152,7 @@ function describeSettings(
 } {
   const settings = new Map<string, Setting>();
   const defaults = new Map<string, string>();
-  const given = new Map([...givenAtStart(config, started), ['node.id', String(config.nodeId)]]);
+  const given = new Map([...givenAtStart(config, started), ['node.id', String(idForOutside(config.nodeId))]]);
   for (const key of configKeys) {
     const { defaultText } = factsOfKey(key);
     settings.set(key, settingOf(key));

@@ -1,4 +1,4 @@
-import type { ConfigType } from '@streambus/metadata';
+import { type ConfigType, idForOutside } from '@streambus/metadata';
 import type { SocketAddress } from '@streambus/runtime';
 import { hasAuthorizer, standardAuthorizer } from '../configuration/authorizer.ts';
 import { clientListenersOf } from '../configuration/listeners.ts';
@@ -28,7 +28,7 @@ export function kafkaFacts(config: BrokerConfig, listener: SocketAddress): reado
   }));
   return [
     {
-      ...{ name: 'broker.id', type: 'int', value: String(nodeId), defaultValue: '-1' },
+      ...{ name: 'broker.id', type: 'int', value: String(idForOutside(nodeId)), defaultValue: '-1' },
       documentation: 'The same as node.id.',
     },
     {

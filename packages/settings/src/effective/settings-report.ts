@@ -1,3 +1,4 @@
+import { idForOutside } from '@streambus/metadata';
 import type { Logger } from '@streambus/runtime';
 import { originsOf } from '../configuration/resolve.ts';
 import type { BrokerConfig } from '../registry/broker-config.ts';
@@ -24,7 +25,7 @@ export function reportSettings(config: BrokerConfig, settings: readonly BrokerCo
     if (source !== 'dynamicBroker' && source !== 'dynamicCluster') continue;
     const configured = given.find(({ key }) => key === name);
     const instead = configured && ` instead of ${configured.value} (${configured.from})`;
-    const scope = source === 'dynamicBroker' ? ` --broker ${config.nodeId}` : '';
+    const scope = source === 'dynamicBroker' ? ` --broker ${idForOutside(config.nodeId)}` : '';
     const command = `streambus cluster settings --unset ${name}${scope}`;
     const level = configured === undefined || configured.value === value ? 'info' : 'warn';
     logger[level](

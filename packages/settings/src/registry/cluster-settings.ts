@@ -107,6 +107,13 @@ export const clusterSettings = {
     documentation:
       'If the disk completes no operation for this long, the partitions of this broker get other leaders until it responds again.',
   },
+  'upgrade.auto.finalize': {
+    section: 'Cluster',
+    type: 'boolean',
+    default: 'true',
+    documentation:
+      'Whether the metadata level rises as soon as every broker runs a new version. With false on any broker, it stays until "streambus cluster upgrade finalize", and the upgrade can be rolled back until then. A new cluster always starts at the latest level.',
+  },
   'auto.leader.rebalance.enable': {
     section: 'Cluster',
     type: 'boolean',

@@ -7,6 +7,7 @@ import {
   printResult,
   type ResultOptions,
 } from '@streambus/cli';
+import { idForOutside } from '@streambus/metadata';
 import { toError } from '@streambus/runtime';
 import { createNodeNetwork } from '@streambus/runtime/node';
 import {
@@ -108,7 +109,7 @@ async function examine(
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
   const bootstrap = options.bootstrap ?? (isRunning ? ownAddress(config) : undefined);
   return [
-    ok('configuration', `broker ${config.nodeId}, data in ${config.dataDir}`),
+    ok('configuration', `broker ${idForOutside(config.nodeId)}, data in ${config.dataDir}`),
     ...(config.storage === 'memory' ? [] : await checkDisk(config, facts, { disk, clock })),
     ...checkLimits(config, facts, memoryBytes),
     await checkClock(bootstrap, isRunning ? config.nodeId : undefined, options, context),

@@ -1,0 +1,34 @@
+import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts';
+import { supportsLevel } from './feature-levels.ts';
+import { highestLevelOf, latestMetadataLevel, metadataLevel } from './metadata-level.ts';
+
+type State = Pick<MetadataState, 'brokers' | 'featureLevels'>;
+
+/**
+ * The feature of brokers that hold the metadata level. It has no level in force. As part of a registration it reaches
+ * every controller, and older versions store it without knowing it.
+ */
+const name = 'streambus.hold';
+
+/** A new cluster is at level 0 too. It has nothing to roll back to, and needs its first raise. */
+const holds = { fromLevel1: 1, alsoLevel0: 2 };
+
+/** The feature with which a broker that holds the level registers in this cluster. */
+export function holdFeature(state: State): SupportedFeature {
+  const sawOlderVersion = [...state.brokers.values()].some(
+    (broker) =>
+      highestLevelOf(broker) < latestMetadataLevel || supportsLevel(broker.supportedFeatures, name, holds.alsoLevel0),
+  );
+  return { name, minLevel: 0, maxLevel: sawOlderVersion ? holds.alsoLevel0 : holds.fromLevel1 };
+}
+
+/** Whether a broker is configured to hold the metadata level. */
+export function holdsLevel({ supportedFeatures }: Pick<Broker, 'supportedFeatures'>): boolean {
+  return supportsLevel(supportedFeatures, name, holds.fromLevel1);
+}
+
+/** Whether the metadata level must not rise automatically. One broker is enough, also one that is down. */
+export function isLevelHeld(state: State): boolean {
+  const needed = metadataLevel(state) === 0 ? holds.alsoLevel0 : holds.fromLevel1;
+  return [...state.brokers.values()].some(({ supportedFeatures }) => supportsLevel(supportedFeatures, name, needed));
+}
