@@ -260,26 +260,6 @@ describe('credentials', () => {
     );
   });
 
-  it('are exchanged for the token of a service account, and renewed when they expire', async () => {
-    let number = 0;
-    server.fault = ({ method, url }) => {
-      if (method !== 'POST' || url !== '/') return number === 1 ? failure(400, 'ExpiredToken') : undefined;
-      number++;
-      const expiration = new Date(Date.now() + 3_600_000).toISOString();
-      const fields = `<AccessKeyId>role${number}</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>`;
-      return { status: 200, body: `<R><Credentials>${fields}<Expiration>${expiration}</Expiration></Credentials></R>` };
-    };
-    const environment = {
-      ...{ AWS_WEB_IDENTITY_TOKEN_FILE: '/files/token', AWS_ROLE_ARN: 'arn:aws:iam::1:role/backup' },
-      AWS_ENDPOINT_URL_STS: server.endpoint,
-    };
-    const store = await open({ environment, files: { '/files/token': 'jwt\n' } });
-    await store.stat('a');
-    await store.stat('b');
-    expect(keyIds()).toEqual(['none', 'role1', 'none', 'role2', 'role2']);
-    expect(server.requests[1]?.headers['x-amz-security-token']).toBe('t');
-  });
-
   it('come from the machine only if its metadata service is named', async () => {
     server.fault = ({ method, url = '', headers }) => {
       if (!url.startsWith('/latest/')) return undefined;

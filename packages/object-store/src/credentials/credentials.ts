@@ -19,6 +19,8 @@ export interface CredentialPorts {
   readonly clock: Clock;
   readonly disk: Disk;
   readonly send: SendRequest;
+  /** Aborted when the store is closed. */
+  readonly signal: AbortSignal;
   /** Such as `process.env`. */
   readonly environment: Readonly<Record<string, string | undefined>>;
 }

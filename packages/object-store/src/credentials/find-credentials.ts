@@ -1,12 +1,17 @@
-import type { CredentialPorts, CredentialSource } from './credentials.ts';
+import { defer, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { ObjectStoreError } from '../store/errors.ts';
+import type { CredentialPorts, CredentialSource, Credentials } from './credentials.ts';
 import { fromEnvironment } from './environment.ts';
 import { fromInstance } from './instance.ts';
-import { fromSharedFile } from './shared-file.ts';
-import { fromWebIdentity } from './web-identity.ts';
+import { fromSharedFile, mentionsProfile, sharedFilesOf } from './shared-file.ts';
+
+/** A `credential_process` may hang, and all requests wait for it. */
+const providerTimeoutMs = 120_000;
 
 /**
- * The first source that is configured, as with the AWS tools: environment, web identity, file. The machine is asked only if `instanceEndpoint` says where,
- * and then no other source is.
+ * The first source that is configured: environment, web identity, profile, container. Static keys do not load the AWS SDK.
+ *
+ * The machine is asked only if `instanceEndpoint` says where, and then no other source is.
  */
 export function findCredentials(
   ports: CredentialPorts,
@@ -15,5 +20,60 @@ export function findCredentials(
 ): CredentialSource {
   if (instanceEndpoint !== undefined) return () => fromInstance(ports, instanceEndpoint);
   return async () =>
-    (await fromEnvironment(ports)) ?? (await fromWebIdentity(ports, region())) ?? (await fromSharedFile(ports));
+    (await fromEnvironment(ports)) ??
+    (await tryWebIdentity(ports, region())) ??
+    (await tryProfile(ports, region())) ??
+    (await tryContainer(ports));
+}
+
+async function tryWebIdentity(ports: CredentialPorts, region: string): Promise<Credentials | undefined> {
+  const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: roleArn } = ports.environment;
+  if (!tokenFile || !roleArn) return undefined;
+  return withSdk(ports, `the role ${roleArn}`, (sdk) => sdk.fromWebIdentity(ports, region, { roleArn, tokenFile }));
+}
+
+async function tryProfile(ports: CredentialPorts, region: string): Promise<Credentials | undefined> {
+  const files = sharedFilesOf(ports.environment);
+  const { profile, credentialsPath, configPath, isNamed } = files;
+  const found =
+    (await fromSharedFile(ports.disk, files)) ??
+    ((await mentionsProfile(ports.disk, files))
+      ? await withSdk(ports, `the profile ${profile}`, (sdk) => sdk.fromProfile(ports, region, files))
+      : undefined);
+  if (found !== undefined || !isNamed) return found;
+  const other = configPath === '' ? '' : `, and ${configPath} names no other source for it`;
+  const message = `${credentialsPath || '~/.aws/credentials'} has no aws_access_key_id and aws_secret_access_key in [${profile}]${other}`;
+  throw new ObjectStoreError('STORE_DENIED', message);
+}
+
+async function tryContainer(ports: CredentialPorts): Promise<Credentials | undefined> {
+  const { AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: relative, AWS_CONTAINER_CREDENTIALS_FULL_URI: full } =
+    ports.environment;
+  return relative || full ? withSdk(ports, 'the container', (sdk) => sdk.fromContainer(ports)) : undefined;
+}
+
+async function withSdk(
+  { clock, signal }: CredentialPorts,
+  what: string,
+  provide: (sdk: typeof import('./aws-sdk.ts')) => Promise<Credentials | undefined>,
+): Promise<Credentials | undefined> {
+  const sdk = await import('./aws-sdk.ts');
+  const ended = defer<never>();
+  const onClose = (): void => ended.reject(new Error('the store was closed'));
+  const timer = clock.setTimer(providerTimeoutMs, () =>
+    ended.reject(new Error(`no response within ${providerTimeoutMs / 1000} s`)),
+  );
+  signal.addEventListener('abort', onClose);
+  try {
+    signal.throwIfAborted();
+    return await Promise.race([provide(sdk), ended.promise]);
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
+    // Without the cause: errors of the SDK carry its response, which would be logged with them.
+    const message = `cannot get credentials of ${what}: ${toError(thrown).message}`;
+    throw new ObjectStoreError('STORE_DENIED', message, { retriable: true });
+  } finally {
+    timer.cancel();
+    signal.removeEventListener('abort', onClose);
+  }
 }

@@ -1,4 +1,4 @@
-import { toError } from '@streambus/runtime';
+import { rethrowProgrammingError, toError } from '@streambus/runtime';
 import { textOf } from '../http/http.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import type { CredentialPorts, Credentials } from './credentials.ts';
@@ -7,7 +7,8 @@ import type { CredentialPorts, Credentials } from './credentials.ts';
 const sessionSeconds = '60';
 
 /**
- * Gets the credentials of the machine's role from its metadata service (IMDSv2).
+ * Gets the credentials of the machine's role from its metadata service (IMDSv2). The AWS SDK's provider is not used: it has no option for the
+ * address, and falls back to IMDSv1.
  *
  * @param endpoint - the address of the service. It has no default: only a user who names it wants this machine to be asked
  */
@@ -25,13 +26,14 @@ export async function fromInstance({ send }: Pick<CredentialPorts, 'send'>, endp
     if (role === '') throw new Error('the machine has no role');
     return credentialsIn(await ask('GET', `${path}${encodeURIComponent(role.trim())}`, headers));
   } catch (thrown) {
+    rethrowProgrammingError(thrown);
     const message = `cannot get credentials of this machine from ${endpoint.origin}: ${toError(thrown).message}`;
     throw new ObjectStoreError('STORE_DENIED', message, { retriable: true, cause: thrown });
   }
 }
 
 function credentialsIn(text: string): Credentials {
-  const value = JSON.parse(text) as Readonly<Record<string, unknown>>;
+  const value = parseObject(text);
   const { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, Token: sessionToken } = value;
   const expiresMs = Date.parse(String(value['Expiration']));
   if (typeof accessKeyId !== 'string' || typeof secretAccessKey !== 'string') {
@@ -42,4 +44,13 @@ function credentialsIn(text: string): Credentials {
     ...(typeof sessionToken === 'string' && { sessionToken }),
     ...(Number.isFinite(expiresMs) && { expiresMs }),
   };
+}
+
+/** The message of a SyntaxError would quote the text, which holds secrets. */
+function parseObject(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return JSON.parse(text) ?? {};
+  } catch {
+    return {};
+  }
 }

@@ -1,41 +1,52 @@
-import { type Disk, DiskError, readWholeFile } from '@streambus/runtime';
+import { type Disk, DiskError, readWholeFile, rethrowProgrammingError } from '@streambus/runtime';
 import { ObjectStoreError } from '../store/errors.ts';
 import type { CredentialPorts, Credentials } from './credentials.ts';
 
-/**
- * Reads the file that the AWS tools share: `AWS_SHARED_CREDENTIALS_FILE`, by default `~/.aws/credentials`, and in it `AWS_PROFILE`, by default
- * `[default]`.
- */
-export async function fromSharedFile({
-  environment,
-  disk,
-}: Pick<CredentialPorts, 'disk' | 'environment'>): Promise<Credentials | undefined> {
+/** The files that the AWS tools share, and the profile in them. A path is empty without a home directory. */
+export interface SharedFiles {
+  readonly profile: string;
+  readonly credentialsPath: string;
+  readonly configPath: string;
+  /** Whether the environment asks for credentials from there, so that their absence is an error. */
+  readonly isNamed: boolean;
+}
+
+export function sharedFilesOf(environment: CredentialPorts['environment']): SharedFiles {
+  const { AWS_PROFILE: profile, AWS_SHARED_CREDENTIALS_FILE: credentials, AWS_CONFIG_FILE: config } = environment;
   const home = environment['HOME'] ?? environment['USERPROFILE'];
-  const named = environment['AWS_SHARED_CREDENTIALS_FILE'];
-  const path = named || (home && `${home}/.aws/credentials`);
-  const wanted = environment['AWS_PROFILE'];
-  const profile = wanted || 'default';
-  const text = path && (await readIfThere(disk, path));
-  if (!text) {
-    if (!named) return undefined;
-    throw new ObjectStoreError('STORE_DENIED', `AWS_SHARED_CREDENTIALS_FILE names ${named}, which is missing or empty`);
-  }
-  const fields = fieldsOf(text, profile);
+  return {
+    profile: profile || 'default',
+    credentialsPath: credentials || (home ? `${home}/.aws/credentials` : ''),
+    configPath: config || (home ? `${home}/.aws/config` : ''),
+    isNamed: Boolean(profile || credentials),
+  };
+}
+
+/** Reads the static keys of the profile from the credentials file. */
+export async function fromSharedFile(disk: Disk, files: SharedFiles): Promise<Credentials | undefined> {
+  const fields = fieldsOf(await readIfThere(disk, files.credentialsPath), files.profile);
   const [accessKeyId, secretAccessKey] = [fields.get('aws_access_key_id'), fields.get('aws_secret_access_key')];
-  if (!accessKeyId || !secretAccessKey) {
-    if (!wanted && !named) return undefined;
-    const message = `${path} has no aws_access_key_id and aws_secret_access_key in [${profile}]`;
-    throw new ObjectStoreError('STORE_DENIED', message);
-  }
+  if (!accessKeyId || !secretAccessKey) return undefined;
   const sessionToken = fields.get('aws_session_token');
   return { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) };
 }
 
-async function readIfThere(disk: Disk, path: string): Promise<string | undefined> {
+/** Whether either file mentions the profile, so that loading the SDK for it is worthwhile. */
+export async function mentionsProfile(
+  disk: Disk,
+  { profile, credentialsPath, configPath }: SharedFiles,
+): Promise<boolean> {
+  const texts = await Promise.all([credentialsPath, configPath].map((path) => readIfThere(disk, path)));
+  return texts.some((text) => text.includes(profile));
+}
+
+async function readIfThere(disk: Disk, path: string): Promise<string> {
+  if (path === '') return '';
   try {
     return new TextDecoder().decode(await readWholeFile(disk, path));
   } catch (thrown) {
-    if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
+    rethrowProgrammingError(thrown);
+    if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return '';
     throw new ObjectStoreError('STORE_DENIED', `cannot read the credentials in ${path}`, { cause: thrown });
   }
 }

@@ -10,7 +10,7 @@ export function isRegion(text: string): boolean {
 }
 
 /** Whether a variable such as `AWS_USE_FIPS_ENDPOINT` is switched on. */
-export function isOn(environment: Environment, name: string): boolean {
+function isOn(environment: Environment, name: string): boolean {
   return environment[name]?.toLowerCase() === 'true';
 }
 

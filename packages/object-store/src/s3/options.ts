@@ -14,7 +14,7 @@ export interface S3Options {
   readonly addressing?: 'path' | 'host';
   /**
    * Takes the credentials of the machine's role from the metadata service at this address, such as `http://169.254.169.254`. Without it the machine is never
-   * asked. Default: environment, web identity or file; see the README.
+   * asked. Default: environment, web identity, profile or container; see the README.
    */
   readonly instanceEndpoint?: string;
   /** A request is repeated when nothing was sent or received for this long. Default 30,000. */

@@ -62,9 +62,10 @@ class S3Store implements ObjectStore {
     this.#http = createHttpClient({ silenceMs, maxConnections, environment }, clock);
     const { send } = this.#http;
     const instance = options.instanceEndpoint === undefined ? undefined : parseEndpoint(options.instanceEndpoint);
-    const source = findCredentials({ clock, disk, send, environment }, () => this.#client.region, instance);
+    const { signal } = this.#closing;
+    const source = findCredentials({ clock, disk, send, environment, signal }, () => this.#client.region, instance);
     const credentials = new CachedCredentials(source, clock);
-    const shared = { send, credentials, clock, random, location: this.location, signal: this.#closing.signal };
+    const shared = { send, credentials, clock, random, location: this.location, signal };
     this.#client = new S3Client(region, { ...shared, maxAttempts, bucketUrl: urlIn });
     this.#random = random;
   }
