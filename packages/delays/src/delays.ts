@@ -7,6 +7,7 @@ import {
 } from '@streambus/broker-api';
 import { delaysTopicName } from '@streambus/kafka';
 import type { CheckedBatch, Partition } from '@streambus/replication';
+import { fallbackTo } from '@streambus/runtime';
 import type { DelayService, DelaysDependencies } from './delay-service.ts';
 import type { DelayedRecordRequests } from './delayed-record-requests.ts';
 import type { HeldBack, HeldBatches } from './headers/hold-back.ts';
@@ -33,7 +34,7 @@ export class Delays {
     const { store } = dependencies;
     this.#unsubscribe = store.subscribe((_delta, state) => {
       // A failure is reported where the code is needed, and tried again there.
-      if (this.#loading === undefined && state.topics.has(delaysTopicName)) this.#load().catch(() => {});
+      if (this.#loading === undefined && state.topics.has(delaysTopicName)) this.#load().catch(fallbackTo(undefined));
     });
   }
 

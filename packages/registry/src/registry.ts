@@ -1,4 +1,12 @@
-import { type Clock, delay, type Logger, type Startable, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  delay,
+  type Logger,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+  type Startable,
+  toError,
+} from '@streambus/runtime';
 import type { VersionProblem } from '@streambus/schemas';
 import { errorCodes, RegistryError, type RegistryErrorCode, refuse } from './base/registry-error.ts';
 import { Query } from './http/query.ts';
@@ -141,6 +149,7 @@ export class Registry implements Startable {
       const result = await this.run(found, request, caller);
       return answer(200, 'text' in result ? result.text : JSON.stringify(result.json));
     } catch (error) {
+      reportIfProgrammingError(error);
       const { code, message } = this.describeError(error, request);
       const number = errorCodes[code];
       const status = Number(String(number).slice(0, 3));
@@ -175,6 +184,7 @@ export class Registry implements Startable {
     try {
       return await this.options.forward(request, caller);
     } catch (error) {
+      rethrowProgrammingError(error);
       const reason = `the leader of _schemas cannot be reached: ${toError(error).message}`;
       throw new RegistryError('FORWARDING_FAILED', reason, error);
     }

@@ -13,6 +13,7 @@ export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';
 export { manualPage } from './base/manual.ts';
 export {
+  fallbackTo,
   inputError,
   isProgrammingError,
   onProgrammingError,

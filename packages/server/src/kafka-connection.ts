@@ -17,6 +17,7 @@ import {
   type Logger,
   type NetworkError,
   type PacedCalls,
+  reportIfProgrammingError,
   type SendablePiece,
   type SocketAddress,
   toError,
@@ -583,6 +584,7 @@ export class KafkaConnection implements BufferHolder {
 
   /** @param explanation - more helpful than the message of the error */
   #protocolError(thrown: unknown, explanation?: string): void {
+    reportIfProgrammingError(thrown);
     const { logger, onFatal } = this.#dependencies;
     const error = toError(thrown);
     if (error instanceof InvariantError) {

@@ -6,6 +6,7 @@ import {
   type Logger,
   type Network,
   PacedCalls,
+  reportIfProgrammingError,
   type SocketAddress,
   type Timer,
   toError,
@@ -273,6 +274,7 @@ export class KafkaServer {
   ): Promise<void> {
     this.#securing.add(socket);
     const client = await secure(socket).catch((thrown) => {
+      reportIfProgrammingError(thrown);
       if (!newcomer.isRefused) this.#reportTlsFailure(socket, options, toError(thrown));
     });
     this.#securing.delete(socket);

@@ -7,6 +7,7 @@ import {
   type Listener,
   type Logger,
   type Network,
+  reportIfProgrammingError,
   type SocketAddress,
   type Timer,
   toError,
@@ -142,6 +143,7 @@ class LazyAdminServer implements AdminServer {
     this.#http.then(
       (http) => this.#serve(http, connection),
       (thrown) => {
+        reportIfProgrammingError(thrown);
         this.#dependencies.logger.error({ err: toError(thrown) }, 'cannot start the HTTP server of the admin listener');
         this.#drop(connection);
       },
@@ -156,6 +158,7 @@ class LazyAdminServer implements AdminServer {
       stream.once('close', () => this.#connections.delete(connection));
       http.serve(stream);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       logger.debug({ err: toError(thrown) }, 'a client of the admin listener has not completed the TLS handshake');
       this.#drop(connection);
     }

@@ -1,7 +1,7 @@
 import { pipeline } from 'node:stream/promises';
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
 import type { ConsoleApp } from '@streambus/console';
-import type { Clock, Logger, MetricFamily } from '@streambus/runtime';
+import { type Clock, type Logger, type MetricFamily, reportIfProgrammingError } from '@streambus/runtime';
 import { Hono } from 'hono';
 import { type CheckAdminLogin, requireLogin } from './admin-access.ts';
 import { type AdminContext, answer } from './answer.ts';
@@ -102,6 +102,7 @@ function metricsHandler(families: AdminContent['families'], clock: Clock, logger
     if (incoming.method === 'HEAD') outgoing.end();
     else {
       await pipeline(exposition.read(), outgoing).catch((thrown: NodeJS.ErrnoException) => {
+        reportIfProgrammingError(thrown);
         if (thrown.code === 'ERR_STREAM_PREMATURE_CLOSE') return;
         logger.error({ err: thrown }, 'cannot read the metrics');
       });

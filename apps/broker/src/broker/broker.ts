@@ -45,7 +45,15 @@ import {
 import { createCompression, createRecordProcessor } from '@streambus/kafka';
 import { idForOutside, type MetadataState, type MetadataStore } from '@streambus/metadata';
 import { createReplicaPositions, createReplication, createTopicConfigs, type Replication } from '@streambus/partitions';
-import { assert, Closers, type Disk, defer, delay, type SocketAddress } from '@streambus/runtime';
+import {
+  assert,
+  Closers,
+  type Disk,
+  defer,
+  delay,
+  reportIfProgrammingError,
+  type SocketAddress,
+} from '@streambus/runtime';
 import { createNodeDisk } from '@streambus/runtime/node';
 import type { Authorizer, ClientQuotas } from '@streambus/security';
 import type { Handler, LoginService } from '@streambus/server';
@@ -88,6 +96,7 @@ import { startMaintenanceTasks } from './maintenance.ts';
 import { observeReplicas, type ShownReplication, showBroker } from './observation.ts';
 import type { BrokerObserver } from './observer.ts';
 import { openRemoteStorage, type RemoteSource, type RemoteStorageLink } from './open-remote-storage.ts';
+import { watchProgrammingErrors } from './programming-errors.ts';
 import { readinessOfStart } from './readiness.ts';
 import { servePeers } from './serve-peers.ts';
 import { type BackupSource, startBackup } from './start-backup.ts';
@@ -241,6 +250,7 @@ export class Broker implements RunningBroker {
   }
 
   async start(): Promise<void> {
+    this.#closers.add(watchProgrammingErrors(this.#metrics.programmingErrors, this.#ports));
     const { disk, random } = this.#ports;
     const { dataDir, nodeId, clusterId, peers } = this.#config;
     const security = await openPeerTls(this.#config, this.#certificatePorts, this.#closers);
@@ -346,6 +356,7 @@ export class Broker implements RunningBroker {
   }
 
   #fail(error: Error): void {
+    reportIfProgrammingError(error);
     this.#ports.logger.error({ err: error }, 'fatal error: the broker has to be restarted');
     this.#failed.resolve(error);
   }

@@ -7,6 +7,7 @@ import {
   type Logger,
   type Network,
   type Random,
+  reportIfProgrammingError,
   type Timer,
   toError,
 } from '@streambus/runtime';
@@ -62,6 +63,7 @@ export async function runBroker(config: BrokerConfig, dependencies: BrokerDepend
     try {
       await broker.close();
     } catch (second) {
+      reportIfProgrammingError(second);
       logger.error({ err: second }, 'cannot close the parts that had already started');
     }
     throw toError(thrown);

@@ -1,5 +1,5 @@
 import { idForOutside, type MetadataStore } from '@streambus/metadata';
-import { type Clock, delay } from '@streambus/runtime';
+import { type Clock, delay, fallbackTo } from '@streambus/runtime';
 import type { ClusterCalls } from '../console/cluster-calls.ts';
 
 /** Dependencies of {@link waitUntilKnown}. */
@@ -19,7 +19,7 @@ const askAgainAfterMs = 5;
  * clients are told what is known here.
  */
 export async function readNewest(store: Pick<MetadataStore, 'read'>): Promise<void> {
-  await store.read({ barrier: true, timeoutMs: knownWithinMs }).catch(() => {});
+  await store.read({ barrier: true, timeoutMs: knownWithinMs }).catch(fallbackTo(undefined));
 }
 
 /**

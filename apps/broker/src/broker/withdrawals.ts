@@ -5,7 +5,7 @@ import { RequestForwarder, transferMetadataLeadership } from '@streambus/cluster
 import { withdrawReplicasHandler } from '@streambus/handlers';
 import type { PartitionManager } from '@streambus/partitions';
 import { DiskWatchdog, FailingReplicas } from '@streambus/partitions';
-import type { Disk } from '@streambus/runtime';
+import { type Disk, reportIfProgrammingError } from '@streambus/runtime';
 import { openAuthorizer } from '@streambus/security';
 import type { BrokerPorts } from '@streambus/settings';
 
@@ -87,7 +87,8 @@ async function takesWrites(disk: Disk, folder: string, bytes: number): Promise<b
     } finally {
       await file.close();
     }
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     return false;
   }
 }

@@ -2,7 +2,7 @@ import { flushCompileCache } from 'node:module';
 import { Duplex } from 'node:stream';
 import type { CliContext } from '@streambus/cli';
 import { exitCodes, watchReader } from '@streambus/cli';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import { createNodeDisk, keepYoungGenerationSmall, nodeClock } from '@streambus/runtime/node';
 import { version } from '../broker/version.ts';
 import { saveCompiledCode } from '../loading/load-bundle.ts';
@@ -23,6 +23,7 @@ export const processContext: CliContext = {
   onUncaught(callback) {
     for (const event of ['uncaughtException', 'unhandledRejection']) {
       process.on(event, (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
         callback(toError(thrown));
         process.exit(exitCodes.failed);
       });

@@ -14,7 +14,7 @@ import {
   versionsOf,
 } from '@streambus/kafka';
 import { idForOutside, idFromOutside } from '@streambus/metadata';
-import { type Clock, createConnectionPair, type SocketAddress } from '@streambus/runtime';
+import { type Clock, createConnectionPair, rethrowProgrammingError, type SocketAddress } from '@streambus/runtime';
 import { type AccessClient, anonymous } from '@streambus/security';
 import type { KafkaServer } from '@streambus/server';
 
@@ -164,6 +164,7 @@ export class ClusterCalls {
       return Math.min(own, highest);
     } catch (thrown) {
       this.#versions.delete(call.to);
+      rethrowProgrammingError(thrown);
       if (call.signal.aborted) throw thrown;
       this.#remainSilent(call.to);
       throw silence(call.to);

@@ -1,7 +1,7 @@
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
-import type { Logger } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import { type BrokerConfig, clientListenersOf } from '@streambus/settings';
 import type { AdminContext } from '../admin/answer.ts';
 import type { AdminApp } from '../admin/http-server.ts';
@@ -26,6 +26,7 @@ export function forwardConsole(app: AdminApp, machine: Machine, config: BrokerCo
     try {
       await passOn(admin, incoming, outgoing, forwardedHeader({ ...shared, client }));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       logger.debug({ err: thrown, path: incoming.url }, 'a request of the console ended early');
       if (!outgoing.headersSent) outgoing.writeHead(503);
       outgoing.end();

@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream/promises';
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
-import { type Clock, createTurns, type Logger } from '@streambus/runtime';
+import { type Clock, createTurns, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import { Hono } from 'hono';
 import { type CheckAdminLogin, requireLogin } from '../admin/admin-access.ts';
@@ -75,6 +75,7 @@ export function buildMachineRoutes(
     if (incoming.method === 'HEAD') outgoing.end();
     else {
       await pipeline(mergeMetrics(texts, createTurns(clock, turnMs)), outgoing).catch((thrown) => {
+        reportIfProgrammingError(thrown);
         if (thrown.code !== 'ERR_STREAM_PREMATURE_CLOSE') logger.error({ err: thrown }, 'cannot read the metrics');
       });
     }

@@ -1,4 +1,12 @@
-import { Backoff, type Clock, defer, type Logger, type Timer, toError } from '@streambus/runtime';
+import {
+  Backoff,
+  type Clock,
+  defer,
+  type Logger,
+  reportIfProgrammingError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 import type { Caretaker } from '../processes/caretaker.ts';
 import { type ChildBroker, type ChildEnd, startChildBroker } from '../processes/child-broker.ts';
 import type { MachineProcess } from './machine-layout.ts';
@@ -125,7 +133,10 @@ export class SupervisedProcess {
         this.#settled.resolve('ready');
         this.#wasReady.resolve();
       },
-      (thrown) => logger.debug({ err: toError(thrown) }, 'a broker process ended before it was ready'),
+      (thrown) => {
+        reportIfProgrammingError(thrown);
+        logger.debug({ err: toError(thrown) }, 'a broker process ended before it was ready');
+      },
     );
     const end = await child.ended;
     await ready;

@@ -1,4 +1,4 @@
-import { type Clock, type Disk, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Disk, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { MachineProcess } from './machine-layout.ts';
 import { SupervisedProcess, type SupervisedProcessDependencies } from './machine-process.ts';
 
@@ -77,6 +77,7 @@ export class Machine {
         'a broker process of this machine was removed from the cluster; its folder can be deleted. Set "processes" to the number that remains',
       );
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       logger.error({ err: toError(thrown), broker: plan.id }, 'cannot rename the folder of a removed broker process');
     }
   }

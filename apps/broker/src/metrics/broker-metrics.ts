@@ -7,6 +7,8 @@ import {
   type ReplicationMeters,
 } from '@streambus/partitions';
 import {
+  type Counter,
+  createCounter,
   createHistogram,
   declareMetric,
   type Histogram,
@@ -29,6 +31,7 @@ export interface BrokerMetrics {
   readonly transactions: TransactionMeters;
   readonly cleaner: CleanerMeters;
   readonly certificates: CertificateMeters;
+  readonly programmingErrors: Counter;
   /** For the scrape. */
   readonly families: readonly MetricFamily[];
 }
@@ -43,7 +46,9 @@ export function createBrokerMetrics(): BrokerMetrics {
   const cleaner = createCleanerMeters();
   const certificates = createCertificateMeters();
   const syncDurationMs = createHistogram(syncDurationBoundsMs);
+  const programmingErrors = createCounter();
   return {
+    programmingErrors,
     server,
     topics,
     syncDurationMs,
@@ -60,6 +65,12 @@ export function createBrokerMetrics(): BrokerMetrics {
         name: 'streambus_sync_duration_seconds',
         help: 'Time to sync a file to disk, in seconds.',
         source: syncDurationMs,
+      }),
+      declareMetric({
+        type: 'counter',
+        name: 'streambus_programming_errors_total',
+        help: 'Bugs of StreamBus that the broker has met: failed assertions, and errors such as TypeError. The log has their stacks.',
+        source: programmingErrors,
       }),
       ...replication.families,
       ...raft.families,

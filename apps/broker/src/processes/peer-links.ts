@@ -1,4 +1,10 @@
-import type { Connection, Listener, Network, SocketAddress } from '@streambus/runtime';
+import {
+  type Connection,
+  type Listener,
+  type Network,
+  reportIfProgrammingError,
+  type SocketAddress,
+} from '@streambus/runtime';
 import { readDialler } from '@streambus/transport';
 
 const connectTimeoutMs = 5_000;
@@ -121,7 +127,8 @@ class Pair {
     let far: Connection;
     try {
       far = await network.connect(target, { timeoutMs: connectTimeoutMs });
-    } catch {
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The dialling broker sees a closed connection, as from the machine itself.
       this.end();
       return;

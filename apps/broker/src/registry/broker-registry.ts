@@ -3,7 +3,7 @@ import { parseClient } from '@streambus/cluster';
 import type { ConnectRegistry, ConsoleRegistry } from '@streambus/console';
 import { type Compression, schemasTopicName } from '@streambus/kafka';
 import type { RecordSchema, RegistryRequest } from '@streambus/registry';
-import { assert, type Clock, type Logger, nextTurn, toError } from '@streambus/runtime';
+import { assert, type Clock, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { HttpClient, ServeHttp } from '@streambus/server';
 import type { RegistryHttp } from './registry-http.ts';
 import type { RunningRegistry } from './running-registry.ts';
@@ -39,7 +39,10 @@ export class BrokerRegistry {
         finish = http.serve(client);
         if (isFinishing) finish();
       },
-      (thrown) => this.#fail(client, thrown),
+      (thrown) => {
+        reportIfProgrammingError(thrown);
+        this.#fail(client, thrown);
+      },
     );
     return () => {
       isFinishing = true;

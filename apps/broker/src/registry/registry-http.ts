@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { maxRegistryRequestBytes, type RegistryRequest, type RegistryResponse } from '@streambus/registry';
-import { type Clock, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { AccessClient } from '@streambus/security';
 import type { HttpClient } from '@streambus/server';
 import { answerSlowly } from '../admin/answer-slowly.ts';
@@ -75,6 +75,7 @@ export class RegistryHttp {
       });
       response.end(body);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (!closed.signal.aborted) {
         this.#parts.logger.error(
           { err: toError(thrown), path: request.url },

@@ -16,7 +16,15 @@ import {
   type StoredSchemaRecord,
 } from '@streambus/registry';
 import type { Partition, RefusedBatch } from '@streambus/replication';
-import { type Clock, createTurns, defer, delay, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  createTurns,
+  defer,
+  delay,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { leaderOf, type ReadPart, type RegistryServices, readFromLeader } from './schema-topic.ts';
 import { within } from './within.ts';
 
@@ -70,6 +78,7 @@ async function append(
   try {
     await partition.whenAcknowledged(result.endOffset, { timeoutMs: appendMs });
   } catch (thrown) {
+    rethrowProgrammingError(thrown);
     throw new SchemaLogError('UNAVAILABLE', toError(thrown).message, thrown);
   }
 }
@@ -123,7 +132,8 @@ async function follow(
     const wish = { fromOffset, waitMs: followMs };
     const part = await readFromLeader(services, wish, AbortSignal.any([signal, deposed.signal]));
     if (part !== undefined) return part;
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     signal.throwIfAborted();
   } finally {
     late.cancel();

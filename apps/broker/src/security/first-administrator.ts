@@ -1,5 +1,5 @@
 import { type MetadataStore, metadataLevel } from '@streambus/metadata';
-import { type Disk, type Logger, type Random, toError } from '@streambus/runtime';
+import { type Disk, type Logger, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { scramMechanisms } from '@streambus/security';
 import { type BrokerConfig, ConfigError, clientListenersOf } from '@streambus/settings';
 import { readPasswordFile } from './password-file.ts';
@@ -65,6 +65,7 @@ export async function createFirstAdministrator(
     // The listener runs while a change is applied.
     queueMicrotask(unsubscribe);
     create().catch((thrown: unknown) => {
+      reportIfProgrammingError(thrown);
       if (!signal.aborted) logger.error({ err: toError(thrown), user }, 'cannot create the first administrator');
     });
   });

@@ -1,6 +1,6 @@
 import { type CliContext, CliError } from '@streambus/cli';
 import { idForOutside } from '@streambus/metadata';
-import type { SocketAddress } from '@streambus/runtime';
+import { fallbackTo, type SocketAddress } from '@streambus/runtime';
 import {
   type ConfigKey,
   clientListenersOf,
@@ -25,13 +25,13 @@ export async function configFilesIn(
   path: unknown,
   { disk }: Pick<CliContext, 'disk'>,
 ): Promise<readonly string[] | undefined> {
-  if (typeof path !== 'string' || (await disk.stat(path).catch(() => undefined))?.kind !== 'directory')
+  if (typeof path !== 'string' || (await disk.stat(path).catch(fallbackTo(undefined)))?.kind !== 'directory')
     return undefined;
   for (const own of [`${path}/${fileName}`, `${path}/${kafkaFileName}`]) {
     if ((await disk.stat(own)) !== undefined) return [own];
   }
   const candidates = (await disk.list(path)).map(({ name }) => `${path}/${name}/${fileName}`);
-  const found = await Promise.all(candidates.map((file) => disk.stat(file).catch(() => undefined)));
+  const found = await Promise.all(candidates.map((file) => disk.stat(file).catch(fallbackTo(undefined))));
   const files = candidates.filter((_, index) => found[index] !== undefined);
   if (files.length > 0) return files;
   throw new CliError('CLI_USAGE', `--config is the folder ${path}, in which there is no ${fileName}`);

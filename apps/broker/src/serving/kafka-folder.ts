@@ -1,4 +1,5 @@
 import type { CliContext } from '@streambus/cli';
+import { fallbackTo } from '@streambus/runtime';
 import { type BrokerConfig, ConfigError } from '@streambus/settings';
 
 /**
@@ -12,7 +13,7 @@ export async function refuseKafkaFolder(
 ): Promise<void> {
   if (storage === 'memory') return;
   const has = async (name: string): Promise<boolean> =>
-    (await disk.stat(`${dataDir}/${name}`).catch(() => undefined)) !== undefined;
+    (await disk.stat(`${dataDir}/${name}`).catch(fallbackTo(undefined))) !== undefined;
   // A broker that has used the folder before continues.
   if (!(await has('meta.properties')) || (await has('broker.json'))) return;
   const message = `data.dir is ${dataDir}, which has data of Apache Kafka that StreamBus cannot read; allowed: another folder, such as --data-dir ./streambus-data. MirrorMaker moves topics`;

@@ -1,5 +1,5 @@
 import type { CliContext } from '@streambus/cli';
-import { type Disk, delay, readWholeFile } from '@streambus/runtime';
+import { type Disk, delay, fallbackTo, readWholeFile } from '@streambus/runtime';
 import { askShell } from './ask-shell.ts';
 
 /** A little longer than a caretaker waits before it ends them by force. */
@@ -41,7 +41,7 @@ export async function waitForLeftBehind(
 async function holderOf(folder: string, disk: Disk): Promise<number | undefined> {
   const text = await readWholeFile(disk, `${folder}/lock`).then(
     (bytes) => new TextDecoder().decode(bytes),
-    () => '',
+    fallbackTo(''),
   );
   const [pid] = /^\d+/.exec(text) ?? [];
   return pid === undefined ? undefined : Number(pid);

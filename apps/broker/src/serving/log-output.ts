@@ -1,5 +1,5 @@
 import type { CliContext } from '@streambus/cli';
-import { type Logger, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { type BrokerConfig, ConfigError, isWritten } from '@streambus/settings';
 import type { BufferedLogger } from '../logging/index.ts';
 import type { PinoSink } from '../logging/pino-sink.ts';
@@ -16,6 +16,7 @@ async function openAuditFile(path: string, process: number | undefined, logger: 
         logger.error({ err, file: path }, 'cannot write the audit log; its lines are kept and then dropped'),
     });
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     const message = `audit.log.file is ${path}, which cannot be written: ${toError(thrown).message}`;
     throw new ConfigError({ code: 'CONFIG_BAD_FILE', message });
   }

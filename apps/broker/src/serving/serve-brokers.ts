@@ -1,5 +1,6 @@
 import type { CliContext } from '@streambus/cli';
 import { aborted, CliError } from '@streambus/cli';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import { type BrokerConfig, formatSocketAddress } from '@streambus/settings';
 import { startCaretaker } from '../processes/caretaker.ts';
 import type { ChildBroker } from '../processes/child-broker.ts';
@@ -44,6 +45,7 @@ export async function serveBrokers(
       await Promise.race([Promise.all(children.map(({ ended }) => ended)), aborted(stop)]);
     }
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     throw new CliError('CLI_FAILED', `the cluster cannot start: ${view.explain(thrown)}`, { cause: thrown });
   } finally {
     view.hide();

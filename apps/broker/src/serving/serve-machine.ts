@@ -1,6 +1,6 @@
 import type { CliContext } from '@streambus/cli';
 import { aborted, CliError } from '@streambus/cli';
-import { Closers, type Logger, type SocketAddress, toError } from '@streambus/runtime';
+import { Closers, type Logger, reportIfProgrammingError, type SocketAddress, toError } from '@streambus/runtime';
 import { listenForProcesses, type SharedListener } from '@streambus/runtime/node';
 import { adminLoginOf, type BrokerConfig, clientListenersOf, formatSocketAddress } from '@streambus/settings';
 import { type AdminServer, listenForHttp } from '../admin/index.ts';
@@ -127,6 +127,7 @@ async function listen(
     try {
       return await work;
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const reason = await explainStartFailure(toError(thrown), config, clock);
       throw new CliError('CLI_FAILED', `the broker cannot start: ${reason}`, { cause: thrown });
     }

@@ -1,7 +1,7 @@
 import { BrokerError } from '@streambus/broker-api';
 import type { CliContext } from '@streambus/cli';
 import { aborted, CliError } from '@streambus/cli';
-import { type Logger, type Network, toError } from '@streambus/runtime';
+import { type Logger, type Network, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { createNodeNetwork, withHandedConnections } from '@streambus/runtime/node';
 import {
   type BrokerConfig,
@@ -115,6 +115,7 @@ async function start(
   try {
     return await Promise.race([starting, tooLate]);
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     const error = toError(thrown);
     if (error instanceof CliError) throw error;
     if (stop.aborted) {

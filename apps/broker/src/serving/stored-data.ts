@@ -1,4 +1,4 @@
-import { type Disk, readWholeFile } from '@streambus/runtime';
+import { type Disk, readWholeFile, reportIfProgrammingError } from '@streambus/runtime';
 
 /** What `streambus dev` has left in a folder: the data of one broker, and in subfolders that of a cluster. */
 export interface StoredData {
@@ -59,7 +59,8 @@ async function topicsIn(disk: Disk, folder: string): Promise<readonly string[]> 
 async function namesIn(disk: Disk, folder: string): Promise<readonly string[]> {
   try {
     return (await disk.list(folder)).map(({ name }) => name);
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     return [];
   }
 }

@@ -1,5 +1,5 @@
 import { CliError } from '@streambus/cli';
-import type { Disk } from '@streambus/runtime';
+import { type Disk, fallbackTo } from '@streambus/runtime';
 import { processFolder } from '../machine/machine-layout.ts';
 import { readIdentity } from './stored-data.ts';
 
@@ -7,7 +7,7 @@ import { readIdentity } from './stored-data.ts';
 export async function readStoredProcesses(disk: Disk, dataDir: string): Promise<ReadonlySet<number>> {
   const found = new Set<number>();
   if ((await readIdentity(disk, dataDir))?.formed === true) found.add(1);
-  const entries = await disk.list(dataDir).catch(() => []);
+  const entries = await disk.list(dataDir).catch(fallbackTo([]));
   for (const { name } of entries) {
     const number = Number(processFolder.exec(name)?.[1]);
     if (number > 1 && (await readIdentity(disk, `${dataDir}/${name}`))?.formed === true) found.add(number);

@@ -1,5 +1,5 @@
 import { subjectOf } from '@streambus/certificates';
-import type { Closers, Connection, TlsServer } from '@streambus/runtime';
+import { type Closers, type Connection, inputError, type TlsServer } from '@streambus/runtime';
 import { anonymous, parsePrincipalMapping } from '@streambus/security';
 import type { IdentifiedConnection } from '@streambus/server';
 import { type BrokerConfig, type BrokerPorts, type ClientListener, tlsOfListener } from '@streambus/settings';
@@ -22,7 +22,7 @@ export async function openListenerTls(
   const tls = tlsOfListener(config, listener);
   if (tls === undefined) return undefined;
   const { createTlsServer } = ports;
-  if (createTlsServer === undefined) throw new RangeError(`listener ${listener.name} has no TLS`);
+  if (createTlsServer === undefined) throw inputError(new RangeError(`listener ${listener.name} has no TLS`));
   let server: TlsServer | undefined;
   const credentials = await watchCertificate(listener.name, tls, ports, closers, (next) => server?.renew(next));
   server = createTlsServer({

@@ -1,4 +1,12 @@
-import { type Deferred, defer, type Logger, type Outcome, toError } from '@streambus/runtime';
+import {
+  type Deferred,
+  defer,
+  inputError,
+  type Logger,
+  type Outcome,
+  reportIfProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { type AnyChannel, type Channel, type Codec, defineChannel, type Transport } from '@streambus/transport';
 import { BrokerError } from '../errors.ts';
 import { PeerStreams } from './peer-streams.ts';
@@ -17,7 +25,7 @@ const codec: Codec<PeerMessage> = {
   decode(bytes) {
     const kind = kinds[bytes[0] ?? -1];
     if (kind === undefined || bytes.length < headerBytes)
-      throw new RangeError(`invalid message between brokers: type ${bytes[0]}, ${bytes.length} bytes`);
+      throw inputError(new RangeError(`invalid message between brokers: type ${bytes[0]}, ${bytes.length} bytes`));
     const id = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
     return kind === 'request' || kind === 'answer' ? { kind, id, chunks: [bytes.subarray(headerBytes)] } : { kind, id };
   },
@@ -169,8 +177,9 @@ export class PeerRpc {
       const chunks = await this.#handler(from, request, controller.signal);
       if (controller.signal.aborted) return;
       const result = this.#transport?.send(from, this.channel, { kind: 'answer', id, chunks });
-      if (result !== 'queued') throw new RangeError(`the response was dropped: ${result}`);
+      if (result !== 'queued') throw inputError(new RangeError(`the response was dropped: ${result}`));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The caller has given up, such as a browser that left the page; this is why the request failed.
       if (controller.signal.aborted) return;
       this.#logger.warn({ peer: from, err: toError(thrown) }, 'cannot answer a request of another broker');

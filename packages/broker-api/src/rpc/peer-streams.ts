@@ -1,4 +1,4 @@
-import { type Logger, toError } from '@streambus/runtime';
+import { inputError, type Logger, toError } from '@streambus/runtime';
 import { type AnyChannel, type Channel, type Codec, defineChannel, type Transport } from '@streambus/transport';
 
 /** A message of a record stream. A broker can be leader and follower of the same peer. */
@@ -14,7 +14,8 @@ const codec: Codec<StreamMessage> = {
   encodeChunks: toChunks,
   decode(bytes) {
     const sender = senders[bytes[0] ?? -1];
-    if (sender === undefined) throw new RangeError(`invalid message of a record stream: sender ${bytes[0]}`);
+    if (sender === undefined)
+      throw inputError(new RangeError(`invalid message of a record stream: sender ${bytes[0]}`));
     return { sender, chunks: [bytes.subarray(1)] };
   },
 };

@@ -6,7 +6,14 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from '@streambus/kafka';
-import { type Connection, type Network, NetworkError, observeConnection, toError } from '@streambus/runtime';
+import {
+  type Connection,
+  type Network,
+  NetworkError,
+  observeConnection,
+  rethrowProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { nodeClock, secureClientConnection } from '@streambus/runtime/node';
 import { parseSocketAddress } from '@streambus/settings';
 import type { ClientSecurity } from '../security/client-security.ts';
@@ -94,6 +101,7 @@ async function connect(
   try {
     connection = await network.connect(target, { timeoutMs });
   } catch (thrown) {
+    rethrowProgrammingError(thrown);
     throw new Error(`${address} cannot be reached (${toError(thrown).message.replace(/^connect to \S+: /, '')})`);
   }
   if (security?.tls === undefined) return connection;

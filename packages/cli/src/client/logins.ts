@@ -1,4 +1,5 @@
 import { apis } from '@streambus/kafka';
+import { fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
 import type { CallBroker } from './protocol-call.ts';
 import { listUsers } from './scram-users.ts';
 
@@ -24,10 +25,7 @@ export async function noteOnRules(call: CallBroker, principal: string): Promise<
   const user = principal.replace(/^User:/, '');
   if (user === '*' || user === 'ANONYMOUS' || user.includes('=')) return undefined;
   if ((await readLogins(call))?.bySubject !== true) return undefined;
-  const hasPassword = await listUsers(call, [user]).then(
-    (users) => users.length > 0,
-    () => true,
-  );
+  const hasPassword = await listUsers(call, [user]).then((users) => users.length > 0, fallbackTo(true));
   if (hasPassword) return undefined;
   return `${user} has no password, and clients with a certificate are users by its whole subject: rules for the certificate ${user} need the name "CN=${user}"`;
 }
@@ -42,7 +40,8 @@ async function readLogins(call: CallBroker): Promise<Logins | undefined> {
     const { results } = await call(apis.describeConfigs, { resources });
     const configs = results.find(({ errorCode }) => errorCode === 0)?.configs;
     return configs && loginsOf(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     // The change was made. Who may not read settings gets no note.
     return undefined;
   }

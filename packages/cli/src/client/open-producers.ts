@@ -1,4 +1,5 @@
 import { apis, type DescribeProducersResponse } from '@streambus/kafka';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import { describeError } from './client-error.ts';
 import { type ClusterBrokers, failureOf } from './cluster-brokers.ts';
 import { errorNameOf } from './error-name.ts';
@@ -86,6 +87,7 @@ async function askLeader(
     try {
       answer = await describeProducers(cluster, leader, topics);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return missingFor(failureOf(thrown));
     }
     for (const { name: topic, partitions: answered } of answer.topics) {

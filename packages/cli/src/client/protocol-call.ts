@@ -1,6 +1,6 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
 import { type Api, apis, KafkaError, type RequestInputOf, type ResponseOf, versionsOf } from '@streambus/kafka';
-import { delay, type Network, toError } from '@streambus/runtime';
+import { delay, type Network, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock } from '@streambus/runtime/node';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
@@ -131,7 +131,8 @@ export async function findMissingController(
       const call = { api: describeKnownBrokers, version: 0, request: {} };
       const { errorCode, waitsFor } = await exchange(network, address, connection, call);
       return errorCode === 0 ? waitsFor : undefined;
-    } catch {
+    } catch (thrown) {
+      rethrowProgrammingError(thrown);
       // The next one may run.
     }
   }
@@ -152,7 +153,8 @@ async function answersOthers(network: Network, address: string, connection: Clie
   try {
     await exchange(network, address, connection, { api: apis.apiVersions, version: 0, request: {} });
     return true;
-  } catch {
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
     return false;
   }
 }
@@ -168,6 +170,7 @@ async function callAny<A extends Api>(
     try {
       return await exchange(network, address, connection, call);
     } catch (thrown) {
+      rethrowProgrammingError(thrown);
       if (thrown instanceof KafkaError) failures.push(`${address} answers as no StreamBus broker does`);
       else if (call.api.key >= firstOwnKey && (await answersOthers(network, address, connection)))
         failures.push(

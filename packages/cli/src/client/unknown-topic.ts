@@ -1,4 +1,5 @@
 import { apis } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import { createNodeNetwork } from '@streambus/runtime/node';
 import { didYouMean } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
@@ -34,7 +35,7 @@ export async function unknownTopicError(
   topics: readonly string[],
 ): Promise<CliError> {
   // The missing topic is the error to report, even if other topics cannot be listed.
-  const counts = await countPartitions(connection, what).catch(() => new Map<string, number>());
+  const counts = await countPartitions(connection, what).catch(fallbackTo(new Map<string, number>()));
   return unknownTopic(what, topics, [...counts.keys()]);
 }
 

@@ -1,4 +1,4 @@
-import type { Clock } from '@streambus/runtime';
+import { type Clock, fallbackTo } from '@streambus/runtime';
 import { type Balance, readBalance } from '../client/balance.ts';
 import { describeCluster } from '../client/cluster-description.ts';
 import type { ClientConnection } from '../client/connection.ts';
@@ -51,10 +51,10 @@ export async function takeSample(connection: ClientConnection, clock: Clock): Pr
   const [endOf, { groups }, balance] = await Promise.all([
     findOffsets(brokers, call, all, end),
     listGroups(brokers, call),
-    cluster.controller < 0 ? undefined : readBalance(callAny).catch(() => undefined),
+    cluster.controller < 0 ? undefined : readBalance(callAny).catch(fallbackTo(undefined)),
   ]);
   // A coordinator that has just changed does not hide the rest.
-  const offsets = await findGroupOffsets(brokers, call, groups).catch(() => undefined);
+  const offsets = await findGroupOffsets(brokers, call, groups).catch(fallbackTo(undefined));
   return {
     ...{ timeMs: clock.wallTimeMs(), monotonicMs, cluster, balance },
     partitions: all.map((each) => ({ ...each, endOffset: endOf(each) })),

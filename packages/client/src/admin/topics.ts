@@ -1,4 +1,5 @@
 import { apis } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
@@ -111,7 +112,7 @@ async function change(
     onRetry: ({ outcome }) => {
       isMaybeDone ||= outcome === 'unknown';
       // The controller may be another broker now.
-      link.refresh().catch(() => {});
+      link.refresh().catch(fallbackTo(undefined));
     },
   });
 }

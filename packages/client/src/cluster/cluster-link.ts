@@ -1,5 +1,5 @@
 import { type Api, apis, errorCodes, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
-import { delay, type SocketAddress } from '@streambus/runtime';
+import { delay, reportIfProgrammingError, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError } from '../errors/client-error.ts';
@@ -230,7 +230,10 @@ export class ClusterLink {
     const nowMs = this.ports.clock.monotonicMs();
     if (nowMs - this.#loadedMs < metadataMaxAgeMs) return;
     this.#loadedMs = nowMs;
-    this.refresh().catch((thrown) => this.ports.logger.warn({ err: thrown }, 'the metadata cannot be loaded again'));
+    this.refresh().catch((thrown) => {
+      reportIfProgrammingError(thrown);
+      this.ports.logger.warn({ err: thrown }, 'the metadata cannot be loaded again');
+    });
   }
 
   async #addressOf(broker: number): Promise<SocketAddress> {

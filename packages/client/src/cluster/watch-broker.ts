@@ -1,4 +1,4 @@
-import type { Timer } from '@streambus/runtime';
+import { fallbackTo, type Timer } from '@streambus/runtime';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { Lane } from './connections.ts';
@@ -28,7 +28,7 @@ export function watchBroker(link: ClusterLink, { broker, lane, led }: WatchedReq
     // The next answer may not have the address of a broker that is away.
     const address = link.view.brokers.get(broker);
     // Without an answer, the next look may have one.
-    await link.refresh().catch(() => {});
+    await link.refresh().catch(fallbackTo(undefined));
     if (isOver) return;
     const isReplaced = led.some(({ topic, partition }) => {
       const leader = link.view.leaderOf(topic, partition);

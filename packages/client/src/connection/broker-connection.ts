@@ -7,7 +7,14 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from '@streambus/kafka';
-import { type Connection, formatAddress, type SocketAddress, toError } from '@streambus/runtime';
+import {
+  type Connection,
+  formatAddress,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+  type SocketAddress,
+  toError,
+} from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import type { ClientSettings } from '../options/connect-options.ts';
 import { explainDial, explainSilence } from './explain-failure.ts';
@@ -115,6 +122,7 @@ export class BrokerConnection {
       this.#heardMs = clock.monotonicMs();
       return response;
     } catch (thrown) {
+      rethrowProgrammingError(thrown);
       throw this.#explain(api, thrown);
     } finally {
       this.#pendingCalls--;
@@ -159,6 +167,7 @@ export class BrokerConnection {
     const timer = this.#ports.clock.setTimer(delayMs, () => {
       this.#login = this.#logIn()
         .catch((thrown) => {
+          reportIfProgrammingError(thrown);
           this.#ports.logger.warn({ broker: this.address, err: thrown }, 'the login cannot be renewed');
           this.close();
         })
@@ -179,6 +188,7 @@ async function dial(
   try {
     return await ports.dial(target, connectTimeoutMs);
   } catch (thrown) {
+    rethrowProgrammingError(thrown);
     throw explainDial(address, thrown);
   }
 }

@@ -1,4 +1,4 @@
-import { Backoff, type Deferred, defer, delay, type Timer } from '@streambus/runtime';
+import { Backoff, type Deferred, defer, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError, type Lane } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/patience.ts';
@@ -208,6 +208,7 @@ export class Fetcher {
       await this.#link.refresh();
       this.#refreshBackoff.reset();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (this.#link.isClosed) this.#core.fail(closedError());
       this.#log(thrown, 'no broker answers; trying again');
       await delay(this.#link.ports.clock, this.#refreshBackoff.next());

@@ -1,5 +1,5 @@
 import { apis, errorCodes, type JoinGroupResponse } from '@streambus/kafka';
-import { Backoff } from '@streambus/runtime';
+import { Backoff, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Lane } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/patience.ts';
@@ -90,6 +90,7 @@ export class ClassicMembership implements Membership {
         this.#backoff.reset();
         if (!this.#mustJoin) await this.#pause.wait(heartbeatMs);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (this.#isLeaving) return;
         await this.#pause.wait(this.#recover(thrown));
       }

@@ -1,4 +1,4 @@
-import { Backoff, type Clock, type Timer } from '@streambus/runtime';
+import { Backoff, type Clock, fallbackTo, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { retryBounds } from '../cluster/patience.ts';
 import { ClientError } from '../errors/client-error.ts';
@@ -109,7 +109,7 @@ export class CommitLoop {
 
   /** A broker that has just started may not know a topic yet. After some attempts, it was deleted. */
   async #heedMissing(positions: readonly HeldPosition[]): Promise<void> {
-    await this.#parts.link.refresh().catch(() => {});
+    await this.#parts.link.refresh().catch(fallbackTo(undefined));
     for (const position of positions) if (++position.held.unknownCount >= maxUnknown) accept(position);
   }
 

@@ -1,5 +1,5 @@
 import { apis, type ConsumerGroupHeartbeatResponse, errorCodes } from '@streambus/kafka';
-import { Backoff, randomUuid } from '@streambus/runtime';
+import { Backoff, fallbackTo, randomUuid } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Lane } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/patience.ts';
@@ -167,7 +167,7 @@ export class ModernMembership implements Membership {
   /** The topic was created again a moment ago. The coordinator repeats the assignment when it hears everything. */
   #learnTopics(): number {
     this.#news = 'all';
-    void this.#link.refresh().catch(() => {});
+    void this.#link.refresh().catch(fallbackTo(undefined));
     return this.#backoff.next();
   }
 

@@ -1,3 +1,4 @@
+import { reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
@@ -24,6 +25,7 @@ export async function tellLeaving(
     if (error.kafkaError === undefined && ++silentAttempts >= maxSilentAttempts) throw error;
   };
   await link.retry(what, attempt, { patienceMs, onRetry }).catch((thrown) => {
+    reportIfProgrammingError(thrown);
     link.ports.logger.debug({ err: thrown }, 'the group notices later that this member has left');
   });
 }

@@ -1,5 +1,5 @@
 import { createCompression, errorCodes, KafkaError, type RecordInput } from '@streambus/kafka';
-import { Backoff, delay, type Timer, toError } from '@streambus/runtime';
+import { Backoff, delay, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { closedError } from '../cluster/connections.ts';
@@ -279,6 +279,7 @@ export class Producer {
     try {
       this.#core.identify(await requestProducerId(this.#link));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const error = toClientError(thrown);
       // While the cluster is away, the records wait for as long as they may.
       if (!error.retriable) this.#core.failAll(error);
@@ -334,6 +335,7 @@ export class Producer {
       this.#refreshBackoff.reset();
       this.#failMissing();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       logger.debug({ err: thrown }, 'no broker answers; trying again');
       await delay(clock, this.#refreshBackoff.next());
     } finally {

@@ -1,5 +1,5 @@
 import { apis, type ProduceRequestInput, type ProduceResponse } from '@streambus/kafka';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
@@ -62,6 +62,7 @@ export async function sendProduce<Receipt>(
     const limits = { maxVersion: hasIds ? newest : Math.min(newest, lastVersionWithNames) };
     return match(link, batches, await connection.call(apis.produce, request, limits));
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     if (thrown instanceof ClientError) return all(thrown);
     return all(
       new ClientError('CLIENT_INVALID', `records cannot be sent: ${toError(thrown).message}`, { cause: thrown }),

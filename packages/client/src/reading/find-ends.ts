@@ -1,3 +1,4 @@
+import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { edges } from '../fetching/core/partition-fetch.ts';
@@ -61,7 +62,7 @@ export async function findPlaces(
     }
     if (failure !== undefined) throw failure;
   };
-  const onRetry = (): void => void link.refresh().catch(() => {});
+  const onRetry = (): void => void link.refresh().catch(fallbackTo(undefined));
   const options = { patienceMs: partialAfterMs, onRetry, newTopicMs: deletedMs };
   await link.retry(`find offsets of ${topic}`, attempt, options).catch((thrown) => {
     if (partialAfterMs === undefined || places.size === 0) throw thrown;

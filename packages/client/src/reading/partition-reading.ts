@@ -1,4 +1,4 @@
-import type { Timer } from '@streambus/runtime';
+import { fallbackTo, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetching/core/partition-fetch.ts';
 import { Fetcher } from '../fetching/fetcher.ts';
@@ -111,7 +111,7 @@ export class PartitionReading implements RecordSource {
   #watchGrowth(): void {
     if (this.#isClosed) return;
     this.#timer = this.#link.ports.clock.setTimer(growthMs, async () => {
-      await this.#link.refresh().catch(() => {});
+      await this.#link.refresh().catch(fallbackTo(undefined));
       // What was written to a new partition before it was noticed is new as well.
       for (const { index } of this.#link.view.topic(this.#topic.name)?.partitions ?? [])
         if (!this.#partitions.has(index) && !this.#isClosed) this.#add(index, { timestamp: edges.beginning });

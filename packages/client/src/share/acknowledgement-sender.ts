@@ -1,5 +1,5 @@
 import { apis, errorCodes, type ShareAcknowledgeResponse } from '@streambus/kafka';
-import { Backoff, type Clock, type Random, type Timer } from '@streambus/runtime';
+import { Backoff, type Clock, type Random, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import {
   type AcknowledgementGroup,
@@ -95,6 +95,7 @@ export class AcknowledgementSender {
       if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
       this.#settle(response, groups);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const message = `${connection.address} has not confirmed the acknowledgement`;
       const error = new ShareError('SHARE_UNCONFIRMED', message, { cause: thrown });
       for (const group of groups.values()) settleAll(group, error);

@@ -1,5 +1,13 @@
 import { type Compression, createCompression } from '@streambus/kafka';
-import { Backoff, delay, formatAddress, randomUuid, type SocketAddress, toError } from '@streambus/runtime';
+import {
+  Backoff,
+  delay,
+  formatAddress,
+  randomUuid,
+  reportIfProgrammingError,
+  type SocketAddress,
+  toError,
+} from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import type { ErrorReports } from './error-reports.ts';
@@ -77,6 +85,7 @@ export class GroupReader implements RecordTaker {
       this.refresh();
       await this.#membership.run();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       onFatal(toError(thrown));
     }
   }

@@ -1,5 +1,5 @@
 import { apis, errorCodes, type ShareGroupHeartbeatResponse } from '@streambus/kafka';
-import { Backoff, delay, toError } from '@streambus/runtime';
+import { Backoff, delay, fallbackTo, toError } from '@streambus/runtime';
 import { nameOfError, ShareError, unsupported } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
 
@@ -64,7 +64,9 @@ export class Membership {
     this.#stop.abort();
     if (this.#epoch === 0) return;
     const { link, groupId, memberId } = this.#options;
-    await link.callCoordinator(apis.shareGroupHeartbeat, { groupId, memberId, memberEpoch: -1 }).catch(() => {});
+    await link
+      .callCoordinator(apis.shareGroupHeartbeat, { groupId, memberId, memberEpoch: -1 })
+      .catch(fallbackTo(undefined));
   }
 
   /** @returns how long to wait before the next heartbeat, in milliseconds */

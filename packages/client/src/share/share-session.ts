@@ -1,5 +1,5 @@
 import { apis, type Compression, type ShareFetchResponse } from '@streambus/kafka';
-import { Backoff, type Clock, delay, type Random, toError } from '@streambus/runtime';
+import { Backoff, type Clock, delay, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import { corruptBatchError } from '../errors/corrupt-batch.ts';
 import { AcknowledgementSender } from './acknowledgement-sender.ts';
@@ -191,6 +191,7 @@ export class ShareSession implements Acknowledger {
       if (isHealthy) this.#backoff.reset();
       else await delay(clock, this.#backoff.next(), this.#stop.signal).catch(() => {});
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#fail(thrown);
     } finally {
       this.#isFetching = false;

@@ -1,5 +1,5 @@
 import type { MetadataDelta, MetadataState } from '@streambus/metadata';
-import { type Timer, toError } from '@streambus/runtime';
+import { reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { notController } from '../controller/request-forwarder.ts';
 import { whileMetadataLeader } from '../controller/while-metadata-leader.ts';
 import type { BalancerConfig, BalancerDependencies, BalanceStatus, BalancingTerm } from './balancing-term.ts';
@@ -91,6 +91,7 @@ class Leadership {
     try {
       await (await this.term()).check();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (this.#isOver) return;
       this.#dependencies.logger.warn({ err: toError(thrown) }, 'cannot check the balance of the cluster; retrying');
     }

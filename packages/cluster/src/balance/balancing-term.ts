@@ -7,7 +7,7 @@ import {
   type SingleCommand,
   submitEach,
 } from '@streambus/metadata';
-import { type Clock, type Logger, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import type { LeadershipSource } from '../controller/while-metadata-leader.ts';
 import {
@@ -160,6 +160,7 @@ export class BalancingTerm {
         this.#isTrafficNew = false;
         await this.#carryOut(decision);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (this.#ending.signal.aborted) break;
         this.#dependencies.logger.warn({ err: toError(thrown) }, 'cannot balance the cluster; retrying');
       }

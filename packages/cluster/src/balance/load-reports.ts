@@ -1,6 +1,6 @@
 import type { describeLoad } from '@streambus/broker-api';
 import type { ResponseOf } from '@streambus/kafka';
-import { type Clock, mapLimited } from '@streambus/runtime';
+import { type Clock, mapLimited, reportIfProgrammingError } from '@streambus/runtime';
 import { type LoadReport, partitionKey } from './balance-view.ts';
 
 /** Asks a broker, or this one, for its load. */
@@ -59,7 +59,8 @@ export class LoadReports {
     const timer = this.#clock.setTimer(timeoutMs, () => late.abort(new Error(`no answer within ${timeoutMs} ms`)));
     try {
       return await this.#ask(id, endsMeasurement, late.signal);
-    } catch {
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return undefined;
     } finally {
       timer.cancel();

@@ -1,5 +1,5 @@
 import { type MetadataState, type SingleCommand, submitEach } from '@streambus/metadata';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { ReconcilerDependencies } from './reconciler.ts';
 import { type LeadershipSource, whileMetadataLeader } from './while-metadata-leader.ts';
 
@@ -26,6 +26,7 @@ export function startTokenRemoval(
       clock.setTimer(everyMs, () => {
         timer = schedule();
         remove().catch((thrown: unknown) => {
+          reportIfProgrammingError(thrown);
           if (!ending.signal.aborted)
             logger.warn({ err: toError(thrown) }, 'cannot remove expired delegation tokens; retrying in ten minutes');
         });

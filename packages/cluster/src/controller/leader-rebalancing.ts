@@ -1,5 +1,5 @@
 import type { MetadataState, MetadataStore, Partition, TopicPartition } from '@streambus/metadata';
-import { type Clock, type Logger, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 
 /** Options of {@link startLeaderRebalancing}. */
 export interface LeaderRebalancingOptions {
@@ -97,6 +97,7 @@ export function startLeaderRebalancing(
     timer = clock.setTimer(checkIntervalMs, () => {
       void check()
         .catch((thrown: unknown) => {
+          reportIfProgrammingError(thrown);
           if (!ending.signal.aborted)
             logger.warn({ err: toError(thrown) }, 'cannot move leaderships back to the preferred replicas');
         })

@@ -1,6 +1,6 @@
 import type { MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Logger, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Dependencies of {@link transferMetadataLeadership}. */
 export interface LeadershipTransferDependencies {
@@ -33,6 +33,7 @@ export async function transferMetadataLeadership({
   try {
     await node.transferLeadership(target, { signal: elected.signal });
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     // The other voters elect a leader after their election timeout.
     if (!elected.signal.aborted)
       logger.info(

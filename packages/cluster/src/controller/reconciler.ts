@@ -1,6 +1,6 @@
 import type { MetadataDelta, MetadataState, MetadataStore, SingleCommand } from '@streambus/metadata';
 import { submitEach } from '@streambus/metadata';
-import { type Clock, delay, type Logger, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Dependencies of {@link startReconciler}. */
 export interface ReconcilerDependencies {
@@ -44,6 +44,7 @@ export function startReconciler({ store, clock, logger }: ReconcilerDependencies
         const count = refusals.filter((refusal) => refusal === undefined).length;
         logger.info({ count }, duty.done);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (ending.signal.aborted) break;
         logger.warn({ err: toError(thrown) }, duty.failed);
         await delay(clock, retryAfterMs);

@@ -2,7 +2,7 @@ import type { PeerRpc } from '@streambus/broker-api';
 import { BrokerError, callPeer, type PeerHandler } from '@streambus/broker-api';
 import type { Api, RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { RaftNode } from '@streambus/raft-node';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import { type AccessClient, type Authorizer, clusterResource, type Operation } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
@@ -68,6 +68,7 @@ export class RequestForwarder {
       const passedClient = client === undefined ? null : formatClient(client);
       return await callPeer(peers, leader, { api: handler.api, version }, request, signal, passedClient);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return handler.refuse(toError(thrown), request);
     }
   }
@@ -92,6 +93,7 @@ export class RequestForwarder {
       if (leader !== nodeId) throw notController(nodeId, leader, waitStatus.text);
       return await handler.handle(request);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return handler.refuse(toError(thrown), request);
     }
   }

@@ -1,6 +1,6 @@
 import type { Broker, MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, delay, type Logger, type Timer } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { Transport } from '@streambus/transport';
 
 /** Dependencies of a {@link SessionMonitor}. */
@@ -134,6 +134,7 @@ export class SessionMonitor {
     try {
       await store.fenceBroker({ brokerId, incarnation }, { signal });
     } catch (err) {
+      reportIfProgrammingError(err);
       if (signal.aborted) return;
       logger.warn({ err, broker: brokerId, incarnation }, 'cannot fence a broker; retrying');
       await delay(this.#dependencies.clock, retryAfterMs);

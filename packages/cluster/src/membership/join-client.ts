@@ -1,6 +1,14 @@
 import { BrokerError } from '@streambus/broker-api';
 import { type BrokerEndpoint, supportedFeatures } from '@streambus/metadata';
-import { delay, type Random, randomUuid, type SocketAddress, StreamBusError, toError } from '@streambus/runtime';
+import {
+  delay,
+  type Random,
+  randomUuid,
+  reportIfProgrammingError,
+  type SocketAddress,
+  StreamBusError,
+  toError,
+} from '@streambus/runtime';
 import type { BrokerPorts } from '@streambus/settings';
 import { formatSocketAddress } from '@streambus/settings';
 import type { DataFolder, FoundCluster } from '../data-folder/data-folder.ts';
@@ -101,6 +109,7 @@ async function sendOnce(
   try {
     return await send(contact, question, signal);
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     signal.throwIfAborted();
     const error = toError(thrown);
     if (error instanceof StreamBusError && error.retriable) {

@@ -1,7 +1,14 @@
 import { BrokerError } from '@streambus/broker-api';
 import { MetadataError, type MetadataStore, supportedFeatures } from '@streambus/metadata';
 import { type MembershipChange, type RaftNode, RaftNodeError } from '@streambus/raft-node';
-import { type Clock, type Logger, type Random, type Timer, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Logger,
+  type Random,
+  reportIfProgrammingError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import { BrokerPresence } from '../balance/broker-presence.ts';
 import { whileMetadataLeader } from '../controller/while-metadata-leader.ts';
@@ -173,6 +180,7 @@ export class MembershipManager {
     try {
       await this.#runExclusive(() => this.#step());
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (!this.#isLeader) return;
       const error = toError(thrown);
       const isUsual = error instanceof RaftNodeError && error.retriable;

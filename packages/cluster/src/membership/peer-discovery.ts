@@ -1,7 +1,15 @@
 import { BrokerError } from '@streambus/broker-api';
 import type { BrokerEndpoint, MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, type Logger, type SocketAddress, StreamBusError, type Timer, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Logger,
+  reportIfProgrammingError,
+  type SocketAddress,
+  StreamBusError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 import { formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import type { Transport } from '@streambus/transport';
 import type { DataFolder, FolderIdentity } from '../data-folder/data-folder.ts';
@@ -92,11 +100,10 @@ export class PeerDiscovery {
     this.#known = next;
     const { folder, logger } = this.#dependencies;
     this.#transport?.setPeers(this.peers);
-    folder
-      .savePeers(this.peers)
-      .catch((err: unknown) =>
-        logger.warn({ err }, 'cannot save the addresses of the brokers: after a restart this broker may not find them'),
-      );
+    folder.savePeers(this.peers).catch((err: unknown) => {
+      reportIfProgrammingError(err);
+      logger.warn({ err }, 'cannot save the addresses of the brokers: after a restart this broker may not find them');
+    });
   }
 
   /** Acts at the second check in a row, because short interruptions and elections are normal. */
@@ -133,6 +140,7 @@ export class PeerDiscovery {
       const told = answer.members.map(({ id, address }) => [id, address] as const);
       this.#replace(new Map([...this.#known, ...told]));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (signal.aborted) return;
       const error = toError(thrown);
       // Expected while no leader is elected.

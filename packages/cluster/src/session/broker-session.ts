@@ -6,7 +6,16 @@ import {
   type MetadataStore,
   supportedFeatures,
 } from '@streambus/metadata';
-import { type Clock, delay, type Logger, type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  delay,
+  type Logger,
+  type Random,
+  randomUuid,
+  reportIfProgrammingError,
+  StreamBusError,
+  toError,
+} from '@streambus/runtime';
 
 /** The incarnations that a data folder contains. */
 export interface IncarnationRecord {
@@ -161,6 +170,7 @@ export class BrokerSession {
         'handed the partitions led by this broker to other leaders',
       );
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // For instance when all brokers shut down and this is the last one.
       logger.info({ why: toError(thrown).message }, 'cannot hand the partitions led by this broker to other leaders');
     }
@@ -182,6 +192,7 @@ export class BrokerSession {
       await store.fenceBroker({ brokerId, incarnation: this.incarnation }, { timeoutMs });
       return true;
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The controller fences this broker after its session timeout.
       logger.info(
         { why: toError(thrown).message },
@@ -228,6 +239,7 @@ export class BrokerSession {
         if (brokers.get(brokerId)?.status !== 'fenced') return;
         await store.unfenceBroker({ brokerId, incarnation: this.incarnation }, { signal });
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         const error = toError(thrown);
         if (signal.aborted || (error instanceof StreamBusError && error.code === 'STALE_INCARNATION')) return;
         logger.warn({ err: error }, 'cannot rejoin the cluster yet; retrying');

@@ -1,5 +1,5 @@
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, delay } from '@streambus/runtime';
+import { type Clock, delay, fallbackTo } from '@streambus/runtime';
 
 /** Requests per session: some may be late before the contact counts as lost. */
 const asksPerSession = 4;
@@ -49,10 +49,7 @@ export class ControllerContact {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       const askedMs = clock.monotonicMs();
-      const isAnswered = await node.readBarrier({ signal }).then(
-        () => true,
-        () => false,
-      );
+      const isAnswered = await node.readBarrier({ signal }).then(() => true, fallbackTo(false));
       if (isAnswered) this.#answeredMs = askedMs;
       // After a pause of the process, the answer is to a request from before it.
       if (isAnswered && this.isLost) continue;

@@ -1,5 +1,5 @@
 import { getConnInfo } from '@hono/node-server/conninfo';
-import type { Clock, Random, SocketAddress } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Random, type SocketAddress } from '@streambus/runtime';
 import { type AccessClient, anonymous, formatPrincipal, type Principal } from '@streambus/security';
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie';
 import type { ConnectCluster } from '../cluster/cluster-client.ts';
@@ -70,7 +70,7 @@ export function addAccess(
     return next();
   });
   app.get('/session', async (context) => {
-    const principal = await identify(context, access, sessions).catch(() => undefined);
+    const principal = await identify(context, access, sessions).catch(fallbackTo(undefined));
     return context.json(describe(principal));
   });
   app.post('/session', limitBody(maxLoginBytes), async (context) => {

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
+import { fallbackTo } from '@streambus/runtime';
 import type { ConsoleContext } from './environment.ts';
 
 /** A client that does not read for so long is gone. */
@@ -36,6 +37,6 @@ export async function sendFile(
       if (part.value !== '') yield part.value;
     }
   }
-  await pipeline(Readable.from(all(), { highWaterMark: 1 }), outgoing).catch(() => {});
+  await pipeline(Readable.from(all(), { highWaterMark: 1 }), outgoing).catch(fallbackTo(undefined));
   return RESPONSE_ALREADY_SENT;
 }

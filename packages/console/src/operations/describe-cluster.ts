@@ -1,5 +1,6 @@
 import { describeBackup, describeKnownBrokers, findTopics, manageBrokers } from '@streambus/broker-api';
 import { apis, type ResponseOf } from '@streambus/kafka';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import { requireSuccess } from '../http/console-error.ts';
 import type { BrokerDescription, ClusterDescription } from '../schemas/cluster.ts';
@@ -101,7 +102,8 @@ async function findBackupProblem(cluster: ClusterClient, brokerId: number): Prom
   try {
     const { problem, sinceMs } = await cluster.call(describeBackup, {}, { brokerId, withinMs: answerWithinMs });
     return problem === null ? null : `${problem} (since ${new Date(sinceMs).toISOString()})`;
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     // An earlier version has no backup.
     return null;
   }
@@ -117,7 +119,8 @@ async function findDisk(cluster: ClusterClient, brokerId: number): Promise<Broke
     const [folder] = results;
     if (folder === undefined || folder.totalBytes < 0) return null;
     return { path: folder.logDir, totalBytes: folder.totalBytes, freeBytes: folder.usableBytes };
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     return null;
   }
 }

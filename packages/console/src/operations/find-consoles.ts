@@ -1,4 +1,5 @@
 import { apis } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import type { ConsoleAddress } from '../schemas/cluster.ts';
 import { resourceTypes } from './settings.ts';
@@ -16,7 +17,7 @@ export async function findConsoles(cluster: ClusterClient): Promise<readonly Con
       .filter(({ nodeId }) => nodeId !== cluster.brokerId)
       .sort((one, other) => one.nodeId - other.nodeId)
       .map(async ({ nodeId: broker, host }) => {
-        const settings = await readListener(cluster, broker).catch(() => new Map<string, string | null>());
+        const settings = await readListener(cluster, broker).catch(fallbackTo(new Map<string, string | null>()));
         const url = consoleUrl(settings, host, host === ownHost);
         return url === undefined ? [] : [{ broker, url }];
       }),

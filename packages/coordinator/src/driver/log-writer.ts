@@ -1,4 +1,4 @@
-import { type Clock, createTurns, type Logger, nextTurn, toError } from '@streambus/runtime';
+import { type Clock, createTurns, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { OffsetsLog } from '../api/offsets-log.ts';
 import { type AppendFailure, transactionRefusals } from '../partition/appends.ts';
 import { recordBytes } from '../partition/durable-records.ts';
@@ -118,6 +118,7 @@ export class LogWriter {
       else await offsetsLog.append(partition, records);
       return { run };
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const err = toError(thrown);
       const failure = appendFailure(err);
       const fields = { partition, records: records.length, producerId: (marker ?? transaction)?.producerId, err };

@@ -4,6 +4,7 @@ import {
   type Deferred,
   defer,
   type Logger,
+  reportIfProgrammingError,
   silentLogger,
   type Timer,
   toError,
@@ -171,7 +172,10 @@ class BlockProducerIdAllocator implements ProducerIdAllocator {
     this.#isRequesting = true;
     this.#blockSource.allocateBlock().then(
       (block) => this.#onBlock(block),
-      (thrown: unknown) => this.#onFailure(toError(thrown)),
+      (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
+        this.#onFailure(toError(thrown));
+      },
     );
   }
 

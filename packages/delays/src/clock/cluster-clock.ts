@@ -1,6 +1,6 @@
 import { callPeer, type PeerHandler, type PeerRpc, readClock } from '@streambus/broker-api';
 import type { MetadataStore } from '@streambus/metadata';
-import type { Clock, Logger, Timer } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 
 const compareEveryMs = 30_000;
 /** A broker that does not answer within this time is left out. */
@@ -98,7 +98,8 @@ export class ClusterClock implements Clock {
     try {
       const { wallTimeMs } = await callPeer(peers, broker, { api: readClock, version: 0 }, {}, late.signal);
       return wallTimeMs - (askedMs + clock.monotonicMs()) / 2;
-    } catch {
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return undefined;
     } finally {
       timer.cancel();

@@ -1,6 +1,6 @@
 import type { ErrorName } from '@streambus/kafka';
 import { PartitionError } from '@streambus/replication';
-import { type Clock, delay, type Logger, SerialQueue, type Timer } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, SerialQueue, type Timer } from '@streambus/runtime';
 import {
   keyOfPartition,
   type SourcePosition,
@@ -161,6 +161,7 @@ export class DelayQueue {
         (topicId) => gone.has(topicId),
       );
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // They are removed when they are due, or by the next leader.
       if (!this.#ending.signal.aborted) logger.warn({ err: thrown }, 'cannot remove delayed records of deleted topics');
     }
@@ -270,6 +271,7 @@ export class DelayQueue {
     try {
       await this.#waiting.advance();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (this.#ending.signal.aborted) return;
       logger.warn({ err: thrown }, 'delayed records are late: trying again');
       await delay(clock, retryMs, this.#ending.signal).catch(() => {});
@@ -301,6 +303,7 @@ export class DelayQueue {
         }
         for (const { target, offsets } of byTarget.values()) this.#outbox(target).add(offsets);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         for (const record of due) this.#waiting.add(record);
         if (this.#ending.signal.aborted) break;
         logger.warn({ err: thrown }, 'delayed records are late: trying again');
@@ -328,6 +331,7 @@ export class DelayQueue {
     try {
       await this.#seen.sweep((tombstones) => log.append(tombstones));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (!this.#ending.signal.aborted) logger.warn({ err: thrown }, 'cannot remove the ids of earlier records');
     }
   }

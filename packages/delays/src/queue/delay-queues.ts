@@ -1,6 +1,6 @@
 import { crc32c, type ErrorName } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
-import { Backoff, delay } from '@streambus/runtime';
+import { Backoff, delay, reportIfProgrammingError } from '@streambus/runtime';
 import { keyOfPartition, type TargetPartition } from '../records/stored-records.ts';
 import type { Schedules } from '../schedules/schedules.ts';
 import { type Collected, type CollectedRecords, DelayQueue, type DelayQueueDependencies } from './delay-queue.ts';
@@ -69,6 +69,7 @@ export class DelayQueues {
           if (loaded.records > 0) logger.info(loaded, 'loaded delayed records');
           return;
         } catch (thrown) {
+          reportIfProgrammingError(thrown);
           await led.queue.end();
           if (this.#led.get(partition) !== led) return;
           logger.error({ err: thrown, partition }, 'cannot load delayed records: trying again');

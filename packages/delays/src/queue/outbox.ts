@@ -1,5 +1,5 @@
 import { type ErrorName, encodeRecordBatch } from '@streambus/kafka';
-import { Backoff, type Clock, delay, type Logger, type Random } from '@streambus/runtime';
+import { Backoff, type Clock, delay, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
 import {
   deliveryRecord,
   type StoredDelivery,
@@ -117,6 +117,7 @@ export class Outbox {
         }
         backoff.reset();
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (signal.aborted) return;
         logger.warn({ err: thrown, ...this.target }, 'delayed records are late: trying again');
         await delay(clock, backoff.next(), signal).catch(() => {});

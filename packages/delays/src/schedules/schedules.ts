@@ -6,7 +6,16 @@ import {
   partitionOfKey,
   type RecordInput,
 } from '@streambus/kafka';
-import { type Clock, createTurns, delay, type Logger, type Random, SerialQueue, type Timer } from '@streambus/runtime';
+import {
+  type Clock,
+  createTurns,
+  delay,
+  type Logger,
+  type Random,
+  reportIfProgrammingError,
+  SerialQueue,
+  type Timer,
+} from '@streambus/runtime';
 import { type StoredSchedule, scheduleRecord, type WaitingRecord, waitingRecord } from '../records/stored-records.ts';
 import { type CronTimes, parseCron } from './cron.ts';
 
@@ -209,6 +218,7 @@ export class Schedules {
       }
       await this.#store(firings);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (signal.aborted) return;
       logger.warn({ err: thrown }, 'the records of schedules are late: trying again');
       await delay(clock, retryMs, signal).catch(() => {});

@@ -1,6 +1,6 @@
 import type { RecordProcessor } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
-import { Backoff, type Clock, delay, type Logger, type Random } from '@streambus/runtime';
+import { Backoff, type Clock, delay, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
 import type { Collected, CollectedRecords } from '../queue/delay-queue.ts';
 import type { Duplicate } from '../queue/seen-ids.ts';
 import type { SourcePosition, TargetPartition, WaitingRecord } from '../records/stored-records.ts';
@@ -156,6 +156,7 @@ export class Collector {
       try {
         while (await this.#collectNext()) backoff.reset();
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (this.isOver) break;
         logger.warn({ err: thrown, ...this.#source }, 'delayed records are late: trying again');
         await delay(clock, backoff.next(), signal).catch(() => {});

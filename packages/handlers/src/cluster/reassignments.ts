@@ -20,7 +20,7 @@ import {
   type SingleCommand,
   submitEach,
 } from '@streambus/metadata';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { changeTimeout } from '../responses/change-timeout.ts';
 import { clusterRefusal } from '../responses/cluster-refusal.ts';
@@ -73,6 +73,7 @@ export function alterPartitionReassignmentsHandler(
           })),
         };
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         return { ...failure(services, thrown), allowReplicationFactorChange, responses: [] };
       }
     },
@@ -104,6 +105,7 @@ export function checkReassignmentsHandler(services: Services): Handler<typeof ch
         });
         return { ...succeeded, refusals };
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         return { ...failure(services, thrown), refusals: [] };
       }
     },
@@ -160,6 +162,7 @@ export function listPartitionReassignmentsHandler(services: Services): Handler<t
         const state = await services.store.read({ barrier: true, timeoutMs: changeTimeout(timeoutMs) });
         return { ...succeeded, topics: movingTopics(state, topics) };
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         return { ...failure(services, thrown), topics: [] };
       }
     },

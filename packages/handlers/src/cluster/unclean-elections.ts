@@ -1,6 +1,6 @@
 import { describeReplicas, electReplicas } from '@streambus/broker-api';
 import { type ErrorName, errorCode } from '@streambus/kafka';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { clusterErrorName } from '../responses/cluster-errors.ts';
 import { clusterRefusal } from '../responses/cluster-refusal.ts';
@@ -54,6 +54,7 @@ export function electReplicasHandler(services: Services): Handler<typeof electRe
           partitions: elections.map(({ name: topic, partition, outcome }) => ({ topic, partition, outcome })),
         };
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         const error = toError(thrown);
         return { ...refused(clusterErrorName(error), error.message), partitions: [] };
       }

@@ -6,7 +6,7 @@ import {
   errorCode,
 } from '@streambus/kafka';
 import { applyCommand, type ClientQuotaChange, MetadataError } from '@streambus/metadata';
-import { mapInTurns, toError } from '@streambus/runtime';
+import { mapInTurns, reportIfProgrammingError, toError } from '@streambus/runtime';
 import {
   canonicalAddress,
   entityProblem,
@@ -136,6 +136,7 @@ async function submit(
     if (answer.status === 'applied') return undefined;
     return new MetadataError(answer.refusal.code, answer.refusal.message);
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     const error = toError(thrown);
     if (!(error instanceof MetadataError)) logger.error({ err: error }, 'changing settings failed');
     return error;

@@ -7,7 +7,7 @@ import {
   type ProduceResponseInput,
 } from '@streambus/kafka';
 import { type AppendResult, type InspectedBatch, type Partition, PartitionError } from '@streambus/replication';
-import { returnMemory } from '@streambus/runtime';
+import { fallbackTo, returnMemory } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasTransactions } from '../cluster/features.ts';
 import { partitionErrorName } from '../errors/partition-error-name.ts';
@@ -270,10 +270,7 @@ function acknowledge(
   const timer = services.clock.setTimer(Math.max(timeoutMs, 0), () => {
     // The only replica is done in the turn in which the records are stored. If they cannot be stored, `whenSafe` has the reason.
     for (const one of waiting) {
-      one.whenStored?.().then(
-        () => services.clock.nextTurn(() => expire(one)),
-        () => {},
-      );
+      one.whenStored?.().then(() => services.clock.nextTurn(() => expire(one)), fallbackTo(undefined));
     }
   });
   for (const one of waiting) {

@@ -1,5 +1,6 @@
 import type { ErrorName } from '@streambus/kafka';
 import { MetadataError, type MetadataErrorCode } from '@streambus/metadata';
+import { reportIfProgrammingError } from '@streambus/runtime';
 
 const names: Readonly<Record<MetadataErrorCode, ErrorName>> = {
   BROKER_IN_USE: 'INVALID_REQUEST',
@@ -39,5 +40,6 @@ const names: Readonly<Record<MetadataErrorCode, ErrorName>> = {
 
 /** Translates a refusal of the metadata into Kafka's error. Any other error is a bug of this program. */
 export function metadataErrorName(thrown: unknown): ErrorName {
+  reportIfProgrammingError(thrown);
   return thrown instanceof MetadataError ? names[thrown.code] : 'UNKNOWN_SERVER_ERROR';
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { RecordProcessor } from '@streambus/kafka';
 import type { ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { InspectedBatch, RefusedBatch } from '@streambus/replication';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { SchemaId } from '@streambus/schemas';
 import type {
   CheckRequest,
@@ -60,6 +60,7 @@ export class SchemaChecks {
       if (first === undefined) return undefined;
       return { kind: 'refused', code: 'INVALID_RECORD', message: first.message, recordErrors: misfits };
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The client tries again.
       const message = `the schemas of ${topic} cannot be checked now: ${toError(thrown).message}`;
       return { kind: 'refused', code: 'KAFKA_STORAGE_ERROR', message };

@@ -7,7 +7,7 @@ import {
   type WriteTxnMarkersRequestInput,
   type WriteTxnMarkersResponse,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { PacedRequests } from './paced-requests.ts';
 import { partitionKey } from './transaction-question.ts';
 
@@ -79,6 +79,7 @@ export class BrokerMarkers {
           answer.resolve(errors.get(partitionKey(partition)) ?? 'NETWORK_EXCEPTION');
       }
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const broker = this.#broker;
       this.#logger.debug(
         { err: toError(thrown), broker },

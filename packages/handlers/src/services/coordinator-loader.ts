@@ -2,7 +2,7 @@ import { BrokerError } from '@streambus/broker-api';
 import { CoordinatorError } from '@streambus/coordinator';
 import type { MetadataDelta } from '@streambus/metadata';
 import type { PartitionManager } from '@streambus/partitions';
-import { type Clock, delay, type Logger, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Time until a partition that could not be read is read again. */
 const retryAfterMs = 5_000;
@@ -111,6 +111,7 @@ export class CoordinatorLoader {
     try {
       await coordinator.load(partition, led.leaderEpoch);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       led.failure = { sinceMs: clock.monotonicMs() };
       if (again || this.#led.get(partition) !== led) return;
       if (thrown instanceof BrokerError && thrown.code === 'BROKER_STOPPING') return;

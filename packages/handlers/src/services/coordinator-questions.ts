@@ -6,7 +6,7 @@ import {
   type ErrorName,
   errorName,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { PacedRequests } from './paced-requests.ts';
 import { partitionKey, refuseAll, type TransactionQuestion, type TransactionRefusals } from './transaction-question.ts';
 
@@ -94,6 +94,7 @@ export class CoordinatorQuestions {
       const errors = errorsOf(response);
       for (const { question, answer } of asked) answer.resolve(refusalsOf(question, errors));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       logger.debug({ err: toError(thrown), broker }, 'cannot verify transactions: their coordinator does not respond');
       for (const { question, answer } of asked) answer.resolve(refuseAll(question, 'NETWORK_EXCEPTION'));
     }

@@ -1,6 +1,6 @@
 import type { ShareStateCoordinator } from '@streambus/coordinator';
 import type { MetadataStore } from '@streambus/metadata';
-import { type Clock, delay, type Logger, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Topics may have been deleted while no coordinator had loaded their states. */
 const checkEveryMs = 60_000;
@@ -36,6 +36,7 @@ export async function forgetDeletedTopics({ coordinator, store, clock, logger, e
         waitMs = nextStepMs;
       }
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (!ending.aborted) logger.debug({ err: toError(thrown) }, 'cannot check for deleted topics of share groups');
     }
     const woken = new AbortController();

@@ -1,7 +1,7 @@
 import { callPeer, type PeerHandler, type PeerRpc, resumeSessions } from '@streambus/broker-api';
 import type { GroupCoordinator, MemberSession } from '@streambus/coordinator';
 import { type MetadataStore, resumesSessions } from '@streambus/metadata';
-import { type Clock, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { LoadedCoordinator, Successor } from './coordinator-loader.ts';
 
 /** Sessions of one request, so that encoding it fits into one turn of the event loop. */
@@ -117,6 +117,7 @@ export class GroupHandover implements LoadedCoordinator {
         await callPeer(peers, leader, { api: resumeSessions, version: 0 }, request, signal);
       }
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The next coordinator gives all members a full session.
       logger.debug({ err: toError(thrown), partition, leader }, 'cannot hand over the sessions of group members');
     }

@@ -1,6 +1,6 @@
 import { callPeer, type PeerRpc, shareStates } from '@streambus/broker-api';
 import { CoordinatorError } from '@streambus/coordinator';
-import { type Clock, type Deferred, defer, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { PacedRequests } from './paced-requests.ts';
 import type { OperationInput, Result } from './share-state-operations.ts';
 
@@ -70,6 +70,7 @@ export class CoordinatorCalls {
         else answer.resolve(result);
       }
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#logger.debug({ err: toError(thrown), broker }, 'the coordinator of share states does not respond');
       for (const { answer } of asked) answer.reject(unanswered(broker));
     }

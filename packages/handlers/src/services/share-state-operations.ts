@@ -17,6 +17,7 @@ import {
   type ResponseInputOf,
   type ResponseOf,
 } from '@streambus/kafka';
+import { reportIfProgrammingError } from '@streambus/runtime';
 
 /** An operation as brokers send it to each other. */
 export type OperationInput = RequestInputOf<typeof shareStates>['operations'][number];
@@ -53,6 +54,7 @@ export async function execute(coordinator: ShareStateStore, operation: Operation
     const found = await run(coordinator, { groupId, topicId, partition }, operation);
     return { errorCode: errorCode('NONE'), batches: [], ...found };
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     const { code, message } = thrown as CoordinatorError;
     return {
       errorCode: errorCode(thrown instanceof CoordinatorError ? sentName(code) : 'UNKNOWN_SERVER_ERROR'),

@@ -2,7 +2,7 @@ import type { PeerRpc } from '@streambus/broker-api';
 import type { DecisionMarker, TransactionCoordinatorDependencies, TransactionPartition } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
-import { Backoff, type Clock, type Logger, type Random, untilAborted } from '@streambus/runtime';
+import { Backoff, type Clock, fallbackTo, type Logger, type Random, untilAborted } from '@streambus/runtime';
 import { BrokerMarkers } from './broker-markers.ts';
 import type { PartitionMarkers } from './partition-markers.ts';
 import { PartitionRetries } from './partition-retries.ts';
@@ -56,7 +56,7 @@ export function createTransactionMarkers(dependencies: TransactionMarkersDepende
   ): Promise<ErrorName> => {
     const registered = store.state.topics.get(partition.topic)?.partitions[partition.partitionIndex];
     if (registered === undefined) {
-      const deleted = await isDeleted(partition, signal).catch(() => false);
+      const deleted = await isDeleted(partition, signal).catch(fallbackTo(false));
       return deleted ? 'NONE' : 'UNKNOWN_TOPIC_OR_PARTITION';
     }
     const { leader } = registered;

@@ -1,6 +1,6 @@
 import type { PeerRpc } from '@streambus/broker-api';
 import type { TransactionCoordinator } from '@streambus/coordinator';
-import { type Clock, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { CoordinatorQuestions } from './coordinator-questions.ts';
 import { partitionKey, refuseAll, type TransactionQuestion, type TransactionRefusals } from './transaction-question.ts';
 
@@ -52,6 +52,7 @@ export function createTransactionVerifier(dependencies: TransactionVerifierDepen
       const refused = partitions.filter(({ error }) => error !== 'NONE');
       return new Map(refused.map((partition) => [partitionKey(partition), partition.error]));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const { transactionalId } = question;
       dependencies.logger.debug({ err: toError(thrown), transactionalId }, 'cannot verify a transaction');
       return refuseAll(question, 'COORDINATOR_NOT_AVAILABLE');

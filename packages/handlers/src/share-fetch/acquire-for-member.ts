@@ -1,6 +1,6 @@
 import { type AcquiredRecords, acknowledgeTypes } from '@streambus/coordinator';
 import type { ErrorName, ShareFetchRequest } from '@streambus/kafka';
-import { createTurns } from '@streambus/runtime';
+import { createTurns, fallbackTo } from '@streambus/runtime';
 import type { RequestContext } from '@streambus/server';
 import { storeChange } from './acknowledge.ts';
 import type { SharePartition } from './share-partition.ts';
@@ -195,7 +195,7 @@ function takeBack({ memberId }: ShareSession, found: readonly Acquired[]): void 
   for (const { share, acquired } of found) {
     if (acquired.length === 0) continue;
     share.deliveries.takeBack(memberId, acquired);
-    void share.changed().catch(() => {});
+    void share.changed().catch(fallbackTo(undefined));
   }
 }
 

@@ -1,5 +1,14 @@
 import { CoordinatorError, type Deliveries, type RefusedRecords, type ShareState } from '@streambus/coordinator';
-import { Backoff, type Clock, defer, delay, nextTurn, type Random } from '@streambus/runtime';
+import {
+  Backoff,
+  type Clock,
+  defer,
+  delay,
+  fallbackTo,
+  nextTurn,
+  type Random,
+  reportIfProgrammingError,
+} from '@streambus/runtime';
 
 /** How long acknowledgements wait for the dead-letter queue. Usually it takes the records at once. */
 const maxRefusalMs = 1000;
@@ -106,9 +115,10 @@ export class DeliveryWriter {
     const timer = clock.setTimer(maxRefusalMs, onLate);
     const finished = this.#refuseAll(onLate).then(
       () => {
-        if (isLate) void this.whenStored().catch(() => undefined);
+        if (isLate) void this.whenStored().catch(fallbackTo(undefined));
       },
-      () => {
+      (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
         // Otherwise the next leader finds them unfinished.
         if (!signal.aborted) onFailure();
       },

@@ -1,10 +1,12 @@
 import { CoordinatorError } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import { PartitionError } from '@streambus/replication';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import { partitionErrorName } from '../errors/partition-error-name.ts';
 
 /** Translates the error of a partition or of a {@link ShareStateStore}. */
 export function shareErrorName(thrown: unknown): ErrorName {
+  reportIfProgrammingError(thrown);
   if (thrown instanceof PartitionError) return partitionErrorName(thrown);
   if (!(thrown instanceof CoordinatorError)) return 'UNKNOWN_SERVER_ERROR';
   switch (thrown.code) {

@@ -8,7 +8,7 @@ import {
 } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
-import type { Clock, Random, Timer } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Random, type Timer } from '@streambus/runtime';
 import { DeliveryWriter, type DeliveryWriterDependencies } from './delivery-writer.ts';
 import { batchesWith, LoadedRecords } from './loaded-records.ts';
 import { shareErrorName } from './share-errors.ts';
@@ -204,7 +204,7 @@ export class SharePartition {
     this.#timer = this.#clock.setTimer(Math.max(0, nextExpiryMs - this.#clock.monotonicMs()), () => {
       this.#timerAtMs = Number.POSITIVE_INFINITY;
       this.deliveries.expireLocks(this.#clock.monotonicMs());
-      void this.changed().catch(() => {});
+      void this.changed().catch(fallbackTo(undefined));
     });
   }
 }

@@ -1,4 +1,5 @@
 import type { ErrorName } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import type { SharePartition } from './share-partition.ts';
 
 /** Epochs of a request that do not continue a session. */
@@ -81,7 +82,7 @@ export class ShareSessions {
     session.stopWatching();
     for (const partition of session.held) {
       partition.deliveries.releaseMember(session.memberId);
-      void partition.changed().catch(() => {});
+      void partition.changed().catch(fallbackTo(undefined));
     }
   }
 }

@@ -6,7 +6,7 @@ import {
   type ErrorName,
   errorCode,
 } from '@streambus/kafka';
-import { toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
 import { noTopicId } from '../responses/topic-id.ts';
@@ -103,6 +103,7 @@ class Progress {
       const lag = lagOf(summary, this.#ends.get(`${topicName}-${partitionIndex}`));
       return { ...none, startOffset, leaderEpoch, lag };
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const errorMessage = toError(thrown).message;
       return { ...none, errorCode: errorCode('COORDINATOR_NOT_AVAILABLE'), errorMessage };
     }

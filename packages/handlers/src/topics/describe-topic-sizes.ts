@@ -1,6 +1,6 @@
 import { describeTopicSizes } from '@streambus/broker-api';
 import type { Partition } from '@streambus/replication';
-import { createTurns, type Turns } from '@streambus/runtime';
+import { createTurns, reportIfProgrammingError, type Turns } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
@@ -55,7 +55,8 @@ async function countSince(partition: Partition, end: number, sinceMs: number): P
   try {
     const first = await partition.offsetForTimestamp(sinceMs);
     return first === undefined ? 0 : Math.max(0, end - first.offset);
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     // The partition was closed, or has got another leader.
     return 0;
   }

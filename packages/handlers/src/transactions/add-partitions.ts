@@ -7,6 +7,7 @@ import {
   errorCode,
   isInternalTopic,
 } from '@streambus/kafka';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
@@ -67,7 +68,10 @@ async function addPartitionsOfTransactions(
   const resultsByTransaction = await Promise.all(
     transactions.map(async (transaction) => ({
       transactionalId: transaction.transactionalId,
-      topicResults: await change(services, transaction, call).catch((thrown) => waiting(transaction, thrown)),
+      topicResults: await change(services, transaction, call).catch((thrown) => {
+        reportIfProgrammingError(thrown);
+        return waiting(transaction, thrown);
+      }),
     })),
   );
   return { throttleTimeMs: 0, errorCode: errorCode('NONE'), resultsByTransaction };

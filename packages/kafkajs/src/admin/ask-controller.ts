@@ -1,5 +1,6 @@
 import { type ClusterLink, protocolError } from '@streambus/client/parts';
 import { type Api, errorCodes, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 
 /** An answer of the controller. */
 export interface ControllerAnswer<A extends Api> {
@@ -35,7 +36,7 @@ export async function askController<A extends Api>(
     {
       onRetry: ({ outcome }) => {
         isRepeated ||= outcome === 'unknown';
-        link.refresh().catch(() => {});
+        link.refresh().catch(fallbackTo(undefined));
       },
     },
   );

@@ -1,4 +1,11 @@
-import { InvariantError, Listeners, type Logger, silentLogger, toError } from '@streambus/runtime';
+import {
+  InvariantError,
+  Listeners,
+  type Logger,
+  reportIfProgrammingError,
+  silentLogger,
+  toError,
+} from '@streambus/runtime';
 import type { CommandAnswer } from '../commands/answers.ts';
 import type { MetadataCommand } from '../commands/commands.ts';
 import { emptyState } from '../state/content.ts';
@@ -117,6 +124,7 @@ class StateMachine implements MetadataStateMachine {
       try {
         listener(delta, this.#state);
       } catch (error) {
+        reportIfProgrammingError(error);
         if (error instanceof InvariantError) broken.push(error);
         else this.#logger.error({ err: toError(error), version: delta.version }, 'a metadata listener failed');
       }

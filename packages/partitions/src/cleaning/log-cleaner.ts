@@ -1,5 +1,5 @@
 import type { CompactionReport, Partition } from '@streambus/replication';
-import { type Clock, delay, type Logger, nextTurn, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 import type { CleanerMeters } from './cleaner-metrics.ts';
 import type { ConfirmSettings } from './confirm-settings.ts';
@@ -102,6 +102,7 @@ class LogCleaner {
       // After an abandoned compaction, or one without progress, the log would be due again at once.
       if (report.isAbandoned || report.compactedOffset === compactedOffset) this.#pause(partition);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (signal.aborted) return;
       meters.failed.add();
       this.#pause(partition);

@@ -1,5 +1,5 @@
 import type { MetadataStore } from '@streambus/metadata';
-import { type Clock, type Logger, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 import type { ConfirmSettings } from './confirm-settings.ts';
 
@@ -29,9 +29,10 @@ export function startMaintenance(
   const schedule = (): void => {
     timer = clock.setTimer(intervalMs, () => {
       round = maintain()
-        .catch((thrown: unknown) =>
-          logger.error({ err: toError(thrown) }, 'periodic maintenance of the partitions failed'),
-        )
+        .catch((thrown: unknown) => {
+          reportIfProgrammingError(thrown);
+          logger.error({ err: toError(thrown) }, 'periodic maintenance of the partitions failed');
+        })
         .then(() => {
           if (!stopping.signal.aborted) schedule();
         });

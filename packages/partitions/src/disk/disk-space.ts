@@ -1,4 +1,4 @@
-import { type Clock, type Logger, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 
 /** Retention and compaction free space within minutes, and producers rarely fill a disk faster. */
 const checkEveryMs = 30_000;
@@ -48,9 +48,10 @@ export function watchDiskSpace(
   };
   const run = (): void => {
     check()
-      .catch((thrown: unknown) =>
-        logger.debug({ err: toError(thrown) }, 'cannot read the free space of the data folder'),
-      )
+      .catch((thrown: unknown) => {
+        reportIfProgrammingError(thrown);
+        logger.debug({ err: toError(thrown) }, 'cannot read the free space of the data folder');
+      })
       .finally(() => {
         if (!stopped) timer = clock.setTimer(checkEveryMs, run);
       });

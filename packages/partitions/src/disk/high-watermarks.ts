@@ -12,6 +12,7 @@ import {
   mapInTurns,
   readWholeFile,
   replaceFile,
+  reportIfProgrammingError,
   type Timer,
   toError,
 } from '@streambus/runtime';
@@ -243,6 +244,7 @@ export class HighWatermarks {
         await this.#write(pending);
         for (const { written } of pending) written?.resolve();
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         this.#pending = [...pending, ...this.#pending];
         if (this.#isClosed) return this.#giveUp(toError(thrown));
         if (failures === 0) {
@@ -290,6 +292,7 @@ async function contentOf({ disk, logger }: HighWatermarksDependencies, file: str
   try {
     return new TextDecoder().decode(await readWholeFile(disk, file));
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     if (!(thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND')) {
       const consequence = 'partitions with missing files are treated as new';
       logger.warn({ err: thrown, file }, `cannot read saved high watermarks: ${consequence}`);

@@ -1,5 +1,5 @@
 import { isTopicId, type MetadataState, type Partition, type Topic, topicNameProblem } from '@streambus/metadata';
-import { type DiskEntry, type Logger, makeDurableDirectory } from '@streambus/runtime';
+import { type DiskEntry, type Logger, makeDurableDirectory, reportIfProgrammingError } from '@streambus/runtime';
 import type { HighWatermarks } from './high-watermarks.ts';
 import type { ReadAheadDisk } from './read-ahead.ts';
 import { UnknownFiles } from './unknown-files.ts';
@@ -97,6 +97,7 @@ async function setAside(
       'moved the files of a topic that the cluster does not know; delete them if the topic was deleted on purpose',
     );
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     foreign.logSkippedFolder(from, thrown);
   }
 }
@@ -106,6 +107,7 @@ async function removeEmpty(path: string, { disk }: Dependencies, foreign: Unknow
   try {
     if ((await disk.list(path)).length === 0) await disk.remove(path);
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     foreign.logSkippedFolder(path, thrown);
   }
 }
@@ -141,6 +143,7 @@ async function removeMovedAway(
     try {
       await disk.remove(`${folder}/${name}`);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       foreign.logSkippedFolder(`${folder}/${name}`, thrown);
     }
   }

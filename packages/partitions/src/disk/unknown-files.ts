@@ -1,4 +1,4 @@
-import { type Disk, type DiskEntry, type Logger, toError } from '@streambus/runtime';
+import { type Disk, type DiskEntry, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Maximum number of names in a log line. */
 const maxNames = 20;
@@ -19,6 +19,7 @@ export class UnknownFiles {
     try {
       entries = await this.#disk.list(folder);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.logSkippedFolder(folder, thrown);
       return [];
     }

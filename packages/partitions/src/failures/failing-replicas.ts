@@ -1,5 +1,5 @@
 import type { MetadataStore, Partition } from '@streambus/metadata';
-import { type Clock, type Logger, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { isrWithout, type PartitionsByTopic } from './isr-without.ts';
 
 /** A replica on this broker that cannot be written or read. */
@@ -103,6 +103,7 @@ export class FailingReplicas {
     try {
       await this.#withdraw();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // Expected while the controller changes.
       logger.warn(
         { err: toError(thrown) },

@@ -1,5 +1,5 @@
 import { type MetadataState, metadataLevel } from '@streambus/metadata';
-import { type Clock, delay, type Logger, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { FailingReplica } from './failing-replicas.ts';
 import type { LostReplica } from './replica-loss.ts';
 
@@ -73,6 +73,7 @@ export class LossReports {
         await report(found);
         for (const replica of found) onReported(replica);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         this.#found = [...found, ...this.#found];
         logger.warn(
           { err: toError(thrown), partitions: found.length },

@@ -1,5 +1,5 @@
 import type { MetadataState, MetadataStore, UncleanElection } from '@streambus/metadata';
-import { type Logger, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Dependencies of {@link leadRestoredReplicas}. */
 export interface RestoredReplicasDependencies {
@@ -25,6 +25,7 @@ export function leadRestoredReplicas(dependencies: RestoredReplicasDependencies)
     store.electUncleanLeaders({ partitions }).then(
       () => logger.info({ partitions: names }, 'partitions are online again: their files were restored'),
       (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
         logger.warn(
           { err: toError(thrown), partitions: names },
           'cannot elect leaders for partitions whose files were restored',

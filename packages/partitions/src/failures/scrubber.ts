@@ -1,6 +1,6 @@
 import { batchLastOffset, nextBatch } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
-import { type Clock, delay, type Logger, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 
 /** Dependencies of {@link startScrubber}. */
 export interface ScrubberDependencies {
@@ -38,6 +38,7 @@ export function startScrubber({ partitions, clock, logger }: ScrubberDependencie
       await delay(clock, Math.max(0, intervalMs - tookMs), signal);
     }
   })().catch((thrown: unknown) => {
+    reportIfProgrammingError(thrown);
     if (!signal.aborted)
       logger.error({ err: toError(thrown) }, 'checking stored records failed: no further checks until a restart');
   });
@@ -59,7 +60,8 @@ async function checkPartition(
     let sizeBytes: number;
     try {
       ({ chunks, sizeBytes } = await partition.read({ fromOffset, maxBytes: readBytes, minOneBatch: true }));
-    } catch {
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The read has recorded any damage. Other errors come from retention or from a closed partition.
       return checkedBytes;
     }

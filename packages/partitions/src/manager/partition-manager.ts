@@ -1,6 +1,14 @@
 import type { ConfigValues, MetadataDelta, MetadataState, Topic } from '@streambus/metadata';
 import type { Partition, PartitionSettings } from '@streambus/replication';
-import { assert, createTurns, delay, InvariantError, nextTurn, StepQueue } from '@streambus/runtime';
+import {
+  assert,
+  createTurns,
+  delay,
+  InvariantError,
+  nextTurn,
+  reportIfProgrammingError,
+  StepQueue,
+} from '@streambus/runtime';
 import { ReadAheadDisk } from '../disk/read-ahead.ts';
 import { TopicFolder } from '../disk/topic-folder.ts';
 import { type HostedReplica, type HostedTopic, lookupOf, type PartitionLookup } from './hosted-replica.ts';
@@ -223,6 +231,7 @@ export class PartitionManager {
       try {
         await partition.maintain();
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         const { topic, partition: index } = partition;
         this.#dependencies.logger.warn({ err: thrown, topic, partition: index }, 'maintenance of a partition failed');
       }
@@ -293,6 +302,7 @@ export class PartitionManager {
   #noteUnsynced(topic: string): void {
     const { beforeUnsynced, logger } = this.#dependencies;
     beforeUnsynced?.().catch((thrown: unknown) => {
+      reportIfProgrammingError(thrown);
       logger.warn(
         { err: thrown, topic },
         'cannot record that a topic is written without flushing: records lost in a power failure may go undetected',

@@ -1,4 +1,11 @@
-import { type Clock, createTurns, type Disk, type Logger, type Turns } from '@streambus/runtime';
+import {
+  type Clock,
+  createTurns,
+  type Disk,
+  type Logger,
+  reportIfProgrammingError,
+  type Turns,
+} from '@streambus/runtime';
 import { damagedFolderOf } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { HostedReplica, HostedTopic } from './hosted-replica.ts';
@@ -64,6 +71,7 @@ export class ReplicaDeletions {
 
   #start(topic: string, work: () => Promise<void>): Promise<void> {
     const deletion = work().catch((thrown: unknown) => {
+      reportIfProgrammingError(thrown);
       this.#dependencies.logger.error({ err: thrown, topic }, 'cannot delete the files of a removed partition');
     });
     this.#running.add(deletion);
@@ -77,7 +85,12 @@ export class ReplicaDeletions {
     const destroyed: Promise<unknown>[] = [];
     for (const replica of replicas) {
       if (replica === undefined) continue;
-      destroyed.push(this.#destroy(replica).catch((thrown: unknown) => errors.push(thrown)));
+      destroyed.push(
+        this.#destroy(replica).catch((thrown: unknown) => {
+          reportIfProgrammingError(thrown);
+          errors.push(thrown);
+        }),
+      );
       await this.#pause();
     }
     await Promise.all(destroyed);

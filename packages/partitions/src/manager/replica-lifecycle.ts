@@ -9,7 +9,15 @@ import {
   type PartitionSettings,
   type RemoteRecords,
 } from '@streambus/replication';
-import { type Clock, type Disk, type Logger, StreamBusError, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Disk,
+  fallbackTo,
+  type Logger,
+  reportIfProgrammingError,
+  StreamBusError,
+  toError,
+} from '@streambus/runtime';
 import { damageIn } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { FailingReplica } from '../failures/failing-replicas.ts';
@@ -126,7 +134,7 @@ export class ReplicaLifecycle {
     replica.state = { kind: 'opening' };
     if (state.kind === 'open') {
       this.#dependencies.followers?.release(state.partition);
-      this.#enqueue(replica, () => state.partition.close().catch(() => {}));
+      this.#enqueue(replica, () => state.partition.close().catch(fallbackTo(undefined)));
     }
     this.open(replica);
   }
@@ -160,6 +168,7 @@ export class ReplicaLifecycle {
       this.update(replica);
       if (replica.settings !== settings) partition.configure(replica.settings);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#onOpenFailed(replica, toError(thrown));
     }
   }

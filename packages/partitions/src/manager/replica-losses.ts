@@ -1,6 +1,6 @@
 import { moveDamagedPart } from '@streambus/log';
 import type { OpenedPartition, ReplicaMemory } from '@streambus/replication';
-import type { Disk, Logger } from '@streambus/runtime';
+import { type Disk, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import { damagedFolderOf, preserveDamagedFiles } from '../disk/damaged-files.ts';
 import { type Loss, type LostReplica, lossError, outdatedError } from '../failures/replica-loss.ts';
 import type { HostedReplica } from './hosted-replica.ts';
@@ -104,6 +104,7 @@ export class ReplicaLosses {
     return () =>
       (isUnclean ? preserveDamagedFiles(disk, folder) : disk.remove(damagedFolderOf(folder))).catch(
         (thrown: unknown) => {
+          reportIfProgrammingError(thrown);
           logger.warn({ err: thrown, topic, partition }, 'cannot remove the damaged files of a replica');
         },
       );

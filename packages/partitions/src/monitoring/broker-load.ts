@@ -2,7 +2,7 @@ import { describeLoad, type PeerHandler } from '@streambus/broker-api';
 import type { ResponseInputOf } from '@streambus/kafka';
 import type { MetadataState } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import { type Clock, createTurns } from '@streambus/runtime';
+import { type Clock, createTurns, fallbackTo } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 
 /** The largest partitions that are reported, and as many with the most traffic. The others hardly count. */
@@ -58,7 +58,7 @@ export function brokerLoad({
         beganAtMs = nowMs;
         before = next;
       }
-      const space = await readSpace().catch(() => undefined);
+      const space = await readSpace().catch(fallbackTo(undefined));
       const totalBytes = space?.totalBytes;
       const disk =
         space === undefined || totalBytes === undefined

@@ -3,7 +3,7 @@ import { callPeer, type PeerHandler } from '@streambus/broker-api';
 import { apis, type ListOffsetsRequestInput } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import type { Clock } from '@streambus/runtime';
+import { type Clock, fallbackTo } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 
 /** A broker that does not respond in time counts as having compacted nothing. */
@@ -44,7 +44,7 @@ export function createCompactionProgress({ nodeId, store, peers, clock }: Compac
     try {
       const until = AbortSignal.any([signal, late.signal]);
       // An unavailable replica may still have records that a tombstone deletes, so the tombstone must stay.
-      const answers = await Promise.all(others.map((id) => ask(id, partition, until).catch(() => 0)));
+      const answers = await Promise.all(others.map((id) => ask(id, partition, until).catch(fallbackTo(0))));
       return Math.min(...answers);
     } finally {
       timer.cancel();

@@ -1,5 +1,5 @@
 import { type MetadataStore, partitionsLedBy } from '@streambus/metadata';
-import { type Clock, delay, type Logger, type Timer, toError } from '@streambus/runtime';
+import { type Clock, delay, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 
 /** Dependencies of {@link EligibleReplicaRemovals}. */
 export interface EligibleReplicaRemovalsDependencies {
@@ -72,6 +72,7 @@ export class EligibleReplicaRemovals {
         await this.#continueWithout(absentBrokerIds);
         logger.debug({ brokers: absentBrokerIds }, 'records no longer wait for unavailable replicas');
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (signal.aborted) break;
         logger.warn(
           { err: toError(thrown), brokers: absentBrokerIds },

@@ -7,7 +7,7 @@ import {
   type SubmitEachDependencies,
 } from '@streambus/metadata';
 import type { IsrAnswer, IsrProposal, Partition } from '@streambus/replication';
-import { type Logger, StreamBusError, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
 
 /** Dependencies of {@link IsrChanges}. */
 export interface IsrChangesDependencies extends SubmitEachDependencies {
@@ -59,6 +59,7 @@ export class IsrChanges {
       const answers = await answersToEach(this.#dependencies, proposals.map(commandOf));
       return answers.map((answer, index) => this.#isrAnswer(answer, proposals[index]));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const error = toError(thrown);
       logger.warn({ err: error, partitions: proposals.length }, 'cannot change the in-sync replicas');
       const kind = error instanceof StreamBusError && error.outcome === 'rejected' ? 'rejected' : 'unknown';

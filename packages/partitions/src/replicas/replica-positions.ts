@@ -2,7 +2,7 @@ import type { PeerRpc } from '@streambus/broker-api';
 import { callPeer, describeReplicas, type PeerHandler } from '@streambus/broker-api';
 import type { RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { MetadataState, MetadataStore, Partition, TopicPartition } from '@streambus/metadata';
-import { type Clock, nextTurn } from '@streambus/runtime';
+import { type Clock, nextTurn, reportIfProgrammingError } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 
 /** A replica with its offsets. */
@@ -56,7 +56,8 @@ export function createReplicaPositions(dependencies: ReplicaPositionsDependencie
     try {
       const answer = await callPeer(peers, brokerId, { api: describeReplicas, version: 0 }, { topics }, late.signal);
       return answer.replicas;
-    } catch {
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The replicas of the other brokers are useful without this one.
       return [];
     } finally {

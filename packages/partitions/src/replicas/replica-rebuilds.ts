@@ -3,7 +3,7 @@ import { callPeer, type PeerHandler, readSurvivingRecords } from '@streambus/bro
 import type { ResponseOf } from '@streambus/kafka';
 import type { MetadataState, MetadataStore, Partition as PartitionMetadata } from '@streambus/metadata';
 import { latestRecords, type Partition, survivingBatches } from '@streambus/replication';
-import { type Clock, type Disk, delay, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type Disk, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { damagedFolderOf } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { LostReplica } from '../failures/replica-loss.ts';
@@ -77,6 +77,7 @@ export class ReplicaRebuilds {
         if (partition === undefined || partition.leader !== undefined) this.#lost.delete(key);
         else if (!signal.aborted && this.#isResponsible(partition)) {
           await this.#rebuildAndLead(replica, partition).catch((thrown: unknown) => {
+            reportIfProgrammingError(thrown);
             this.#warnOnce(replica, toError(thrown).message);
           });
         }

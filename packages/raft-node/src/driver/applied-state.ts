@@ -12,7 +12,7 @@ import {
   type Raft,
   type SnapshotMetadata,
 } from '@streambus/raft';
-import { assert, type Clock, type Logger, toError } from '@streambus/runtime';
+import { assert, type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { RaftNodeEvent } from '../api/events.ts';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import { RaftNodeError } from '../errors/errors.ts';
@@ -167,6 +167,7 @@ export class AppliedState {
     try {
       return this.#parts.machine.apply(entry);
     } catch (cause) {
+      reportIfProgrammingError(cause);
       const message = `the state machine threw at entry ${entry.index}: ${toError(cause).message}`;
       throw new RaftNodeError('RAFT_NODE_STATE_MACHINE_FAILED', message, { cause, outcome: 'unknown' });
     }
@@ -197,9 +198,10 @@ export class AppliedState {
     const { identity, logger } = this.#parts;
     for (const id of memberIds(before)) {
       if (namesMember(after, id)) continue;
-      identity.knownPeers
-        .forget(id, this.#applied.index)
-        .catch((err: unknown) => logger.warn({ peer: id, err }, 'cannot forget a peer'));
+      identity.knownPeers.forget(id, this.#applied.index).catch((err: unknown) => {
+        reportIfProgrammingError(err);
+        logger.warn({ peer: id, err }, 'cannot forget a peer');
+      });
     }
   }
 }

@@ -11,7 +11,7 @@ import {
   RaftError,
   type SoftState,
 } from '@streambus/raft';
-import { type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
+import { fallbackTo, type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
 import type { PeerFailure } from '@streambus/transport';
 import { DiskWatch } from '../election/disk-watch.ts';
 import { EagerElection } from '../election/eager-election.ts';
@@ -98,7 +98,7 @@ export class CoreLoop {
     this.exchange = createExchange(parts, {
       enter: (input) => this.enter(input),
       step: (message) => this.#step(message),
-      onUnusable: () => void this.snapshots.request().catch(() => {}),
+      onUnusable: () => void this.snapshots.request().catch(fallbackTo(undefined)),
     });
     const followers = createSnapshotFollowers({ raft, storage, exchange: this.exchange, members: () => this.members });
     this.snapshots = new Snapshotter({

@@ -1,5 +1,5 @@
 import type { NodeId } from '@streambus/raft';
-import type { Logger } from '@streambus/runtime';
+import { fallbackTo, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { Introduce, Introduction, Refusal } from '../messages/introduction.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
 import { hasMark } from '../storage/storage-marks.ts';
@@ -142,6 +142,7 @@ export class Introductions {
     try {
       await this.#parts.knownPeers.marks.add(this.#parts.newMark());
     } catch (err) {
+      reportIfProgrammingError(err);
       this.#parts.logger.warn(
         { err },
         'cannot add a mark to the storage; until it can, an older copy of the folder may not be detected',
@@ -183,6 +184,7 @@ export class Introductions {
       const mark = marks?.at(-1);
       if (mark !== undefined && mark !== knownMark) await knownPeers.marks.remember(from, mark);
     } catch (err) {
+      reportIfProgrammingError(err);
       logger.warn(
         { peer: from, err },
         'cannot store the identity of a peer: its messages are ignored until it is stored',
@@ -212,7 +214,7 @@ export class Introductions {
     for (const [id, acquaintance] of this.#connected) {
       if (!this.#isForeign(acquaintance.firstVoters)) continue;
       acquaintance.acceptedHere = false;
-      void this.#parts.knownPeers.forget(id).catch(() => {});
+      void this.#parts.knownPeers.forget(id).catch(fallbackTo(undefined));
       this.#parts.onForeign(id, acquaintance.firstVoters, firstVoters);
     }
   }

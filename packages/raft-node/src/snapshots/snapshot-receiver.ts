@@ -1,6 +1,6 @@
 import { CodecError, decodeMessage } from '@streambus/codec';
 import { type Message, MessageType, type NodeId } from '@streambus/raft';
-import { StreamBusError, toError } from '@streambus/runtime';
+import { reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
 import type { SnapshotTransfer } from '../api/status.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import {
@@ -233,6 +233,7 @@ export class SnapshotReceiver {
       try {
         await job();
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         await this.#onJobFailed(incoming, toError(thrown));
       }
     });
@@ -265,6 +266,7 @@ export class SnapshotReceiver {
     try {
       await this.#parts.snapshots.forgetIncoming();
     } catch (err) {
+      reportIfProgrammingError(err);
       this.#parts.logger.warn({ err: toError(err) }, 'cannot remove a snapshot that did not arrive');
     }
   }

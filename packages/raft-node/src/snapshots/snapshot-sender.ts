@@ -7,7 +7,7 @@ import {
   namesMember,
   type SnapshotMetadata,
 } from '@streambus/raft';
-import { StreamBusError, toError } from '@streambus/runtime';
+import { reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
 import type { SnapshotTransfer } from '../api/status.ts';
 import {
   createPiece,
@@ -147,6 +147,7 @@ export class SnapshotSender {
     try {
       reader = await this.#parts.snapshots.open();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#parts.enter(() => this.#onUnreadable(outgoing, toError(thrown)));
       return;
     }
@@ -207,6 +208,7 @@ export class SnapshotSender {
         this.#run(outgoing, length === lengthBytes ? transfer.onRead() : transfer.onFailed('damaged'));
       });
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#parts.enter(() => this.#onUnreadable(outgoing, toError(thrown)));
     }
   }
@@ -279,6 +281,7 @@ export class SnapshotSender {
     try {
       await reader.close();
     } catch (err) {
+      reportIfProgrammingError(err);
       this.#parts.logger.warn({ err: toError(err), path: reader.path }, 'cannot close a snapshot');
     }
   }

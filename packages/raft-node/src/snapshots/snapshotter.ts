@@ -1,5 +1,13 @@
 import type { LogIndex, SnapshotMetadata } from '@streambus/raft';
-import { type Clock, type Deferred, defer, type Logger, StreamBusError, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Deferred,
+  defer,
+  type Logger,
+  reportIfProgrammingError,
+  StreamBusError,
+  toError,
+} from '@streambus/runtime';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
@@ -139,6 +147,7 @@ export class Snapshotter {
       }
       wanted?.resolve(metadata.index);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#notBeforeMs = clock.monotonicMs() + retryAfterMs;
       wanted?.reject(toError(thrown));
       if (isOutside(thrown)) logger.warn({ err: thrown, index: metadata.index }, 'cannot write a snapshot');

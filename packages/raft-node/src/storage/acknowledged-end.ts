@@ -6,6 +6,7 @@ import {
   type Logger,
   parentDirectory,
   readWholeFile,
+  reportIfProgrammingError,
   type Timer,
 } from '@streambus/runtime';
 
@@ -107,6 +108,7 @@ export class AcknowledgedEnd {
       this.#hasFailed = false;
       this.#syncTimer ??= this.#clock.setTimer(syncAfterMs, () => void this.#sync());
     } catch (err) {
+      reportIfProgrammingError(err);
       this.#complain(err);
     }
   }
@@ -117,6 +119,7 @@ export class AcknowledgedEnd {
     try {
       await this.#file.sync();
     } catch (err) {
+      reportIfProgrammingError(err);
       this.#complain(err);
     }
   }

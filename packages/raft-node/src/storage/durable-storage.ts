@@ -7,7 +7,15 @@ import {
   type MemoryStorage,
   type SnapshotMetadata,
 } from '@streambus/raft';
-import { assert, type Clock, type DiskLock, type Logger, StreamBusError, type Timer } from '@streambus/runtime';
+import {
+  assert,
+  type Clock,
+  type DiskLock,
+  type Logger,
+  reportIfProgrammingError,
+  StreamBusError,
+  type Timer,
+} from '@streambus/runtime';
 import type { RaftNodeError } from '../errors/errors.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { AcknowledgedEnd } from './acknowledged-end.ts';
@@ -233,6 +241,7 @@ export class DurableStorage implements ReplicaStorage {
       // The record has everything from this turn, so there is no reason to wait for more.
       log.startWriting();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (thrown instanceof LogError && thrown.retriable) this.#takeBack(thrown);
       else this.#fail(thrown);
     }
@@ -250,6 +259,7 @@ export class DurableStorage implements ReplicaStorage {
       await installation.staged.install();
       installation.inPlace = true;
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (this.#ended) return;
       if (thrown instanceof StreamBusError && thrown.retriable) this.#takeBack(thrown);
       else this.#fail(thrown);

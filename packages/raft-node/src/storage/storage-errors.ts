@@ -1,5 +1,5 @@
 import { LogError } from '@streambus/log';
-import { DiskError } from '@streambus/runtime';
+import { DiskError, reportIfProgrammingError } from '@streambus/runtime';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
 
 /**
@@ -9,6 +9,7 @@ import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
  * @throws any other error, unchanged
  */
 export function toStorageError(thrown: unknown, what: string): RaftNodeError {
+  reportIfProgrammingError(thrown);
   if (thrown instanceof RaftNodeError) return thrown;
   if (!(thrown instanceof LogError || thrown instanceof DiskError)) throw thrown;
   const cause = thrown;

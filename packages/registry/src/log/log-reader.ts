@@ -1,4 +1,12 @@
-import { type Clock, createTurns, delay, type Logger, SerialQueue, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  createTurns,
+  delay,
+  type Logger,
+  reportIfProgrammingError,
+  SerialQueue,
+  toError,
+} from '@streambus/runtime';
 import { refuse } from '../base/registry-error.ts';
 import type { SchemaChunk, SchemaLog, SchemaRecord } from '../ports/schema-log.ts';
 import { SchemaLogError } from '../ports/schema-log-error.ts';
@@ -110,6 +118,7 @@ export class LogReader {
     try {
       end = await this.log.endOffset();
     } catch (error) {
+      reportIfProgrammingError(error);
       if (!this.isLoaded) refuse('NO_LEADER', `the topic _schemas cannot be read yet: ${toError(error).message}`);
       this.logger.debug({ error: toError(error).message }, 'the leader of _schemas cannot be asked for its end');
       return;
@@ -142,6 +151,7 @@ export class LogReader {
         for await (const chunk of this.log.read(signal)) await this.apply(chunk);
         if (!signal.aborted) this.logger.info({}, 'the records of _schemas are no longer valid, reading them again');
       } catch (error) {
+        reportIfProgrammingError(error);
         if (signal.aborted) return;
         this.logger.warn({ error: toError(error).message }, 'reading _schemas failed, trying again');
         await delay(this.clock, retryMs, signal).catch(() => {});

@@ -1,5 +1,5 @@
 import { LogError } from '@streambus/log';
-import { StreamBusError, type StreamBusErrorOptions, toError } from '@streambus/runtime';
+import { reportIfProgrammingError, StreamBusError, type StreamBusErrorOptions, toError } from '@streambus/runtime';
 
 /**
  * Error codes of a partition.
@@ -42,6 +42,7 @@ export class PartitionError extends StreamBusError<PartitionErrorCode> {
  * @param name - topic and partition
  */
 export function partitionErrorOf(name: string, thrown: unknown): Error {
+  reportIfProgrammingError(thrown);
   if (!(thrown instanceof LogError)) return toError(thrown);
   const { outcome, retriable } = thrown;
   return new PartitionError(codeOf(thrown), `${name}: ${thrown.message}`, { cause: thrown, outcome, retriable });

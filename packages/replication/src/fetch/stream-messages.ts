@@ -1,3 +1,5 @@
+import { inputError } from '@streambus/runtime';
+
 /** A partition that the leader shall send records of, and the position from which on the follower lacks them. */
 export interface StreamStart {
   /** Names the partition in this stream. Never used twice, so that late messages cannot be mixed up. */
@@ -205,7 +207,8 @@ class Reader {
 
   view(length: number): Uint8Array {
     const end = this.#at + length;
-    if (end > this.#bytes.length) throw new RangeError(`a message of ${this.#bytes.length} bytes; it needs ${end}`);
+    if (end > this.#bytes.length)
+      throw inputError(new RangeError(`a message of ${this.#bytes.length} bytes; it needs ${end}`));
     const view = this.#bytes.subarray(this.#at, end);
     this.#at = end;
     return view;

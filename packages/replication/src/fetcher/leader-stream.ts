@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@streambus/runtime';
+import { type Clock, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import {
   decodeLeaderMessage,
   encodeFollowerMessage,
@@ -164,7 +164,8 @@ export class LeaderStream {
         if (this.#entries.get(handle) === entry) this.#advanced.add(entry);
         this.#complete(stream, sizeBytes);
       },
-      () => {
+      (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
         this.#complete(stream, sizeBytes);
         this.#leave(entry);
       },

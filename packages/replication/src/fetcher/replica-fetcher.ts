@@ -7,6 +7,7 @@ import {
   defer,
   type Logger,
   nextTurn,
+  reportIfProgrammingError,
   type Timer,
   toError,
 } from '@streambus/runtime';
@@ -287,6 +288,7 @@ class Fetcher implements ReplicaFetcher {
       const answer = this.#link.fetch(fetchRequest(request, plan, this.#options), controller.signal);
       response = await Promise.race([answer, whenAborted(controller.signal)]);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       problem = toError(thrown).message;
     } finally {
       this.#poll = undefined;
@@ -399,6 +401,7 @@ class Fetcher implements ReplicaFetcher {
         else this.#disturb();
       },
       (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
         slot.isBusy = false;
         this.#failed(slot, toError(thrown).message);
       },

@@ -1,4 +1,5 @@
 import type { Log } from '@streambus/log';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import { PartitionError } from '../errors/partition-error.ts';
 import { decideFetch, type FetchedReplica, type ReplicaRole } from '../fetch/fetch-rules.ts';
 import type {
@@ -104,6 +105,7 @@ export class FetchAnswers implements FetchedReplica {
         reader.kind === 'follower' ? this.#parts.reader.readCopies(wish) : this.#parts.reader.readRecords(wish);
       return read instanceof Promise ? this.#answerLater(request, read) : this.#records(request, read);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return this.#refusal(request, thrown);
     }
   }
@@ -120,6 +122,7 @@ export class FetchAnswers implements FetchedReplica {
       records.stored?.release();
       if (this.leaderEpoch === epoch) return this.answer(request);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The replicas may have removed the records during the read, since they are in the remote storage.
       const isOld = request.reader.kind === 'consumer' && this.#parts.remote.has(request.fetchOffset);
       return isOld ? this.answer(request) : this.#refusal(request, thrown);
@@ -143,6 +146,7 @@ export class FetchAnswers implements FetchedReplica {
       const abortedTransactions = orderAbortedTransactions(aborted, this.#parts.log.format, chunks);
       return { ...answer, ...this.#endsFor(reader), ...(readsCommitted(request) && { abortedTransactions }) };
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return this.#refusal(request, thrown);
     }
   }

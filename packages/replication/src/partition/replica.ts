@@ -1,6 +1,6 @@
 import { createRecordProcessor, type TransactionMarker } from '@streambus/kafka';
 import type { Log, LogError } from '@streambus/log';
-import type { Logger } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { AppendOptions, InspectOptions } from '../append/append-options.ts';
 import type { AppendResult, EndTransactionOptions } from '../append/append-result.ts';
 import { Appender, type Leadership } from '../append/appender.ts';
@@ -447,6 +447,7 @@ export class Replica implements Partition {
         await this.#log.flush();
         await this.#partitionState.saveLast();
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         // The next start rebuilds the state from the log.
         this.#logger.warn({ err: thrown }, 'cannot save the state of the partition beside its records');
       }

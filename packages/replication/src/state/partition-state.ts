@@ -1,5 +1,5 @@
 import type { Log } from '@streambus/log';
-import type { Clock, Disk, Logger } from '@streambus/runtime';
+import { type Clock, type Disk, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import { PartitionError } from '../errors/partition-error.ts';
 import type { Marker } from '../records/read-marker.ts';
 import { EpochReplay, type RememberedEpoch, withoutImpossible } from './epoch-replay.ts';
@@ -195,6 +195,7 @@ export class PartitionState {
   saveWhenDue(logger: Logger): void {
     if (!this.isDue) return;
     this.save().catch((thrown) => {
+      reportIfProgrammingError(thrown);
       // The next start replays the records after the last snapshot, and maintenance tries again.
       logger.warn({ err: thrown }, 'cannot save the state of the partition beside its records');
     });

@@ -72,6 +72,14 @@ export function rethrowProgrammingError(thrown: unknown): void {
   if (reportIfProgrammingError(thrown)) throw thrown;
 }
 
+/** A handler for `.catch()` that ignores operating errors, and reports programming errors. */
+export function fallbackTo<Value>(value: Value): (thrown: unknown) => Value {
+  return (thrown) => {
+    reportIfProgrammingError(thrown);
+    return value;
+  };
+}
+
 /**
  * Listens for the programming errors of the whole process. The listener must not throw.
  *

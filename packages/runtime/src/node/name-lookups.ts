@@ -1,4 +1,5 @@
 import { toError } from '../base/errors.ts';
+import { rethrowProgrammingError } from '../base/programming-errors.ts';
 import { loadNet } from './load-net.ts';
 import type { ResolveName } from './resolve-name.ts';
 
@@ -42,6 +43,7 @@ export class NameLookups {
     try {
       return { addresses: await Promise.race([this.#lookUp(host), patience]) };
     } catch (thrown) {
+      rethrowProgrammingError(thrown);
       const last = this.#known.get(host);
       if (last === undefined) throw thrown;
       return { addresses: last, problem: toError(thrown) };

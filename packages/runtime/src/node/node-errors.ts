@@ -1,4 +1,5 @@
 import { toError } from '../base/errors.ts';
+import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import type { DiskErrorCode } from '../ports/disk.ts';
 import { NetworkError, type NetworkErrorCode } from '../ports/network.ts';
 
@@ -45,6 +46,7 @@ export function networkErrorCode(error: unknown): NetworkErrorCode {
 
 /** Converts the error of a socket operation to a {@link NetworkError}. */
 export function networkError(what: string, thrown: unknown): NetworkError {
+  reportIfProgrammingError(thrown);
   const cause = toError(thrown);
   return new NetworkError(networkErrorCode(cause), `${what}: ${reasonOf(cause)}`, {
     cause,

@@ -1,4 +1,5 @@
 import type { Resolver } from 'node:dns/promises';
+import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { systemCode } from './node-errors.ts';
 import { addressesInHosts, candidatesOf, parseSearchRules } from './resolver-files.ts';
 
@@ -63,6 +64,7 @@ async function askServers(
     try {
       return await askForBoth(resolver, candidate);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (!isUnknown(thrown)) unanswered ??= thrown;
     }
   }
@@ -91,7 +93,8 @@ function isUnknown(thrown: unknown): boolean {
 async function textOf(path: string): Promise<string> {
   try {
     return await process.getBuiltinModule('node:fs/promises').readFile(path, 'utf8');
-  } catch {
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
     return '';
   }
 }

@@ -1,5 +1,5 @@
 import { apis, decodeRequestHeader, type RequestHeader } from '@streambus/kafka';
-import { type Clock, delay } from '@streambus/runtime';
+import { type Clock, delay, reportIfProgrammingError } from '@streambus/runtime';
 import type { LoginAnswer } from './login-answer.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
 import { type LoginRefusal, type LoginStep, LoginSteps, reasonToRefuse, type Session } from './login-steps.ts';
@@ -91,6 +91,7 @@ export class ConnectionLogin {
         this.#connection.resume();
       }
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (this.#connection.signal.aborted) return;
       this.#connection.fail(thrown, this.#request === undefined ? this.#received.takeAll() : undefined);
     } finally {

@@ -4,6 +4,8 @@ import {
   type Listener,
   type Network,
   NetworkError,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
   type SocketAddress,
   TlsError,
   type TlsPeer,
@@ -110,6 +112,7 @@ export class Acceptor {
     try {
       this.#listener = await this.#its.network.listen(address, (connection) => this.#accept(connection));
     } catch (thrown) {
+      rethrowProgrammingError(thrown);
       const cause = toError(thrown);
       throw new TransportError('TRANSPORT_LISTEN', cause.message, { cause, retriable: thrown instanceof NetworkError });
     }
@@ -179,6 +182,7 @@ export class Acceptor {
       if (refusal === undefined) this.#its.established(link, hello);
       else this.#refusedByDialler(secured, refusal, hello);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       await this.#failed(pending, link, hello, toError(thrown));
     }
   }

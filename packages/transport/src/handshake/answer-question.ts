@@ -1,4 +1,4 @@
-import { type Logger, toError } from '@streambus/runtime';
+import { inputError, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { AnswerQuestion, Asker } from '../api/question.ts';
 import { maxBodyBytes, type Refusal } from '../wire/hello.ts';
 
@@ -13,8 +13,9 @@ export async function answerQuestion(
   try {
     const content = await answer(question, asker);
     if (content.length <= maxBodyBytes) return content;
-    throw new RangeError(`the answer has ${content.length} bytes; at most ${maxBodyBytes} are allowed`);
+    throw inputError(new RangeError(`the answer has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
   } catch (thrown) {
+    reportIfProgrammingError(thrown);
     logger.warn({ err: toError(thrown), address: asker.address }, 'could not answer a question');
     return { reason: 'stopping', detail: 'this node cannot answer now' };
   }

@@ -1,4 +1,10 @@
-import { type Tls, type TlsCertificate, type TlsCredentials, toError } from '@streambus/runtime';
+import {
+  rethrowProgrammingError,
+  type Tls,
+  type TlsCertificate,
+  type TlsCredentials,
+  toError,
+} from '@streambus/runtime';
 import { TransportError } from '../api/errors.ts';
 import type { NodeId } from '../api/options.ts';
 import { quoted } from './verify-certificate.ts';
@@ -43,6 +49,7 @@ function readCertificate(tls: Tls, credentials: TlsCredentials): TlsCertificate 
   try {
     return tls.checkCredentials(credentials);
   } catch (thrown) {
+    rethrowProgrammingError(thrown);
     const cause = toError(thrown);
     throw new TransportError('TRANSPORT_CREDENTIALS', cause.message, { cause });
   }

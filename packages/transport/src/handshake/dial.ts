@@ -3,6 +3,7 @@ import {
   type Connection,
   type Network,
   NetworkError,
+  reportIfProgrammingError,
   type SocketAddress,
   TlsError,
   type TlsErrorCode,
@@ -176,6 +177,7 @@ const tlsFailures: Readonly<Record<TlsErrorCode, ConnectFailure>> = {
 };
 
 function failedBy(thrown: unknown, security: LinkSecurity | undefined): FailedAttempt {
+  reportIfProgrammingError(thrown);
   const failed = (failure: ConnectFailure, detail: string): FailedAttempt => ({ type: 'failed', failure, detail });
   const { message } = toError(thrown);
   if (thrown instanceof TlsError) return failed(tlsFailures[thrown.code], describeTlsError(thrown));

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { forwardProgrammingErrors } from './programming-errors.ts';
 
 const ownBinary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const bundle = fileURLToPath(new URL('../../../../apps/broker/dist/bundle/main.cjs', import.meta.url));
@@ -74,6 +75,7 @@ export function spawnBroker(options: SpawnBrokerOptions): SpawnedBroker {
   process.once('exit', killWithUs);
   child.once('exit', () => process.off('exit', killWithUs));
   child.stderr.setEncoding('utf8').on('data', (text: string) => onStderr?.(text));
+  child.stderr.on('data', forwardProgrammingErrors(`broker process ${child.pid}`));
   const ready = whenReady(child);
   // Whoever waits for its end only has no use for this.
   ready.catch(() => {});

@@ -1,5 +1,5 @@
 import { apis, isInternalTopic } from '@streambus/kafka';
-import { toError } from '@streambus/runtime';
+import { fallbackTo, toError } from '@streambus/runtime';
 import { CliError } from '../../base/errors.ts';
 import { describeError } from '../client-error.ts';
 import { errorNameOf } from '../error-name.ts';
@@ -100,7 +100,7 @@ type Readers = (partition: NamedPartition, start: number, before: number) => Pla
 async function findReaders({ cluster, call }: GroupCluster): Promise<Readers> {
   const offsets: ReadonlyMap<string, readonly GroupOffset[]> = await listGroups(cluster, call)
     .then(({ groups }) => findGroupOffsets(cluster, call, groups))
-    .catch(() => new Map());
+    .catch(fallbackTo(new Map()));
   const byPartition = Map.groupBy(
     Array.from(offsets, ([group, committed]) => committed.map((each) => ({ ...each, group }))).flat(),
     nameOf,

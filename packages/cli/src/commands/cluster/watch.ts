@@ -1,4 +1,4 @@
-import { type Clock, delay, toError } from '@streambus/runtime';
+import { type Clock, delay, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { switchBalancing } from '../../client/balance.ts';
@@ -82,6 +82,7 @@ async function showOnScreen(
       await switchBalancing(createBrokerCalls(connection, 'cannot stop balancing'), false);
       answer = 'balancing was stopped by s; "streambus cluster balance --on" starts it again';
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       answer = toError(thrown).message;
     }
     draw();

@@ -1,3 +1,4 @@
+import { fallbackTo } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
@@ -45,7 +46,9 @@ export function defineDescribe(command: Command, context: CliContext): void {
     const groups = await connectToGroups(connection, what);
     const described = await report(groups, await requireGroups(groups, names, what));
     // Brokers before Kafka 4 have no settings of groups.
-    const settings = await readOwnSettings(createBrokerCalls(connection, what), 'group', names).catch(() => new Map());
+    const settings = await readOwnSettings(createBrokerCalls(connection, what), 'group', names).catch(
+      fallbackTo(new Map()),
+    );
     const reports = described.map((group) => ({ ...group, configs: settings.get(group.group) ?? {} }));
     printResult(context, options, reports, reports.map(formatReport).join('\n'));
   });

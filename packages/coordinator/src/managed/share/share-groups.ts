@@ -1,4 +1,4 @@
-import { type Logger, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { CallOptions } from '../../api/call-options.ts';
 import { CoordinatorError, type GroupErrorName, groupErrorNames } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
@@ -175,6 +175,7 @@ export class DrivenShareGroups implements ShareGroups {
         );
       });
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const err = toError(thrown);
       logger.warn({ groupId, err }, 'cannot start a share group in new partitions; its next heartbeat tries again');
     }
@@ -201,6 +202,7 @@ export class DrivenShareGroups implements ShareGroups {
       try {
         haveStarted = await change(partitions);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         return refusedStates(new Refusal(errorNameOf(thrown), toError(thrown).message));
       }
       return calls.change(

@@ -1,4 +1,4 @@
-import { Backoff, createTurns, type Logger, nextTurn, toError } from '@streambus/runtime';
+import { Backoff, createTurns, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { LogWriter } from '../../driver/log-writer.ts';
 import type { CallToken, Moment } from '../../state/effects.ts';
 import type { ResolvedTransactionCoordinatorOptions } from '../api/options.ts';
@@ -161,6 +161,7 @@ export class TransactionPartition {
         if (!signal.aborted) this.run((core, moment) => core.markersWritten(transactionalId, moment));
         return;
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (signal.aborted) return;
         logger.warn(
           { transactionalId, err: toError(thrown) },
@@ -177,6 +178,7 @@ export class TransactionPartition {
     try {
       producerId = await producerIds.allocate({ signal: this.#ending.signal });
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       if (this.#state === 'ended') return;
       logger.warn({ err: toError(thrown) }, 'cannot allocate a producer id for a transactional id');
     }

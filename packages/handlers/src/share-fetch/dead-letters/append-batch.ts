@@ -2,6 +2,7 @@ import { callPeer, type PeerHandler } from '@streambus/broker-api';
 import { apis, type ErrorName, errorCode, errorName, zeroUuid } from '@streambus/kafka';
 import { lookupError } from '@streambus/partitions';
 import { PartitionError } from '@streambus/replication';
+import { rethrowProgrammingError } from '@streambus/runtime';
 import { partitionErrorName } from '../../errors/partition-error-name.ts';
 import type { BrokerServices } from '../../services/services.ts';
 
@@ -42,7 +43,8 @@ export async function appendBatch(
       signal,
     );
     return errorName(response.responses[0]?.partitionResponses[0]?.errorCode ?? errorCode('UNKNOWN_SERVER_ERROR'));
-  } catch {
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
     return 'NETWORK_EXCEPTION';
   }
 }

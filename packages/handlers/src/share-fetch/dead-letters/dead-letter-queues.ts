@@ -1,5 +1,5 @@
 import { type ErrorName, encodeRecordBatch } from '@streambus/kafka';
-import { Backoff, delay } from '@streambus/runtime';
+import { Backoff, delay, fallbackTo } from '@streambus/runtime';
 import type { BrokerServices } from '../../services/services.ts';
 import { defaultPlacement } from '../../services/topics.ts';
 import { appendBatch } from './append-batch.ts';
@@ -137,7 +137,7 @@ export class DeadLetterQueues {
       if (!config.errorsDeadletterqueueAutoCreateTopicsEnable)
         return { problem: 'there is no such topic', mayEnd: true };
       const configs = { [enableKey]: 'true' };
-      await topics.create({ name: queue, placement: defaultPlacement(config), configs }).catch(() => {});
+      await topics.create({ name: queue, placement: defaultPlacement(config), configs }).catch(fallbackTo(undefined));
     }
     const topic = store.state.topics.get(queue);
     if (topic === undefined) return { problem: 'the topic cannot be created', mayEnd: true };

@@ -1,0 +1,17 @@
+import { InvariantError, programmingErrorMessage, reportIfProgrammingError } from '@streambus/runtime';
+
+/** A process that ends by an uncaught error writes this itself, because its log may not be flushed. */
+const crashMessage = ' by a bug of ';
+
+/** Returns a reader of a broker's stderr that reports the broker's programming errors in this process, where they fail the test. */
+export function forwardProgrammingErrors(source: string): (text: string) => void {
+  let rest = '';
+  return (text) => {
+    const lines = (rest + text).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) {
+      if (line.includes(programmingErrorMessage) || line.includes(crashMessage))
+        reportIfProgrammingError(new InvariantError(`${source}: ${line}`));
+    }
+  };
+}
