@@ -32,6 +32,7 @@ export class Fetcher {
   readonly #sessions = new Map<number, FetchSession>();
   #waiting: Deferred<void> | undefined;
   #timer: Timer | undefined;
+  #hasJustTaken = false;
   #isScheduled = false;
   #isRefreshing = false;
   readonly #refreshBackoff: Backoff;
@@ -77,14 +78,17 @@ export class Fetcher {
    */
   take(mayTake?: (partition: PartitionFetch) => boolean): FetchedBatch | undefined {
     const batch = this.#core.take(mayTake);
+    const isCollecting = this.#hasJustTaken;
+    this.#hasJustTaken = batch !== undefined;
     if (batch !== undefined) this.#schedule();
-    else if (this.#core.failure !== undefined) throw this.#core.failure;
+    // A caller that collects batches until there is none must be able to deliver them before it fails.
+    else if (this.#core.failure !== undefined && !isCollecting) throw this.#core.failure;
     return batch;
   }
 
   /** Resolves when {@link take} may have another answer. */
   async arrival(): Promise<void> {
-    if (this.#isClosed) return;
+    if (this.#isClosed || this.#core.failure !== undefined) return;
     this.#waiting ??= defer<void>();
     await this.#waiting.promise;
   }
