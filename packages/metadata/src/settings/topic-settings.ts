@@ -463,6 +463,14 @@ export const topicSettings = [
     isHidden: true,
   },
   {
+    name: 'streambus.mirror.gaps',
+    type: 'list',
+    defaultValue: '',
+    documentation: 'Offsets that the source cluster deleted before they were copied. Set by the mirror of the topic.',
+    synonyms: [],
+    isHidden: true,
+  },
+  {
     name: 'streambus.mirror.state',
     type: 'string',
     defaultValue: 'following',
@@ -478,6 +486,15 @@ export const topicSettings = [
     defaultValue: '',
     documentation:
       'The id of the topic in the other cluster. A topic that is deleted and created there again has another one. Set by "streambus mirror".',
+    synonyms: [],
+    isHidden: true,
+  },
+  {
+    name: 'streambus.mirror.transactions',
+    type: 'list',
+    defaultValue: '',
+    documentation:
+      'The outcome of transactions whose records are copied and whose markers may not be. Set by the mirror of the topic.',
     synonyms: [],
     isHidden: true,
   },

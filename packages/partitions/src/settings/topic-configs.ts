@@ -12,6 +12,8 @@ import type { PartitionSettings } from '@streambus/replication';
 import type { BrokerConfig } from '@streambus/settings';
 import { type PartitionSettingsConfig, partitionSettings } from './partition-settings.ts';
 
+const mirrorState = new Set([copiedOffsetsKey, 'streambus.mirror.gaps', 'streambus.mirror.transactions']);
+
 /** Effective settings of topics, with defaults of the cluster and the broker. */
 export interface TopicConfigs {
   /**
@@ -36,8 +38,8 @@ export function createTopicConfigs(
   return {
     effective: (state, configs, keys) =>
       effectiveTopicConfigs(state, configs, layers).filter(({ name, isHidden, source }) =>
-        // What a mirror remembers is for other clusters alone: tools that copy settings would be refused with it.
-        keys === undefined ? (!isHidden || source !== 'default') && name !== copiedOffsetsKey : keys.includes(name),
+        // What a mirror remembers is returned only on request: tools that copy settings would be refused with it.
+        keys === undefined ? (!isHidden || source !== 'default') && !mirrorState.has(name) : keys.includes(name),
       ),
     settingsOf: (state, topic) => partitionSettings(state, topic.configs, layers, config),
     newWithoutEffect(configs) {
