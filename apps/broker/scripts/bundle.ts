@@ -55,6 +55,7 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
       'record-decoder': join(packageFolder, '../../packages/console/src/records/record-decoder.ts'),
       'schema-worker': join(packageFolder, '../../packages/registry/src/schemas/schema-worker.ts'),
       'small-file-worker': join(packageFolder, '../../packages/runtime/src/node/small-file-worker.ts'),
+      'write-worker': join(packageFolder, '../../packages/runtime/src/node/write-worker.ts'),
     },
     platform: 'node',
     external,

@@ -303,7 +303,8 @@ export class LogWriter {
     const { journal } = this.#context.resources;
     const isForJournal = journal !== undefined && lease.mode === 'write' && this.#isSyncedByWrite;
     const position = segment.sizeBytes;
-    const writing = lease.file.write(chunks, position, !isForJournal || journal.isResponsive);
+    // Only a policy that acknowledges from memory accepts that a hanging disk stops the event loop.
+    const writing = lease.file.write(chunks, position, !this.#isSyncedByWrite);
     await (journal !== undefined && lease.mode === 'durable' ? journal.observe(writing) : writing);
     if (!isForJournal) return lease.mode === 'durable';
     // Before the entry exists: a sync from now on covers the bytes, and the entry is not needed after it.

@@ -65,9 +65,6 @@ const maxConcurrentSyncs = 8;
 /** Time until the next attempt when the disk was full. */
 const retryAfterMs = 5000;
 
-/** Within this time after an answer, the disk is not expected to hang. */
-const trustedMs = 1000;
-
 /** One of the two files. */
 interface OpenFile {
   readonly file: DiskFile;
@@ -112,7 +109,6 @@ export class LogJournal implements Journal {
   #writing: Promise<void> | undefined;
   #isStarted = false;
   #pausedUntilMs = Number.NEGATIVE_INFINITY;
-  #answeredMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: LogJournalOptions, dependencies: LogJournalDependencies) {
     this.#options = options;
@@ -143,11 +139,6 @@ export class LogJournal implements Journal {
     } finally {
       leave(clock.monotonicMs());
     }
-  }
-
-  /** Whether the disk has answered recently, so that a write to its cache is not expected to block. */
-  get isResponsive(): boolean {
-    return this.#dependencies.clock.monotonicMs() - this.#answeredMs < trustedMs;
   }
 
   /** All entries so far. Undefined before the first one. */
@@ -249,7 +240,6 @@ export class LogJournal implements Journal {
       await opened.file.write([memory, ...growth], place.position);
       opened.sizeBytes = growth.reduce((total, { length }) => total + length, Math.max(endBytes, opened.sizeBytes));
       this.#space.written(place, groupBytes, logs);
-      this.#answeredMs = this.#dependencies.clock.monotonicMs();
       return true;
     } catch (thrown) {
       this.#onFailed(toError(thrown));

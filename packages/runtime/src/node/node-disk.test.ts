@@ -41,6 +41,20 @@ describe('a file opened as durable', () => {
   );
 });
 
+it.skipIf(process.platform !== 'linux')('opens files so that reading a cached part writes no access time', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
+  const path = join(folder, 'file');
+  try {
+    for (const mode of ['write', 'read'] as const) {
+      const file = await createNodeDisk().open(path, mode);
+      expect(openFlagsOf(path).map((flags) => (flags & constants.O_NOATIME) !== 0)).toEqual([true]);
+      await file.close();
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
+
 it('writes in the event loop only where the caller may be blocked, as a disk can hang', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
   const { writevSync } = fs;

@@ -10,6 +10,7 @@ import { diskErrorCode } from './node-errors.ts';
 import { SmallFiles } from './small-files.ts';
 import { loadedSystemCalls } from './system-calls.ts';
 import { openUncachedFile } from './uncached-file.ts';
+import { maxBatchedWriteBytes, WriteThread } from './write-thread.ts';
 import { noteBuffer } from './young-buffers.ts';
 
 /** The limit of the system for one vectored write (IOV_MAX). */
@@ -38,6 +39,12 @@ const fileThreads = new FileThreads(process.env['UV_THREADPOOL_SIZE']);
 
 const smallFiles = new SmallFiles();
 
+const writeThread = new WriteThread();
+
+/** Small writes that may be pending before further ones go to {@link writeThread}. For so few, the pool costs less. */
+const maxUnbatchedWrites = 2;
+let pendingSmallWrites = 0;
+
 const bootIdFile = '/proc/sys/kernel/random/boot_id';
 
 const nowMs = (): number => performance.now();
@@ -54,9 +61,7 @@ export function createNodeDisk(): Disk {
     activity,
     async open(path, mode) {
       const calls = mode === 'read' ? reads : writes;
-      const descriptor = await tracked<number>(calls, 'open', path, (done) =>
-        fs.open(path, openFlags[mode], mode === 'secret' ? 0o600 : 0o644, done),
-      );
+      const descriptor = await tracked<number>(calls, 'open', path, (done) => openFile(path, mode, done));
       const writing = mode === 'durable' ? { syncsWrites: syncingWrite === undefined } : { directWrites };
       return new NodeDiskFile(path, descriptor, activity, writing);
     },
@@ -115,6 +120,18 @@ export function createNodeDisk(): Disk {
     bootId: readBootId,
   };
   return disk;
+}
+
+/**
+ * The event loop sends and reads cached parts of files. Without O_NOATIME that can update the access time, which waits for the
+ * file system's journal. Only the owner of a file may use the flag.
+ */
+function openFile(path: string, mode: DiskOpenMode, done: Done<number>): void {
+  const permissions = mode === 'secret' ? 0o600 : 0o644;
+  fs.open(path, openFlags[mode] | (fs.constants.O_NOATIME ?? 0), permissions, (error, descriptor) => {
+    if (error?.code === 'EPERM') fs.open(path, openFlags[mode], permissions, done);
+    else done(error, descriptor);
+  });
 }
 
 async function readBootId(): Promise<string | undefined> {
@@ -222,6 +239,8 @@ class NodeDiskFile implements DiskFile {
   readonly #activity: NodeDiskActivity;
   readonly #writing: WritingOptions;
   #descriptor: number | undefined;
+  /** The latest write that went to {@link writeThread}, which completes them in order. */
+  #batchedWrite: Promise<boolean> | undefined;
   /** Parts that were found in the page cache and are being sent, one of each reader. */
   #cached: { readonly from: number; readonly to: number; readonly untilMs: number }[] = [];
 
@@ -273,7 +292,34 @@ class NodeDiskFile implements DiskFile {
   }
 
   async write(chunks: readonly Uint8Array[], position: number, mayBlock = false): Promise<void> {
-    if (mayBlock && (await this.#writeDirectly(chunks, position))) return;
+    let sizeBytes = 0;
+    for (const chunk of chunks) sizeBytes += chunk.length;
+    if (mayBlock && (await this.#writeDirectly(chunks, sizeBytes, position))) return;
+    if (this.#writing.directWrites === undefined || sizeBytes > maxBatchedWriteBytes) {
+      await this.#writeInPool(chunks, position);
+      return;
+    }
+    const isOneOfMany = ++pendingSmallWrites > maxUnbatchedWrites;
+    try {
+      if (!isOneOfMany || !(await this.#writeInBatch(chunks, sizeBytes, position)))
+        await this.#writeInPool(chunks, position);
+    } finally {
+      pendingSmallWrites--;
+    }
+  }
+
+  async #writeInBatch(chunks: readonly Uint8Array[], sizeBytes: number, position: number): Promise<boolean> {
+    const descriptor = this.#descriptor;
+    writeThread.start();
+    if (descriptor === undefined || !writeThread.isReady) return false;
+    const end = this.#activity.writes.begin('write', this.path);
+    this.#batchedWrite = writeThread.write({ descriptor, chunks, sizeBytes, position });
+    const isWritten = await this.#batchedWrite;
+    end();
+    return isWritten;
+  }
+
+  async #writeInPool(chunks: readonly Uint8Array[], position: number): Promise<void> {
     let next = 0;
     let offset = position;
     let rest: Uint8Array[] = [];
@@ -293,11 +339,9 @@ class NodeDiskFile implements DiskFile {
     if (this.#writing.syncsWrites === true) await this.sync();
   }
 
-  async #writeDirectly(chunks: readonly Uint8Array[], position: number): Promise<boolean> {
+  async #writeDirectly(chunks: readonly Uint8Array[], sizeBytes: number, position: number): Promise<boolean> {
     const { directWrites } = this.#writing;
     if (directWrites === undefined || chunks.length > maxChunksPerWrite) return false;
-    let sizeBytes = 0;
-    for (const chunk of chunks) sizeBytes += chunk.length;
     for (let turns = 0; turns < maxPostponedTurns; turns++) {
       const descriptor = this.#descriptor;
       if (descriptor === undefined) return false;
@@ -325,6 +369,8 @@ class NodeDiskFile implements DiskFile {
     const descriptor = this.#descriptor;
     if (descriptor === undefined) return;
     this.#descriptor = undefined;
+    // The next file may get the same descriptor, and must not get this write.
+    await this.#batchedWrite;
     await call('close', this.path, (done) => fs.close(descriptor, done));
   }
 

@@ -78,7 +78,7 @@ export interface DiskFile {
    * was durable before.
    *
    * @param mayBlock - whether the caller may be blocked until the system accepts the data. That is faster for small writes to a page cache, but a
-   * disk that hangs then stops the event loop: only for writes that a client is waiting for. Default false
+   * disk that hangs then stops the event loop: only where the user has chosen that risk. Default false
    */
   write(chunks: readonly Uint8Array[], position: number, mayBlock?: boolean): Promise<void>;
   /** Resolves when all data written so far is durable (fdatasync). If it rejects, the state of that data is unknown. */

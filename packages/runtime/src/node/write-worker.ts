@@ -1,0 +1,35 @@
+import * as fs from 'node:fs';
+import { parentPort, workerData } from 'node:worker_threads';
+
+/** The memory that a thread shares with the event loop. Only one of them uses it at a time. */
+export interface WriteMemory {
+  /** The data of all writes, one after the other. */
+  readonly bytes: Uint8Array;
+  readonly descriptors: Int32Array;
+  readonly positions: Float64Array;
+  readonly sizes: Int32Array;
+  /** Set by the thread: 1 if the write is complete. */
+  readonly results: Uint8Array;
+}
+
+const { bytes, descriptors, positions, sizes, results } = workerData as WriteMemory;
+
+/** Each message is the number of writes in the memory. The first reply, without a request, says that the thread is ready. */
+parentPort?.on('message', (count: number) => {
+  for (let index = 0, start = 0; index < count; index++) {
+    const sizeBytes = sizes[index] as number;
+    results[index] = write(descriptors[index] as number, start, sizeBytes, positions[index] as number) ? 1 : 0;
+    start += sizeBytes;
+  }
+  parentPort?.postMessage(count);
+});
+parentPort?.postMessage(0);
+
+/** @returns false if it fails: the caller then repeats the write, and gets the error */
+function write(descriptor: number, start: number, sizeBytes: number, position: number): boolean {
+  try {
+    return fs.writeSync(descriptor, bytes, start, sizeBytes, position) === sizeBytes;
+  } catch {
+    return false;
+  }
+}
