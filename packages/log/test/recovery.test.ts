@@ -81,6 +81,19 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
     }
   });
 
+  it('a torn frame whose payload contains the frames that could follow it', async () => {
+    const { content, disk, open, clock } = await killedLog();
+    const payload = [10, 11, 12, 13].flatMap((offset) => frame(offset).chunks);
+    const torn = Buffer.concat(encodeChecksummedFrame({ firstOffset: 10, payload }).chunks).subarray(0, -10);
+    for (const tail of [torn, Buffer.concat([torn, new Uint8Array(10)])]) {
+      await overwrite(disk, segmentPath(0), Buffer.concat([content, tail]));
+      await disk.remove(`${folder}/log-checkpoint`);
+      const { log, recovery } = await open();
+      expect(recovery.truncated).toMatchObject({ position: content.length, reason: 'torn', endOffset: 10 });
+      await clock.until(log.close());
+    }
+  });
+
   it('is cut for good: the next opening is clean', async () => {
     const { content, disk, open, clock } = await killedLog();
     await overwrite(disk, segmentPath(0), content.subarray(0, 500));
@@ -104,6 +117,14 @@ describe('recovery: damage is refused, with file and byte, and nothing is change
       await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: segmentPath(0), position: at });
       expect(await readWholeFile(disk, segmentPath(0))).toEqual(damaged);
     }
+  });
+
+  it('a size that has grown beyond the end of the file, over valid frames', async () => {
+    const { content, disk, open } = await killedLog();
+    const damaged = Buffer.from(content);
+    damaged.writeUint32BE(0xabcdef, 3 * frameBytes + 8);
+    await overwrite(disk, segmentPath(0), damaged);
+    await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', position: 3 * frameBytes });
   });
 
   it('a frame that is missing, doubled or out of place', async () => {

@@ -34,6 +34,11 @@ export const checksummedFrames: FrameFormat = {
   verify(bytes: Uint8Array, position: number, sizeBytes: number): boolean {
     return crc32c(bytes.subarray(position + checksummedFrom, position + sizeBytes)) === readUint32(bytes, position);
   },
+  verifyResized(bytes: Uint8Array): boolean {
+    const header = Uint8Array.from(bytes.subarray(0, headerBytes));
+    writeUint32(header, 8, bytes.length);
+    return crc32c(bytes.subarray(headerBytes), crc32c(header.subarray(checksummedFrom))) === readUint32(bytes, 0);
+  },
   isSendable: () => true,
   encode: encodeChecksummedFrame,
 };

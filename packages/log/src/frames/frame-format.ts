@@ -45,6 +45,11 @@ export interface FrameFormat {
    */
   verify(bytes: Uint8Array, position: number, sizeBytes: number): boolean;
   /**
+   * Whether these bytes would be one valid frame if the size in their header were their length. Recovery uses it to tell a damaged
+   * size from a torn frame whose payload contains frames. Without it, both count as damage.
+   */
+  verifyResized?(bytes: Uint8Array): boolean;
+  /**
    * Corrects fields that the checksum does not cover, in place, in a whole frame that was read from disk. Called
    * before the frame is returned to a reader, but not during recovery.
    */

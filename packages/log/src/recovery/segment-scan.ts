@@ -1,6 +1,6 @@
 import type { DiskFile } from '@streambus/runtime';
 import { continues, type LogContext } from '../context/log-context.ts';
-import { createFrameHeader, readFrameHeader } from '../frames/frame-format.ts';
+import { createFrameHeader, type FrameHeader, readFrameHeader } from '../frames/frame-format.ts';
 import { FrameWalker, nextFrame } from '../frames/frame-walker.ts';
 import { repairFrame } from '../segment/repair-frame.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -103,7 +103,8 @@ export async function findBadFrame(
 }
 
 /**
- * Searches for a valid frame after an invalid one, which distinguishes damage from a torn tail.
+ * Searches for a valid frame after an invalid one, which distinguishes damage from a torn tail. Where the invalid frame
+ * has a plausible header, frames in its payload do not count, unless it really ends there and only its size is damaged.
  *
  * @returns the position of the frame; `too-costly` if too many byte sequences look like frames
  */
@@ -118,6 +119,7 @@ export async function findLaterFrame(
   const header = createFrameHeader();
   const window = new Uint8Array(windowBytes + format.headerBytes);
   let budgetBytes = fileBytes - badPosition + searchBudgetBytes;
+  const torn = await readTornHeader(context, file, badPosition, expectedOffset);
   for (let at = badPosition + 1; at < fileBytes; at += windowBytes) {
     const filled = await file.read(window, at);
     const end = Math.min(windowBytes, filled - format.headerBytes + 1);
@@ -127,14 +129,36 @@ export async function findLaterFrame(
       const ahead = firstOffset - expectedOffset;
       const fits = sizeBytes <= fileBytes - at - index;
       if (!fits || ahead < 0 || ahead > maxOffsetsAhead) continue;
-      budgetBytes -= sizeBytes;
+      const distance = at + index - badPosition;
+      const isInside = torn !== undefined && distance < torn.sizeBytes;
+      if (isInside && (distance < format.headerBytes || !continues(context, firstOffset, torn.nextOffset))) continue;
+      budgetBytes -= sizeBytes + (isInside ? distance : 0);
       if (budgetBytes < 0) return 'too-costly';
-      const frame = new Uint8Array(sizeBytes);
-      await file.read(frame, at + index);
-      if (format.verify(frame, 0, sizeBytes)) return at + index;
+      if (!format.verify(await readAt(file, at + index, sizeBytes), 0, sizeBytes)) continue;
+      if (!isInside || format.verifyResized?.(await readAt(file, badPosition, distance))) return at + index;
     }
   }
   return undefined;
+}
+
+/** The header of an invalid frame, if it continues the log and the format can check its size. */
+async function readTornHeader(
+  context: LogContext,
+  file: DiskFile,
+  position: number,
+  expectedOffset: number,
+): Promise<FrameHeader | undefined> {
+  const { format } = context;
+  if (format.verifyResized === undefined) return undefined;
+  const header = createFrameHeader();
+  const isValid = readFrameHeader(format, await readAt(file, position, format.headerBytes), 0, header);
+  return isValid && continues(context, header.firstOffset, expectedOffset) ? header : undefined;
+}
+
+async function readAt(file: DiskFile, position: number, sizeBytes: number): Promise<Uint8Array> {
+  const bytes = new Uint8Array(sizeBytes);
+  await file.read(bytes, position);
+  return bytes;
 }
 
 /**

@@ -8,8 +8,10 @@ import {
   batchMagic,
   batchMaxTimestamp,
   batchPartitionLeaderEpoch,
+  batchPlaces,
   batchRecordCount,
   computeBatchCrc,
+  crc32c,
   stampBatch,
 } from '@streambus/kafka';
 import type { FrameFormat } from '@streambus/log';
@@ -43,6 +45,7 @@ export const recordBatchFormat: FrameFormat = {
     return true;
   },
   verify: (bytes, position) => computeBatchCrc(bytes, position) === batchCrc(bytes, position),
+  verifyResized: (bytes) => crc32c(bytes, batchPlaces.attributes) === batchCrc(bytes),
   // Compaction leaves batches with fewer records.
   isSendable: (bytes, position) => batchRecordCount(bytes, position) === batchLastOffsetDelta(bytes, position) + 1,
   mend: repairBatchHeader,

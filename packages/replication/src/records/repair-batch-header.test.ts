@@ -1,4 +1,4 @@
-import { batchHeaderBytes, batchPlaces, encodeRecordBatch, stampBatch } from '@streambus/kafka';
+import { batchHeaderBytes, batchPlaces, crc32c, encodeRecordBatch, stampBatch } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
 import { repairBatchHeader } from './repair-batch-header.ts';
 
@@ -64,6 +64,20 @@ describe('the header of a record batch', () => {
       expect(repairBatchHeader(bytes, baseOffset)).toBe(false);
       expect(bytes).toEqual(changed(...bits));
     }
+  });
+
+  it.each([
+    ['uncompressed', 0],
+    ['compressed', 1],
+  ])('is not shortened where the beginning of a torn %s batch has its checksum', (_, compressionId) => {
+    const whole = Buffer.from(encodeRecordBatch([{ value: new Uint8Array(5000) }]));
+    stampBatch(whole, 0, baseOffset, 5);
+    whole.writeInt16BE(compressionId, attributes);
+    // A producer gets the same checksum for the whole batch by choosing four later bytes of its value.
+    whole.writeUInt32BE(crc32c(whole, attributes, whole.length - 4096) >>> 0, batchPlaces.crc);
+    const torn = Buffer.from(whole.subarray(0, 4096));
+    expect(repairBatchHeader(torn, baseOffset)).toBe(false);
+    expect(torn).toEqual(whole.subarray(0, 4096));
   });
 
   it('is not made of an unfinished write', () => {

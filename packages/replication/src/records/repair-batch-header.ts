@@ -1,4 +1,14 @@
-import { batchBytes, batchCrc, batchHeaderBytes, batchPlaces, computeBatchCrc } from '@streambus/kafka';
+import {
+  batchBytes,
+  batchCompression,
+  batchCrc,
+  batchHeaderBytes,
+  batchPlaces,
+  batchRecordCount,
+  computeBatchCrc,
+  createRecordCursor,
+  KafkaError,
+} from '@streambus/kafka';
 
 /**
  * Repairs the header of a record batch after a single bit changed in a field that the checksum does not cover (base
@@ -30,11 +40,30 @@ function repairChecksum(view: DataView, bytes: Uint8Array): boolean {
 function repairLength(view: DataView, bytes: Uint8Array): boolean {
   const found = view.getInt32(batchPlaces.length);
   for (let bit = 0; bit < 32; bit++) {
-    view.setInt32(batchPlaces.length, found ^ (1 << bit));
-    if (isWhole(bytes)) return true;
+    const length = found ^ (1 << bit);
+    view.setInt32(batchPlaces.length, length);
+    if (isWhole(bytes) && (length > found || endsWithLastRecord(bytes))) return true;
   }
   view.setInt32(batchPlaces.length, found);
   return false;
+}
+
+/**
+ * A producer can choose a value so that the beginning of its batch has the checksum of the whole. If such a batch were shortened
+ * after a torn write, the rest of the value would be read as further batches. Only the records prove a shorter length, and
+ * compressed ones cannot be counted here.
+ */
+function endsWithLastRecord(bytes: Uint8Array): boolean {
+  if (batchCompression(bytes) !== 'none') return false;
+  const cursor = createRecordCursor(bytes, batchHeaderBytes, batchBytes(bytes));
+  let count = 0;
+  try {
+    while (cursor.next()) count++;
+  } catch (thrown) {
+    if (thrown instanceof KafkaError) return false;
+    throw thrown;
+  }
+  return count === batchRecordCount(bytes);
 }
 
 function isWhole(bytes: Uint8Array): boolean {
