@@ -1,7 +1,8 @@
 import { checksummedFrames, framesIn, type Log } from '@streambus/log';
+import { readWholeFile } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
-import { namesIn } from './support/files.ts';
-import { appendFrames, bytesOf, createBench, frame, offsetsIn, readAll } from './support/test-log.ts';
+import { namesIn, overwrite } from './support/files.ts';
+import { appendFrames, bytesOf, createBench, folder, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 /** Ten frames of 52 bytes in segments of four. */
 async function tenFrames() {
@@ -55,6 +56,17 @@ describe('writing segments anew', () => {
     const last = await open({ segmentBytes: 210 });
     expect(offsetsIn(await clock.until(readAll(last.log)))).toHaveLength(10);
     await clock.until(last.log.close());
+  });
+
+  it('is not removed as a leftover because of an older checkpoint', async () => {
+    const { log, clock, open, disk } = await tenFrames();
+    await clock.until(log.checkpoint());
+    const older = await readWholeFile(disk, `${folder}/log-checkpoint`);
+    await clock.until(shorten(log, 0, 8));
+    await clock.until(log.close());
+    await overwrite(disk, `${folder}/log-checkpoint`, older);
+    await expect(open({ segmentBytes: 210 })).rejects.toMatchObject({ code: 'LOG_DAMAGED' });
+    expect(await segmentNames(disk)).toEqual(['0.1.log', '8.log']);
   });
 
   it('is seen by a reader whose next frames were read ahead', async () => {

@@ -163,17 +163,21 @@ class Recovery {
       this.#deletedUpTo = Math.max(this.#deletedUpTo, deleted.baseOffset);
     }
     const files = names.map(parseSegmentFileName).filter((file) => file !== undefined);
-    const isLive = this.#liveTest(files);
-    await this.#removeFiles(files.filter((file) => !isLive(file)).map((file) => this.#pathOf(file)));
-    return this.#matchCheckpoint(files.filter(isLive));
+    const wasRemoved = this.#removalTest();
+    await this.#removeFiles(files.filter(wasRemoved).map((file) => this.#pathOf(file)));
+    const isOfLog = this.#revisionTest(files);
+    const remaining = files.filter((file) => !wasRemoved(file));
+    const found = await this.#matchCheckpoint(remaining.filter(isOfLog));
+    // Only now: if a segment of the checkpoint is missing, another revision may be the only copy of its frames.
+    await this.#removeFiles(remaining.filter((file) => !isOfLog(file)).map((file) => this.#pathOf(file)));
+    return found;
   }
 
-  #liveTest(files: readonly SegmentName[]): (file: SegmentName) => boolean {
+  #removalTest(): (file: SegmentName) => boolean {
     const checkpoint = this.#checkpoint;
-    if (checkpoint?.resetting === true) return () => false;
+    if (checkpoint?.resetting === true) return () => true;
     const first = checkpoint?.segments[0]?.baseOffset ?? checkpoint?.startOffset ?? 0;
-    const isOfLog = this.#revisionTest(files);
-    return (file) => file.baseOffset >= first && file.baseOffset > this.#deletedUpTo && isOfLog(file);
+    return ({ baseOffset }) => baseOffset < first || baseOffset <= this.#deletedUpTo;
   }
 
   /**

@@ -1,5 +1,6 @@
 import { type LogDamage, LogError } from '@streambus/log';
 import { type Disk, parentDirectory } from '@streambus/runtime';
+import { unusedPath } from './unused-path.ts';
 
 /** Folder for the damaged files of a replica, until the replica is in sync again. */
 export function damagedFolderOf(folder: string): string {
@@ -17,8 +18,6 @@ export function damageIn(error: unknown): LogDamage {
 
 /** Preserves damaged files for an operator, because no replica has their records. */
 export async function preserveDamagedFiles(disk: Disk, folder: string): Promise<void> {
-  const kept = `${folder}.lost`;
-  if ((await disk.stat(kept)) !== undefined) return;
-  await disk.rename(damagedFolderOf(folder), kept);
+  await disk.rename(damagedFolderOf(folder), await unusedPath(disk, `${folder}.lost`));
   await disk.syncDirectory(parentDirectory(folder));
 }

@@ -71,6 +71,26 @@ it('moves unknown topics aside, including an earlier topic with the same name', 
   expect((await disk.list(folders.topicsFolder)).map(({ name }) => name)).toEqual(['known']);
 });
 
+it('keeps what it has moved aside earlier', async () => {
+  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+  for (const segment of ['first', 'second']) {
+    await write(disk, `${folders.topicsFolder}/unknown/${earlierId}/0/${segment}`);
+    await tidy(disk, createCluster([[1]]));
+  }
+  expect(await filesIn(disk, folders.orphanFolder)).toEqual([
+    `unknown/${earlierId}/0/first`,
+    `unknown/${earlierId}.2/0/second`,
+  ]);
+});
+
+it('keeps the lost records of a partition that was moved to other brokers', async () => {
+  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+  const folder = `${folders.topicsFolder}/known/${topicId}`;
+  for (const name of ['0', '0.damaged', '0.lost', '0.lost.2']) await write(disk, `${folder}/${name}/segment`);
+  expect(await tidy(disk, createCluster([[2]]))).toEqual(['0', '0']);
+  expect(await filesIn(disk, folder)).toEqual(['0.lost/segment', '0.lost.2/segment']);
+});
+
 it('accepts a missing folder of a topic beside that of an earlier one', async () => {
   const disk = createMemoryDisk({ directories: [`${folders.topicsFolder}/known`] });
   expect(await tidy(disk, createCluster([[2]]))).toEqual([]);

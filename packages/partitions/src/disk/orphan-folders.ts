@@ -3,6 +3,7 @@ import { type DiskEntry, type Logger, makeDurableDirectory, reportIfProgrammingE
 import type { HighWatermarks } from './high-watermarks.ts';
 import type { ReadAheadDisk } from './read-ahead.ts';
 import { UnknownFiles } from './unknown-files.ts';
+import { unusedPath } from './unused-path.ts';
 
 /** Folders of a broker's partitions. */
 export interface TopicFolders {
@@ -86,10 +87,10 @@ async function setAside(
   foreign: UnknownFiles,
 ): Promise<void> {
   const from = `${topicsFolder}/${topic}/${topicId}`;
-  const aside = `${orphanFolder}/${topic}/${topicId}`;
   try {
     await makeDurableDirectory(disk, `${orphanFolder}/${topic}`);
-    await disk.remove(aside);
+    // Files that were moved earlier may have records that these lack.
+    const aside = await unusedPath(disk, `${orphanFolder}/${topic}/${topicId}`);
     await disk.rename(from, aside);
     await disk.syncDirectory(`${orphanFolder}/${topic}`);
     logger.warn(
@@ -127,11 +128,12 @@ async function removeMovedAway(
   const folder = `${topicsFolder}/${topic}/${topicId}`;
   // A partition's damaged files are in a folder beside its own.
   const isPartition = (entry: DiskEntry): boolean =>
-    isFolder(entry, true) && /^(0|[1-9]\d*)(\.damaged|\.lost)?$/.test(entry.name);
+    isFolder(entry, true) && /^(0|[1-9]\d*)(\.damaged|\.lost(\.\d+)?)?$/.test(entry.name);
   const staying: number[] = [];
   for (const name of await foreign.knownNames(folder, isPartition)) {
     const partition = partitions[Number.parseInt(name, 10)];
-    if (!wasMovedAway(partition, nodeId)) {
+    // No other broker has the records that were lost in an unclean election.
+    if (!wasMovedAway(partition, nodeId) || name.includes('.lost')) {
       if (/^\d+$/.test(name)) staying.push(Number(name));
       continue;
     }

@@ -56,6 +56,8 @@ export interface HostedReplica {
   loss: Loss | undefined;
   /** Whether damaged files are kept beside the replica until it is in sync. */
   hasDamagedFiles: boolean;
+  /** Set when the missing records were fetched from the other replicas while the partition had no leader. */
+  isRebuilt?: boolean;
 }
 
 /** Result of a search for a partition on this broker. */

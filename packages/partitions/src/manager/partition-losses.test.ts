@@ -166,6 +166,16 @@ describe('a replica that lost records', () => {
     await again.close();
   });
 
+  it('keeps the damaged files that it finds as a leader, beside those of an earlier loss', async () => {
+    const disk = createMemoryDisk({ directories: ['/data/topics'] });
+    const machine = createCluster();
+    await fill(disk, machine);
+    for (const name of ['0.damaged', '0.lost']) await disk.makeDirectory(`${folder}/${name}`);
+    const { kind, close } = await open(disk, machine);
+    expect([kind(), await names(disk)]).toEqual(['leading', ['0', '0.lost', '0.lost.2']]);
+    await close();
+  });
+
   it('is found by a read, and copied again if another replica is in sync', async () => {
     const disk = createMemoryDisk({ directories: ['/data/topics'] });
     const machine = createCluster();

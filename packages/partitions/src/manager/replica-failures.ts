@@ -89,7 +89,9 @@ export class ReplicaFailures implements SuspendableReplicas {
   /** A replica that lost records has all of them again. */
   markRebuilt(topic: string, partition: number): void {
     const replica = this.#find(topic, partition);
-    if (replica !== undefined) replica.loss = undefined;
+    if (replica === undefined) return;
+    replica.loss = undefined;
+    replica.isRebuilt = true;
   }
 }
 

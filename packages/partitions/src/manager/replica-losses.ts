@@ -34,6 +34,7 @@ export class ReplicaLosses {
     const { logger, onLoss } = this.#dependencies;
     const { topic, partition } = replica;
     replica.loss = loss;
+    replica.isRebuilt = false;
     logger.error(
       { err: loss.error, topic: topic.name, partition },
       'a replica lost records; it is copied again from another replica that has them, or else see: streambus cluster elect-leader --unclean --dry-run',
@@ -83,7 +84,7 @@ export class ReplicaLosses {
   /**
    * Ends a loss when the replica is in sync or became leader.
    *
-   * @returns deletes the damaged files, or preserves them after an unclean election; undefined where there are none
+   * @returns deletes the damaged files, or preserves them unless their records are known to be back; undefined where there are none
    */
   end(replica: HostedReplica): (() => Promise<void>) | undefined {
     const { logger, disk } = this.#dependencies;
@@ -101,8 +102,10 @@ export class ReplicaLosses {
     }
     if (!hasDamagedFiles) return undefined;
     const folder = replica.topic.folder.pathOf(partition);
+    // A leader that finds such files at its start may have been elected uncleanly just before a crash.
+    const isRecovered = role.kind !== 'leader' || (loss === undefined && replica.isRebuilt === true);
     return () =>
-      (isUnclean ? preserveDamagedFiles(disk, folder) : disk.remove(damagedFolderOf(folder))).catch(
+      (isRecovered ? disk.remove(damagedFolderOf(folder)) : preserveDamagedFiles(disk, folder)).catch(
         (thrown: unknown) => {
           reportIfProgrammingError(thrown);
           logger.warn({ err: thrown, topic, partition }, 'cannot remove the damaged files of a replica');
