@@ -1,16 +1,18 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { runSeed } from '../run/run-seed.ts';
+import { describeProductFailure, describeProductTally, runProductSwarm } from '../product/product-swarm.ts';
 import type { Focus } from '../setup/configuration.ts';
 import { configurationOf } from '../setup/draw-configuration.ts';
 import { type SubjectType, subjectTypes } from '../subjects/subject.ts';
 import { describeFailure, describeTally } from '../swarm/describe-tally.ts';
 import { runSwarm } from '../swarm/swarm.ts';
+import type { SeedRange } from '../swarm/worker-pool.ts';
 
 const usage = `pnpm sim --seed N [--trace] [--messages]        runs one seed; with a readable trace, with a line for every message
 pnpm sim --seeds N [--from S] [--minutes M]     runs many, on all processors; ends with 1 if one fails
     [--workers W] [--stop-at-first] [--plant BUG]
 both with --subject registers|metadata|brokers; without it, registers or metadata as the seed has it
+both with --subject product: two clusters, an object store, all features, and an operator
 both with --disks: brokers whose disks lose what they have
 both with --journal: brokers that lose their power, or whose disk ignores syncs, while they use the journal
 both with --transactions: brokers whose clients use transactions
@@ -39,12 +41,52 @@ export async function run(args: readonly string[]): Promise<number> {
       delays: { type: 'boolean', default: false },
     },
   });
+  const isProduct = values.subject === 'product';
+  if (values.seed !== undefined && isProduct) return await replayProduct(integer('seed', values.seed), values);
   if (values.seed !== undefined) return await replay(integer('seed', values.seed), values);
   if (values.seeds === undefined && values.minutes === undefined) {
     console.error(usage);
     return 2;
   }
-  return await swarm(values);
+  return await (isProduct ? swarmOfProduct(values) : swarm(values));
+}
+
+async function replayProduct(
+  seed: number,
+  { trace, plant }: { readonly trace: boolean; readonly plant?: string | undefined },
+): Promise<number> {
+  let text = '';
+  const { failed } = await runProductSwarm({
+    from: seed,
+    seeds: 1,
+    maxMs: Number.POSITIVE_INFINITY,
+    workers: 1,
+    stopAtFirst: false,
+    planted: plant,
+    wantsTrace: trace,
+    onReport: ({ lines, ...report }) => {
+      text = `${[...lines, JSON.stringify(report, undefined, 2)].join('\n')}\n`;
+    },
+  });
+  // The process exits next, and a pipe takes a long trace in parts.
+  await new Promise((resolve) => process.stdout.write(text, resolve));
+  return failed.length === 0 ? 0 : 1;
+}
+
+async function swarmOfProduct(values: SwarmArguments): Promise<number> {
+  const beganMs = performance.now();
+  const tally = await runProductSwarm({
+    ...rangeOf(values),
+    stopAtFirst: values['stop-at-first'],
+    planted: values.plant,
+    onReport: (report, { runs, failed }) => {
+      if (report.violation !== undefined) console.error(describeProductFailure(report));
+      if (runs % 100 > 0) return;
+      console.error(`${runs} seeds after ${Math.round((performance.now() - beganMs) / 1000)} s, ${failed.length} failed`);
+    },
+  });
+  console.log(describeProductTally(tally, performance.now() - beganMs));
+  return tally.failed.length === 0 ? 0 : 1;
 }
 
 async function replay(
@@ -62,6 +104,8 @@ async function replay(
 ): Promise<number> {
   if (bug !== undefined) throw new Error('--plant goes with --seeds; to replay, give --from the seed and --seeds 1');
   const wantsTrace = trace || messages;
+  // Swarms load the product in their workers only.
+  const { runSeed } = await import('../run/run-seed.ts');
   const report = await runSeed(seed, {
     configuration: configurationOf(seed, ...aboutOf(about)),
     messages,
@@ -102,7 +146,7 @@ function aboutOf({ subject, disks, journal, transactions, groups, delays }: Abou
 function subjectNamed(name: string | undefined): SubjectType | undefined {
   const subject = subjectTypes.find((one) => one === name);
   if (name === undefined || subject !== undefined) return subject;
-  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}`);
+  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product`);
 }
 
 async function swarm(values: SwarmArguments): Promise<number> {
@@ -111,10 +155,7 @@ async function swarm(values: SwarmArguments): Promise<number> {
   let toldMs = beganMs;
   let toldFailures = 0;
   const tally = await runSwarm({
-    from: integer('from', values.from),
-    seeds: values.seeds === undefined ? Number.MAX_SAFE_INTEGER : integer('seeds', values.seeds),
-    maxMs: values.minutes === undefined ? Number.POSITIVE_INFINITY : integer('minutes', values.minutes) * 60_000,
-    workers: values.workers === undefined ? availableParallelism() : integer('workers', values.workers),
+    ...rangeOf(values),
     stopAtFirst: values['stop-at-first'],
     focus,
     ...(subject !== undefined && { subject }),
@@ -130,6 +171,15 @@ async function swarm(values: SwarmArguments): Promise<number> {
   });
   console.log(describeTally(tally, performance.now() - beganMs));
   return tally.failed.length === 0 ? 0 : 1;
+}
+
+function rangeOf(values: SwarmArguments): SeedRange {
+  return {
+    from: integer('from', values.from),
+    seeds: values.seeds === undefined ? Number.MAX_SAFE_INTEGER : integer('seeds', values.seeds),
+    maxMs: values.minutes === undefined ? Number.POSITIVE_INFINITY : integer('minutes', values.minutes) * 60_000,
+    workers: values.workers === undefined ? availableParallelism() : integer('workers', values.workers),
+  };
 }
 
 function integer(name: string, text: string): number {

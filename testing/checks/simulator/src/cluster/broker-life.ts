@@ -102,6 +102,7 @@ function configOf({ member, cluster }: LifeParts) {
     kafkaListen: { host, port: kafkaPort },
     adminListen: undefined,
     listenInsecure: true,
+    ...cluster.placement?.configOf(member.id),
   });
 }
 

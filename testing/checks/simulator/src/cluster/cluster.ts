@@ -1,3 +1,4 @@
+import { idFromOutside } from '@streambus/metadata';
 import { assert } from '@streambus/runtime';
 import type { SeededRandom } from '@streambus/runtime/testing';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
@@ -6,6 +7,7 @@ import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
 import type { Life } from './life.ts';
 import { Member } from './member.ts';
+import type { Placement } from './member-parts.ts';
 import type { ClusterObserver } from './observer.ts';
 import { WholeMetadata } from './whole-metadata.ts';
 
@@ -16,6 +18,8 @@ export interface ClusterParts {
   readonly random: SeededRandom;
   readonly trace: Trace;
   readonly observer: ClusterObserver;
+  /** Default: the cluster has a network of its own. */
+  readonly placement?: Placement;
 }
 
 /** All machines, and what runs on them. */
@@ -36,7 +40,7 @@ export class Cluster {
     this.#world = world;
     this.hasBrokers = configuration.subject === 'brokers';
     this.#observer = observer;
-    this.network = new SimulatedNetwork(world, random.fork(), configuration.network);
+    this.network = parts.placement?.network ?? new SimulatedNetwork(world, random.fork(), configuration.network);
     const ids = Array.from({ length: configuration.size + configuration.spares }, (_, at) => at + 1);
     const voters = ids.slice(0, configuration.size);
     this.members = ids.map((id) => {
@@ -44,8 +48,9 @@ export class Cluster {
     });
   }
 
+  /** A broker with `node.id=0` runs on the first member. */
   member(id: number): Member {
-    const member = this.members[id - 1];
+    const member = this.members[id === idFromOutside(0) ? 0 : id - 1];
     assert(member !== undefined, () => `there is no node ${id}`);
     return member;
   }

@@ -1,4 +1,5 @@
 import type { SeededRandom } from '@streambus/runtime/testing';
+import type { BrokerConfig } from 'streambus/internal';
 import type { SimulatedDisk } from '../disk/simulated-disk.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
 import type { Machine } from '../network/socket.ts';
@@ -6,6 +7,18 @@ import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
 import type { ClusterObserver } from './observer.ts';
+
+/** What distinguishes a cluster of brokers from others in the same network. */
+export interface Placement {
+  readonly network: SimulatedNetwork;
+  /** The name of a member's processes. */
+  nameOf(id: number): string;
+  hostOf(id: number): string;
+  /** What the wall clock of a new process has shown at the beginning of the run. */
+  wallStartMs(): number;
+  /** The settings with which a member starts now. They replace the usual ones. */
+  configOf(id: number): Partial<BrokerConfig>;
+}
 
 /** What a member needs of its cluster. */
 export interface MemberParts {
@@ -20,6 +33,7 @@ export interface MemberParts {
   readonly random: SeededRandom;
   readonly trace: Trace;
   readonly observer: ClusterObserver;
+  readonly placement?: Placement;
 }
 
 /** The machine of a member, as its lives use it. */

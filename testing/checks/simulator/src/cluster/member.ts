@@ -12,6 +12,8 @@ import { type Blemishes, NodeWatch } from './node-watch.ts';
 /** A machine that a node of the cluster lives on, again and again. */
 export class Member implements MemberMachine {
   readonly id: number;
+  /** The name of its processes. */
+  readonly name: string;
   readonly machine: Machine;
   readonly disk: SimulatedDisk;
   readonly blemishes: Blemishes = { errors: 0, stalls: 0, losses: 0, flipped: undefined };
@@ -29,7 +31,8 @@ export class Member implements MemberMachine {
     const { id, network, world, random, configuration } = parts;
     this.id = id;
     this.#parts = parts;
-    this.machine = network.machine(hostOf(id));
+    this.machine = network.machine(parts.placement?.hostOf(id) ?? hostOf(id));
+    this.name = parts.placement?.nameOf(id) ?? `node ${id}`;
     this.disk = new SimulatedDisk(world, random.fork(), configuration.disk);
   }
 
@@ -68,7 +71,7 @@ export class Member implements MemberMachine {
     const { world, network, trace } = this.#parts;
     assert(!this.alive, () => `node ${this.id} is booted while it runs`);
     this.#lives++;
-    trace.line(`node ${this.id}`, `boots, life ${this.#lives}`);
+    trace.line(this.name, `boots, life ${this.#lives}`);
     network.boot(this.machine);
     const process = this.#createProcess();
     this.#process = process;
@@ -79,7 +82,7 @@ export class Member implements MemberMachine {
   kill(loss: DiskLoss): void {
     const process = this.#process;
     if (process === undefined) return;
-    this.#parts.trace.line(`node ${this.id}`, `dies; of what was not synced its disk loses: ${loss}`);
+    this.#parts.trace.line(this.name, `dies; of what was not synced its disk loses: ${loss}`);
     this.#process = undefined;
     this.#life = undefined;
     process.kill();
@@ -88,10 +91,11 @@ export class Member implements MemberMachine {
   }
 
   #createProcess(): SimulatedProcess {
-    const { world, random, configuration } = this.#parts;
+    const { world, random, configuration, placement } = this.#parts;
     const { clockDriftPpm } = configuration;
     const rate = 1_000_000 + random.below(2 * clockDriftPpm + 1) - clockDriftPpm;
-    return new SimulatedProcess(`node ${this.id}`, world, random.fork(), { rate, wallStartMs: Date.UTC(2025, 0, 1) });
+    const wallStartMs = placement?.wallStartMs() ?? Date.UTC(2025, 0, 1);
+    return new SimulatedProcess(this.name, world, random.fork(), { rate, wallStartMs });
   }
 
   #begin(process: SimulatedProcess): void {

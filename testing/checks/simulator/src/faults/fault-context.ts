@@ -8,6 +8,9 @@ import type { Trace } from '../setup/trace.ts';
 import type { KafkaWorkload } from '../workload/kafka-workload.ts';
 import type { World } from '../world/world.ts';
 
+/** What faults need of the clients. */
+export type FaultClients = Pick<KafkaWorkload, 'machines' | 'createTopic' | 'change'>;
+
 /** What a fault works with. */
 export interface FaultContext {
   readonly world: World;
@@ -20,7 +23,7 @@ export interface FaultContext {
   membershipChanges: number;
   readonly figures: Figures;
   /** The clients of whole brokers, where there are any. */
-  readonly kafka: KafkaWorkload | undefined;
+  readonly kafka: FaultClients | undefined;
   /** Who has everything that was acknowledged. */
   readonly replicas: WholeReplicas;
   /** Whether nothing may go wrong any more. */

@@ -5,7 +5,6 @@ import type { WholeReplicas } from '../cluster/whole-replicas.ts';
 import { type FaultKind, faultKinds } from '../setup/fault-kinds.ts';
 import type { Figures } from '../setup/figures.ts';
 import type { Trace } from '../setup/trace.ts';
-import type { KafkaWorkload } from '../workload/kafka-workload.ts';
 import type { World } from '../world/world.ts';
 import {
   clientCutOff,
@@ -19,7 +18,7 @@ import {
 } from './broker-faults.ts';
 import { leadershipTransfer, membershipChange, snapshot } from './cluster-faults.ts';
 import { diskError, diskFull, diskStall, flippedBit } from './disk-faults.ts';
-import type { Fault, FaultContext } from './fault-context.ts';
+import type { Fault, FaultClients, FaultContext } from './fault-context.ts';
 import {
   diskReplaced,
   diskRestored,
@@ -118,7 +117,7 @@ export interface NemesisParts {
   readonly outagePercent: number;
   readonly firstVoters: number;
   readonly figures: Figures;
-  readonly kafka: KafkaWorkload | undefined;
+  readonly kafka: FaultClients | undefined;
   readonly replicas: WholeReplicas;
 }
 

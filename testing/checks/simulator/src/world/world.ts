@@ -72,6 +72,11 @@ export class World {
     await this.runUntil(() => false, this.#nowUs + durationUs);
   }
 
+  /** Suspends all machines for this time. What was due meanwhile happens afterwards, in its order, so that days cost nothing. */
+  skip(durationUs: number): void {
+    this.#nowUs += durationUs;
+  }
+
   /** Goes on to the next event in which a process does something. @returns false when there is none before the limit */
   #goOn(limitUs: number): boolean {
     for (;;) {
@@ -82,7 +87,7 @@ export class World {
       }
       this.#queue.take();
       if (next.cancelled) continue;
-      this.#nowUs = next.atUs;
+      this.#nowUs = Math.max(this.#nowUs, next.atUs);
       this.#events++;
       this.note(next.atUs);
       if (next.happen()) return true;

@@ -1,0 +1,39 @@
+import type { Clock, Network, Random } from '@streambus/runtime';
+import type { ObjectStore } from 'streambus/internal';
+
+/** The ports of the simulated process whose code runs. */
+export interface CurrentPorts {
+  clock(): Clock;
+  random(): Random;
+  network(): Network;
+  openStore(location: string): ObjectStore;
+}
+
+let current: CurrentPorts | undefined;
+
+/** Sets the ports behind the adapters below, for one run. */
+export function useCurrentPorts(ports: CurrentPorts | undefined): void {
+  current = ports;
+}
+
+function ports(): CurrentPorts {
+  if (current === undefined) throw new Error('an adapter of the machine is used outside of a simulated run');
+  return current;
+}
+
+/** These take the place of the exports with the same names: see `replace-adapters.ts`. */
+export const replacements = {
+  nodeClock: {
+    wallTimeMs: () => ports().clock().wallTimeMs(),
+    monotonicMs: () => ports().clock().monotonicMs(),
+    setTimer: (delayMs, callback) => ports().clock().setTimer(delayMs, callback),
+    nextTurn: (callback) => ports().clock().nextTurn(callback),
+  } satisfies Clock,
+  nodeRandom: {
+    uint32: () => ports().random().uint32(),
+    below: (bound) => ports().random().below(bound),
+    bytes: (length) => ports().random().bytes(length),
+  } satisfies Random,
+  createNodeNetwork: (): Network => ports().network(),
+  openObjectStore: (location: string): ObjectStore => ports().openStore(location),
+};

@@ -1,0 +1,34 @@
+import { registerHooks } from 'node:module';
+import type { replacements } from './current-adapters.ts';
+
+const root = new URL('../../../../../../', import.meta.url);
+const replacementsUrl = new URL('./current-adapters.ts', import.meta.url).href;
+
+/** Where each adapter is defined. */
+const files: Readonly<Record<keyof typeof replacements, string>> = {
+  nodeClock: 'packages/runtime/src/node/node-clock.ts',
+  nodeRandom: 'packages/runtime/src/node/node-random.ts',
+  createNodeNetwork: 'packages/runtime/src/node/node-network.ts',
+  openObjectStore: 'packages/object-store/src/opening/open-store.ts',
+};
+
+/**
+ * Commands, mirrors and the backup take the clock, network and object store of the machine. This gives them those of the
+ * simulated process, for everything that this thread imports from now on.
+ *
+ * @param onLoad - called for each module that is loaded
+ */
+export function replaceAdapters(onLoad: (url: string) => void): void {
+  const names = new Map(Object.entries(files).map(([name, file]) => [new URL(file, root).href, name]));
+  registerHooks({
+    load(url, context, nextLoad) {
+      onLoad(url);
+      const name = names.get(url);
+      if (name === undefined) return nextLoad(url, context);
+      const source = `export * from '${url}?original';
+        import { replacements } from '${replacementsUrl}';
+        export const ${name} = replacements.${name};`;
+      return { format: 'module', source, shortCircuit: true };
+    },
+  });
+}

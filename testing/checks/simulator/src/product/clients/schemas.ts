@@ -1,0 +1,75 @@
+import { NetworkError } from '@streambus/runtime';
+import { kafkaPort } from '../../cluster/broker-life.ts';
+import { Violation } from '../../invariants/invariant.ts';
+import type { Moment } from '../model/ledger.ts';
+import type { Site } from '../stage/site.ts';
+import { type Program, requestTimeoutMs } from './program.ts';
+
+const schemasStay = 'Schemas Keep Their Ids';
+
+/** Registers schemas in the first cluster until faults have ended and one more is confirmed. */
+export async function registerSchemas(program: Program): Promise<void> {
+  const { stage, ledger } = program;
+  for (let isDone = false; !isDone; await program.think(6)) {
+    const { isHealed } = stage;
+    const subject = `s${ledger.nextNumber()}`;
+    const schema = JSON.stringify({ type: 'record', name: subject, fields: [] });
+    const response = await request(program, stage.sites[0], `/subjects/${subject}/versions`, { schema });
+    program.note(`registers ${subject}: ${JSON.stringify(response)}`);
+    if (response?.id === undefined) continue;
+    const { id } = response;
+    if (ledger.schemas.values().some((other) => other.id === id)) {
+      throw new Violation(schemasStay, `${subject} gets the id ${id}, which another schema has`);
+    }
+    ledger.schemas.set(subject, { id, stored: ledger.now });
+    stage.count('schemas registered');
+    isDone = isHealed;
+  }
+}
+
+/** Checks that a cluster has the schemas that were confirmed before some time. */
+export async function checkSchemas(program: Program, site: Site, isDue: (stored: Moment) => boolean): Promise<void> {
+  for (const [subject, { id, stored }] of [...program.ledger.schemas]) {
+    while (isDue(stored)) {
+      const response = await request(program, site, `/subjects/${subject}/versions/1`);
+      program.note(`looks up ${subject} in cluster ${site.name}: ${JSON.stringify(response)}`);
+      if (response?.id === id) break;
+      if (response?.status === 200 || response?.status === 404) {
+        throw new Violation(schemasStay, `${subject} had the id ${id}; cluster ${site.name}: ${JSON.stringify(response)}`);
+      }
+      await program.sleep(1000);
+    }
+  }
+}
+
+/** One HTTP request to any broker. @returns undefined without a response */
+async function request(
+  program: Program,
+  site: Site,
+  path: string,
+  body?: object,
+): Promise<{ readonly status: number; readonly id: number | undefined } | undefined> {
+  const host = program.anyOf(site.members)?.machine.host ?? '';
+  const content = body === undefined ? '' : JSON.stringify(body);
+  const head = `${body === undefined ? 'GET' : 'POST'} ${path} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n`;
+  const text = `${head}Content-Type: application/json\r\nContent-Length: ${content.length}\r\n\r\n${content}`;
+  try {
+    const connection = await program.network.connect({ host, port: kafkaPort }, { timeoutMs: 2000 });
+    let received = '';
+    const timer = program.process.clock.setTimer(requestTimeoutMs, () => connection.destroy());
+    await new Promise<void>((resolve) => {
+      const onData = (chunk: Uint8Array): void => {
+        received += Buffer.from(chunk).toString();
+      };
+      connection.start({ onData, onDrain: () => {}, onEnd: () => connection.destroy(), onClose: () => resolve() });
+      connection.write([Buffer.from(text)]);
+    });
+    timer.cancel();
+    if (!received.includes('}')) return undefined;
+    const id = /"id":(\d+)/.exec(received)?.[1];
+    return { status: Number(received.slice(9, 12)), id: id === undefined ? undefined : Number(id) };
+  } catch (thrown) {
+    if (thrown instanceof NetworkError) return undefined;
+    throw thrown;
+  }
+}

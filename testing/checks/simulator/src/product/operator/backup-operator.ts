@@ -1,0 +1,143 @@
+import { Violation } from '../../invariants/invariant.ts';
+import { pick } from '../../setup/pick.ts';
+import type { Program } from '../clients/program.ts';
+import { insistOnReading } from '../clients/read-partition.ts';
+import { checkSchemas } from '../clients/schemas.ts';
+import { checkDeletedKeys, describe, lackedBy } from '../model/check-reading.ts';
+import type { Moment, SentRecord } from '../model/ledger.ts';
+import type { Site } from '../stage/site.ts';
+import { firstLocation } from '../stage/stage.ts';
+import { streambus, trueSuccess } from './command.ts';
+import { absent } from './mirror-operator.ts';
+
+/** The fields of `restore --json` that say what it has restored. */
+interface RestoreClaims {
+  readonly completeMs?: number;
+  readonly transactionsMs: number;
+}
+
+/** Looks after the backup of the first cluster, and checks what its commands report. */
+export class BackupOperator {
+  readonly #program: Program;
+  readonly #site: Site;
+  #location = firstLocation;
+  /** `backup status` has reported that everything acknowledged before this time is saved. */
+  #savedUs = 0;
+
+  constructor(program: Program) {
+    this.#program = program;
+    [this.#site] = program.stage.sites;
+  }
+
+  /** @returns whether it reports that everything is saved that was acknowledged before this time */
+  async status(sinceUs = 0): Promise<boolean> {
+    const { us } = this.#program.ledger.now;
+    const { exitCode, stdout } = await streambus(this.#program, `backup status --json --bootstrap ${this.#site.bootstrap}`);
+    if (exitCode !== 0) return false;
+    const brokers = JSON.parse(stdout) as readonly { readonly lagMs: number | null }[];
+    const lagMs = Math.max(...brokers.map((broker) => broker.lagMs ?? Number.POSITIVE_INFINITY));
+    // The lag is rounded to milliseconds.
+    this.#savedUs = Math.max(this.#savedUs, us - (lagMs + 1) * 1000);
+    return this.#savedUs >= sinceUs;
+  }
+
+  /** Runs the brokers without a backup for a while: a mistake if records are only in the store. */
+  async switchOffAndOn(): Promise<void> {
+    await this.#misconfigure({ backupLocation: undefined, remoteLogStorageSystemEnable: false });
+  }
+
+  /** Gives the brokers an empty location without moving the objects, and notices the mistake later. */
+  async changeLocation(): Promise<void> {
+    await this.#misconfigure({ backupLocation: `file:/typo${this.#program.ledger.nextNumber()}` });
+  }
+
+  /**
+   * Verifies the backup, restores it on another machine, and reads the result.
+   *
+   * @returns whether both commands have succeeded
+   */
+  async verifyAndRestore(): Promise<boolean> {
+    const program = this.#program;
+    const { stage } = program;
+    const { name } = program.process;
+    const savedUs = this.#savedUs;
+    stage.store.misled.delete(name);
+    const verified = await streambus(program, `backup verify --from ${this.#location}`);
+    const spare = stage.addSpareSite();
+    const member = spare.cluster.member(1);
+    const line = `restore --from ${this.#location} --data-dir /data --node-id ${spare.nodeIdOf(1)} --json`;
+    const restored = await streambus(program, line, member.disk.portOf(program.process));
+    stage.count(restored.exitCode === 0 ? 'restores complete' : 'restores refused');
+    if (restored.exitCode !== 0) {
+      if (verified.exitCode !== 0 || !stage.isHealed || stage.store.misled.has(name)) return false;
+      throw new Violation(trueSuccess, `backup verify succeeded, and restore fails: ${restored.stderr}`);
+    }
+    member.boot();
+    while (!member.serves) await program.sleep(100);
+    // A store that hides the newest objects looks like an older backup, whose time the command reports.
+    await this.#checkRestored(spare, JSON.parse(restored.stdout), stage.store.misled.has(name) ? 0 : savedUs);
+    member.kill('none');
+    return verified.exitCode === 0;
+  }
+
+  /** Flips a bit in the store. The commands may fail then, but not succeed with less. */
+  async restoreDamaged(): Promise<void> {
+    const { stage } = this.#program;
+    // The brokers would repair or need the object.
+    for (const member of stage.sites.flatMap(({ members }) => members)) member.kill('none');
+    this.#program.note(`the store damages ${stage.store.damage(this.#location)}`);
+    stage.count('damaged backups');
+    await this.verifyAndRestore();
+  }
+
+  async #checkRestored(spare: Site, { completeMs = 0, transactionsMs }: RestoreClaims, savedUs: number): Promise<void> {
+    const program = this.#program;
+    const { ledger } = program;
+    const isSaved = ({ us, wallMs }: Moment): boolean => us < savedUs || wallMs < completeMs;
+    const isDue = ({ transaction, isDelayed, offset }: SentRecord, since: Moment): boolean => {
+      // A delayed record that is not delivered yet is the business of the restored cluster's clock.
+      if (isDelayed && offset === undefined) return false;
+      return isSaved(since) && (transaction === undefined || since.wallMs < transactionsMs);
+    };
+    for (const topic of ledger.of(this.#site)) {
+      const restored = spare.metadata?.topics.get(topic.name);
+      const partitions = restored?.topicId === topic.topicId ? restored.partitions.length : 0;
+      for (let partition = 0; partition < topic.partitions; partition++) {
+        const reading =
+          partition < partitions
+            ? await insistOnReading(program, { ...topic, site: spare, partition })
+            : absent(program, spare, topic.name, partition);
+        if (reading === undefined || topic.state === 'gone' || topic.kind === 'delaying') continue;
+        const lacked = lackedBy(ledger, topic, reading, (record, since) => {
+          const isHole = record.transaction === undefined && (record.offset ?? Number.POSITIVE_INFINITY) < reading.endOffset;
+          return isDue(record, since) || (isHole && reading.visible.some(({ offset }) => offset > (record.offset ?? 0)));
+        });
+        if (lacked.length > 0) throw new Violation(trueSuccess, `restore succeeded, and ${reading.label} lacks ${describe(lacked)}`);
+        checkDeletedKeys(ledger, topic, reading);
+      }
+    }
+    await checkSchemas(program, spare, isSaved);
+  }
+
+  async #misconfigure(settings: Site['settings']): Promise<void> {
+    const site = this.#site;
+    const right = site.settings;
+    site.isMisconfigured = true;
+    site.settings = { ...right, ...settings };
+    await this.#restartAll();
+    await this.#program.think(4);
+    site.settings = right;
+    await this.#restartAll();
+    site.isMisconfigured = false;
+  }
+
+  async #restartAll(): Promise<void> {
+    const program = this.#program;
+    program.note(`restarts the brokers with ${JSON.stringify(this.#site.settings)}`);
+    for (const member of this.#site.members) {
+      member.kill('none');
+      await program.sleep(pick(program.random, [10, 500]));
+      if (!member.alive && !member.isLost) member.boot();
+    }
+  }
+}

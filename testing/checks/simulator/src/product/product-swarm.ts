@@ -1,0 +1,83 @@
+import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
+import type { ProductReport } from './run/run-product.ts';
+import { type Counted, countedKinds } from './setup/kinds.ts';
+
+/** What a worker is told at its beginning. */
+export interface ProductWorkerSettings {
+  /** The name of a bug to plant. */
+  readonly planted?: string | undefined;
+  readonly wantsTrace?: boolean;
+}
+
+/** A report with the lines of its trace, if that was asked for. */
+export interface TracedReport extends ProductReport {
+  readonly lines: readonly string[];
+}
+
+/** What to run. */
+export interface ProductSwarmOptions extends SeedRange, ProductWorkerSettings {
+  readonly stopAtFirst: boolean;
+  /** In the order in which they end. */
+  readonly onReport?: (report: TracedReport, tally: ProductTally) => void;
+}
+
+/** What many runs came to. */
+export interface ProductTally {
+  runs: number;
+  events: number;
+  readonly counts: Partial<Record<Counted, number>>;
+  readonly failed: ProductReport[];
+}
+
+/** Runs seeds of the whole product. They need threads of their own, in which the adapters of the machine are replaced. */
+export async function runProductSwarm(options: ProductSwarmOptions): Promise<ProductTally> {
+  const { planted, wantsTrace = false, stopAtFirst } = options;
+  const tally: ProductTally = { runs: 0, events: 0, counts: {}, failed: [] };
+  const onReport = (report: TracedReport): void => {
+    tally.runs++;
+    tally.events += report.events;
+    for (const [name, count] of Object.entries(report.counts) as [Counted, number][]) {
+      tally.counts[name] = (tally.counts[name] ?? 0) + count;
+    }
+    if (report.violation !== undefined) tally.failed.push(report);
+    options.onReport?.(report, tally);
+  };
+  await runOnWorkers(options, {
+    url: new URL('./worker.ts', import.meta.url),
+    workerData: { planted, wantsTrace } satisfies ProductWorkerSettings,
+    shouldStop: () => stopAtFirst && tally.failed.length > 0,
+    onReport,
+    onCrash(seed, message) {
+      const violation = { invariant: 'No Uncaught Error', message, atMs: Number.NaN };
+      onReport({ seed, digest: 0, events: 0, counts: {}, violation, lines: [] });
+    },
+  });
+  return tally;
+}
+
+/** The features, faults, actions and outcomes that no run has had. */
+export function neverHappened({ counts }: ProductTally): readonly Counted[] {
+  return Object.values(countedKinds)
+    .flat()
+    .filter((kind) => (counts[kind] ?? 0) === 0);
+}
+
+/** What happened in many runs, so that idle runs are not taken for good ones. */
+export function describeProductTally(tally: ProductTally, tookMs: number): string {
+  const { runs, events, counts, failed } = tally;
+  const groups = Object.entries(countedKinds).map(([group, kinds]) => {
+    const happened = kinds.filter((kind) => (counts[kind] ?? 0) > 0);
+    return `${group}: ${happened.map((kind) => `${kind} ${counts[kind]}`).join(', ')}`;
+  });
+  return [
+    `${runs} seeds of the whole product in ${(tookMs / 1000).toFixed(1)} s, ${events} events, ${failed.length} failed`,
+    ...groups,
+    ...neverHappened(tally).map((kind) => `NEVER HAPPENED: ${kind}`),
+    ...failed.map(describeProductFailure),
+  ].join('\n');
+}
+
+/** What did not hold, and how to see it again. */
+export function describeProductFailure({ seed, violation }: ProductReport): string {
+  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${violation?.message}\n  pnpm sim --subject product --seed ${seed} --trace`;
+}

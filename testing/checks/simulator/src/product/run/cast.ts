@@ -1,0 +1,112 @@
+import type { FaultClients } from '../../faults/fault-context.ts';
+import { TopicKeeper } from '../../kafka/topic-keeper.ts';
+import { readAndCheck, workInGroup } from '../clients/consumers.ts';
+import { produce, produceImitations, produceInTransactions } from '../clients/producers.ts';
+import { Program } from '../clients/program.ts';
+import { registerSchemas } from '../clients/schemas.ts';
+import { Ledger, type Topic } from '../model/ledger.ts';
+import { BackupOperator } from '../operator/backup-operator.ts';
+import { MirrorOperator } from '../operator/mirror-operator.ts';
+import { operateBackup, operateMirror, operateTopics } from '../operator/operator.ts';
+import { chance } from '../setup/product-traits.ts';
+import type { Site } from '../stage/site.ts';
+import type { Stage } from '../stage/stage.ts';
+import { auditTopics, findTrouble, until } from './audit.ts';
+
+/** The clients and operators of a run. */
+export class Cast {
+  readonly ledger: Ledger;
+  readonly #stage: Stage;
+  /** Those that end by themselves. */
+  readonly #ending: Program[] = [];
+  readonly #mirror: { readonly program: Program; readonly operator: MirrorOperator } | undefined;
+  readonly #backup: { readonly program: Program; readonly operator: BackupOperator } | undefined;
+
+  /** Starts them. */
+  constructor(stage: Stage) {
+    const { features } = stage.traits;
+    const [first, second] = stage.sites;
+    this.#stage = stage;
+    this.ledger = new Ledger(stage);
+    if (second !== undefined) {
+      const program = this.#create('mirrors');
+      const operator = new MirrorOperator(program, first, second);
+      this.#mirror = { program, operator };
+      this.#start(program, () => operateMirror(program, operator));
+    }
+    if (features.has('backup')) {
+      const program = this.#create('backups');
+      const operator = new BackupOperator(program);
+      this.#backup = { program, operator };
+      this.#start(program, () => operateBackup(program, operator));
+    }
+    this.#start(this.#create('topics'), (program) => operateTopics(program, this.#mirror?.operator));
+    this.#start(this.#create('producer'), produce);
+    this.#start(this.#create('reader'), readAndCheck);
+    if (features.has('journal imitations')) this.#start(this.#create('imitator'), produceImitations);
+    if (features.has('schemas')) this.#start(this.#create('schemas'), registerSchemas);
+    if (features.has('transactions')) {
+      for (const name of ['tx1', 'tx2']) this.#start(this.#create(name), produceInTransactions);
+    }
+    if (features.has('consumer groups')) this.#create('consumer').start((one) => workInGroup(one, 'consumers'));
+    if (features.has('share groups')) this.#create('worker').start((one) => workInGroup(one, 'workers'));
+  }
+
+  /** Those that have not ended yet. */
+  get busy(): readonly Program[] {
+    return this.#ending.filter(({ doing }) => doing !== undefined);
+  }
+
+  get isIdle(): boolean {
+    return this.#ending.every(({ doing }) => doing === undefined);
+  }
+
+  /** What the faults of a cluster need. */
+  clientsFor(site: Site): FaultClients {
+    const program = this.#create(`mover-${site.name}`);
+    const keeper = new TopicKeeper(program.protocol(site), () => this.#stage.isHealed);
+    return {
+      machines: [...this.#stage.clients.values()],
+      createTopic: () => {
+        throw new Error('only the operator creates topics, so that the model knows them');
+      },
+      change: (how) => void program.start(() => how(keeper)),
+    };
+  }
+
+  /** The steps after the faults. Each starts a program, which has to end before the next step. */
+  *audits(isUndisturbed: (topic: Topic) => boolean): Generator<void> {
+    const { sites } = this.#stage;
+    yield this.#start(this.#create('auditor'), async (program) => {
+      for (const site of sites) await until(program, () => findTrouble(site));
+      await auditTopics(program, isUndisturbed);
+    });
+    const [mirror, backup] = [this.#mirror, this.#backup];
+    if (mirror?.operator.state === 'running') {
+      yield this.#start(mirror.program, (program) => finishMirror(program, mirror.operator));
+    }
+    if (backup !== undefined) yield this.#start(backup.program, (program) => finishBackup(program, backup.operator));
+  }
+
+  #create(name: string): Program {
+    return new Program(this.#stage, this.ledger, name);
+  }
+
+  #start(program: Program, work: (program: Program) => Promise<void>): void {
+    program.doing = 'starts';
+    if (!this.#ending.includes(program)) this.#ending.push(program);
+    program.start(work);
+  }
+}
+
+async function finishMirror(program: Program, mirror: MirrorOperator): Promise<void> {
+  await mirror.deleteOrphans();
+  while (!(await mirror.status())) await program.sleep(2000);
+}
+
+async function finishBackup(program: Program, backup: BackupOperator): Promise<void> {
+  const { us } = program.ledger.now;
+  while (!(await backup.status(us))) await program.sleep(2000);
+  if (chance(program.random, 20)) await backup.restoreDamaged();
+  else while (!(await backup.verifyAndRestore())) await program.sleep(10_000);
+}

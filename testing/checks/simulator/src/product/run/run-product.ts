@@ -1,0 +1,124 @@
+import { onProgrammingError } from '@streambus/runtime';
+import { overwriteReturnedMemory } from '@streambus/runtime/testing';
+import { WholeReplicas } from '../../cluster/whole-replicas.ts';
+import { Nemesis } from '../../faults/nemesis.ts';
+import { Violation } from '../../invariants/invariant.ts';
+import { faultKinds } from '../../setup/fault-kinds.ts';
+import { emptyFigures } from '../../setup/figures.ts';
+import { createTrace, noTrace } from '../../setup/trace.ts';
+import { World } from '../../world/world.ts';
+import { useCurrentPorts } from '../adapters/current-adapters.ts';
+import { type Counted, countedKinds } from '../setup/kinds.ts';
+import { chance, drawProductTraits, hourMs } from '../setup/product-traits.ts';
+import type { Site } from '../stage/site.ts';
+import { Stage } from '../stage/stage.ts';
+import { StageFaults } from '../stage/stage-faults.ts';
+import { Cast } from './cast.ts';
+
+/** What became of a run. */
+export interface ProductReport {
+  readonly seed: number;
+  /** Runs that went the same way have the same. */
+  readonly digest: number;
+  readonly events: number;
+  readonly counts: Readonly<Partial<Record<Counted, number>>>;
+  readonly violation: { readonly invariant: string; readonly message: string; readonly atMs: number } | undefined;
+}
+
+/** How to run. */
+export interface ProductRunOptions {
+  /** Takes a readable trace, line by line. */
+  readonly print?: ((line: string) => void) | undefined;
+  /** Ends the run early, with a report that means nothing. */
+  readonly isVoid: () => boolean;
+}
+
+/** The time for each step after the faults have ended. */
+const completeWithinUs = 180_000_000;
+
+/** Runs one seed: injects faults, heals, and demands that everything completes. The adapters must have been replaced. */
+export async function runProduct(seed: number, { print, isVoid }: ProductRunOptions): Promise<ProductReport> {
+  overwriteReturnedMemory();
+  const world = new World();
+  const trace = print === undefined ? noTrace : createTrace(world, false, print);
+  const traits = drawProductTraits(seed);
+  trace.line('run', () => JSON.stringify(traits, (_key, value) => (value instanceof Set ? [...value] : value)));
+  const stage = new Stage(world, trace, traits);
+  for (const one of [...traits.features, ...traits.variations]) stage.count(one);
+  useCurrentPorts(stage.currentPorts);
+  const stopListening = onProgrammingError((error) => stage.violated('No Programming Error', String(error.stack)));
+  world.afterEvent = () => {
+    if (isVoid()) throw new Error('the run is void');
+    stage.look();
+  };
+  let violation: ProductReport['violation'];
+  try {
+    await breakAndHeal(stage);
+  } catch (thrown) {
+    const isKnown = thrown instanceof Violation;
+    const message = isKnown ? thrown.message : String(thrown instanceof Error ? thrown.stack : thrown);
+    violation = { invariant: isKnown ? thrown.invariant : 'No Uncaught Error', message, atMs: world.nowUs / 1000 };
+    trace.line('run', `violated: ${message}`);
+  } finally {
+    stopListening();
+  }
+  return { seed, digest: world.digest, events: world.events, counts: stage.counts, violation };
+}
+
+async function breakAndHeal(stage: Stage): Promise<void> {
+  const { world, traits, sites } = stage;
+  const random = stage.random.fork();
+  for (const { cluster } of sites) cluster.boot();
+  const cast = new Cast(stage);
+  const nemeses = sites.map((site) => createNemesis(stage, site, cast));
+  const faults = new StageFaults(stage);
+  await complete(stage, cast, () => cast.ledger.topics.length > 0);
+  for (const nemesis of nemeses) nemesis.start();
+  for (let leftMs = traits.breakMs; leftMs > 0; ) {
+    const stepMs = 1 + random.below(traits.faultEveryMs);
+    await world.run(Math.min(stepMs, leftMs) * 1000);
+    leftMs -= stepMs;
+    if (leftMs > 0) faults.injectAny();
+  }
+  for (const nemesis of nemeses) {
+    nemesis.heal();
+    for (const kind of faultKinds) if (nemesis.counts[kind] > 0) stage.count(kind, nemesis.counts[kind]);
+  }
+  faults.heal();
+  stage.isHealed = true;
+  await complete(stage, cast, () => cast.isIdle);
+  if (traits.stageFaults.has('suspension') && traits.features.has('backup') && chance(random, 70)) {
+    // The backup removes old objects long after it has chosen them.
+    for (let left = 2; left > 0; left--) {
+      faults.suspend(7 * hourMs);
+      await world.run(traits.storeMs * 10_000 + 1_000_000);
+    }
+  }
+  const disturbances = [...countedKinds.faults, 'lose a broker', 'switch backup off and on', 'change backup location', 'stop a mirror', 'pause a mirror'] as const;
+  const isUndisturbed = !traits.features.has('balancing') && disturbances.every((kind) => stage.counts[kind] === undefined);
+  for (const _step of cast.audits(() => isUndisturbed)) await complete(stage, cast, () => cast.isIdle);
+}
+
+async function complete({ world }: Stage, cast: Cast, isDone: () => boolean): Promise<void> {
+  if (await world.runUntil(isDone, world.nowUs + completeWithinUs)) return;
+  const waiting = cast.busy.map(({ process, doing }) => `${process.name}: ${doing}`).join('; ');
+  throw new Violation('Operations Complete', `after ${completeWithinUs / 1_000_000} s without faults: ${waiting}`);
+}
+
+function createNemesis(stage: Stage, site: Site, cast: Cast): Nemesis {
+  const { world, trace, traits, sites } = stage;
+  const { cluster } = site;
+  return new Nemesis({
+    world,
+    cluster,
+    random: stage.random.fork(),
+    trace: { ...trace, line: (_who, text) => trace.line(`nemesis ${site.name}`, text) },
+    kinds: traits.siteFaults,
+    everyMs: traits.faultEveryMs * sites.length,
+    outagePercent: 40,
+    firstVoters: cluster.members.length,
+    figures: emptyFigures(),
+    kafka: cast.clientsFor(site),
+    replicas: new WholeReplicas(() => cluster),
+  });
+}

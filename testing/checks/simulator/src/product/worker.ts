@@ -1,0 +1,40 @@
+import { setImmediate } from 'node:timers/promises';
+import { parentPort, workerData } from 'node:worker_threads';
+import { replacements } from './adapters/current-adapters.ts';
+import { replaceAdapters } from './adapters/replace-adapters.ts';
+import type { ProductWorkerSettings, TracedReport } from './product-swarm.ts';
+
+/** Runs the seeds that it is given, one after the other, and reports on each. */
+const { planted, wantsTrace } = workerData as ProductWorkerSettings;
+// Refusals are part of every run, and their stacks cost time; a replay with a trace has them.
+Error.stackTraceLimit = wantsTrace ? 10 : 0;
+let loaded: string[] = [];
+replaceAdapters((url) => loaded.push(url));
+if (planted !== undefined) {
+  const { plant } = await import('../plant/plant.ts');
+  plant(planted);
+}
+const { runProduct } = await import('./run/run-product.ts');
+const [adapters, { openObjectStore }] = await Promise.all([import('@streambus/runtime/node'), import('streambus/internal')]);
+for (const [name, used] of Object.entries({ ...adapters, openObjectStore })) {
+  // Otherwise a run would use the real network or disk.
+  if (name in replacements && !Object.values(replacements).some((one) => one === used)) {
+    throw new Error(`${name} is not replaced: see replace-adapters.ts`);
+  }
+}
+
+/** A module that is loaded on demand arrives in real time, so a run that loads one is void, and is repeated. */
+async function runRepeatably(seed: number): Promise<TracedReport> {
+  for (;;) {
+    loaded = [];
+    const lines: string[] = [];
+    const print = wantsTrace ? (line: string) => void lines.push(line) : undefined;
+    const report = await runProduct(seed, { print, isVoid: () => loaded.length > 0 });
+    if (loaded.length === 0) return { ...report, lines };
+    for (const url of loaded) await import(url);
+    await setImmediate();
+  }
+}
+
+parentPort?.on('message', async (seed: number) => parentPort?.postMessage(await runRepeatably(seed)));
+parentPort?.postMessage('ready');
