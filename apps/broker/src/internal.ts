@@ -8,8 +8,13 @@ export { manageBrokers } from '@streambus/broker-api';
 export { buildWholeProgram, type CliContext, runProgram } from '@streambus/cli';
 export { Balancer, type Quorum, startControllerTasks } from '@streambus/cluster';
 export { type BrokerServices, loadDelayService, metadataHandler } from '@streambus/handlers';
-export { encodeJournalGroup, journalBlockBytes } from '@streambus/log/testing';
-export { type ListedObject, type ObjectStore, ObjectStoreError, openObjectStore, type WriteCondition } from '@streambus/object-store';
+export {
+  type ListedObject,
+  type ObjectStore,
+  ObjectStoreError,
+  openObjectStore,
+  type WriteCondition,
+} from '@streambus/object-store';
 export { type FakeS3, s3Failure, startFakeS3 } from '@streambus/object-store/testing';
 export { silentLogger } from '@streambus/runtime';
 export { createAuthorizer } from '@streambus/security';

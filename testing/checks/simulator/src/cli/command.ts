@@ -82,7 +82,9 @@ async function swarmOfProduct(values: SwarmArguments): Promise<number> {
     onReport: (report, { runs, failed }) => {
       if (report.violation !== undefined) console.error(describeProductFailure(report));
       if (runs % 100 > 0) return;
-      console.error(`${runs} seeds after ${Math.round((performance.now() - beganMs) / 1000)} s, ${failed.length} failed`);
+      console.error(
+        `${runs} seeds after ${Math.round((performance.now() - beganMs) / 1000)} s, ${failed.length} failed`,
+      );
     },
   });
   console.log(describeProductTally(tally, performance.now() - beganMs));

@@ -15,7 +15,10 @@ if (planted !== undefined) {
   plant(planted);
 }
 const { runProduct } = await import('./run/run-product.ts');
-const [adapters, { openObjectStore }] = await Promise.all([import('@streambus/runtime/node'), import('streambus/internal')]);
+const [adapters, { openObjectStore }] = await Promise.all([
+  import('@streambus/runtime/node'),
+  import('streambus/internal'),
+]);
 for (const [name, used] of Object.entries({ ...adapters, openObjectStore })) {
   // Otherwise a run would use the real network or disk.
   if (name in replacements && !Object.values(replacements).some((one) => one === used)) {

@@ -63,7 +63,12 @@ async function leaveLater(program: Program, topic: Topic, leaving: AbortControll
   leaving.abort();
 }
 
-type Member = (program: Program, topic: Topic, signal: AbortSignal, handle: (record: Received) => void) => Promise<void>;
+type Member = (
+  program: Program,
+  topic: Topic,
+  signal: AbortSignal,
+  handle: (record: Received) => void,
+) => Promise<void>;
 
 const consume: Member = async (program, { site, name, handled }, signal, handle) => {
   // The audit at the end tells whether skipped records were allowed to be deleted.
@@ -77,6 +82,14 @@ const consume: Member = async (program, { site, name, handled }, signal, handle)
 
 const work: Member = async (program, { site, name, handled }, signal, handle) => {
   const options = { brokers: site.bootstrap.split(','), groupId: `workers-${handled.name}`, topics: [name] };
+  try {
+    await program
+      .client(site)
+      .admin.configure({ group: options.groupId }, { 'share.isolation.level': 'read_committed' });
+  } catch (thrown) {
+    program.tolerate(thrown);
+    return;
+  }
   const onError = ({ message }: Error): void => program.note(message);
   const consumer = new ShareConsumer({ ...options, fromBeginning: true, onError }, program.ports);
   const checked = (record: Received): void => {

@@ -40,7 +40,9 @@ export async function produceImitations(program: Program): Promise<void> {
     const victim = program.anyOf(ledger.used.filter(({ site }) => site === topic?.site));
     if (topic === undefined || victim === undefined) continue;
     const imitate = (prefix: string): Buffer => imitateJournalGroup(prefix, topic, victim);
-    await send(program, program.client(topic.site), topic, undefined, imitate).catch((thrown) => program.tolerate(thrown));
+    await send(program, program.client(topic.site), topic, undefined, imitate).catch((thrown) =>
+      program.tolerate(thrown),
+    );
   }
 }
 
@@ -151,13 +153,13 @@ async function send(
   sender: Sender,
   topic: Topic,
   transaction?: Transaction,
-  valueOf?: (prefix: string) => Buffer,
+  makeValue?: (prefix: string) => Buffer,
 ): Promise<void> {
   const { random, stage, ledger } = program;
-  const record = drawRecord(program, topic, transaction, valueOf === undefined);
+  const record = drawRecord(program, topic, transaction, makeValue === undefined);
   const { id, partition, key, timestampMs: timestamp, isDelayed } = record;
   topic.records.set(id, record);
-  const value = id.startsWith('-') ? null : (valueOf?.(`${id} `) ?? `${id} `.padEnd(random.below(200)));
+  const value = id.startsWith('-') ? null : (makeValue?.(`${id} `) ?? `${id} `.padEnd(random.below(200)));
   const headers = isDelayed ? { 'streambus.delay-ms': String(1 + random.below(6000)) } : {};
   const where = `${topic.name}-${partition} in cluster ${topic.site.name}`;
   program.doing = `sends ${id} to ${where}`;
@@ -168,19 +170,28 @@ async function send(
     record.stored ??= ledger.now;
     if (isDelayed || topic.state === 'gone') return;
     if ((record.offset ?? offset) !== offset) {
-      throw new Violation(onlyCommitted, `${id} is acknowledged at ${offset} of ${where}, and was read at ${record.offset}`);
+      throw new Violation(
+        onlyCommitted,
+        `${id} is acknowledged at ${offset} of ${where}, and was read at ${record.offset}`,
+      );
     }
     record.offset = offset;
   } catch (thrown) {
     if (program.tolerate(thrown).outcome === 'rejected' && topic.state !== 'gone') {
-      if (record.stored !== undefined) throw new Violation(onlyCommitted, `${id} is refused, and was read from ${where}`);
+      if (record.stored !== undefined)
+        throw new Violation(onlyCommitted, `${id} is refused, and was read from ${where}`);
       record.isRefused = true;
     }
     throw thrown;
   }
 }
 
-function drawRecord(program: Program, topic: Topic, transaction: Transaction | undefined, isUsual: boolean): SentRecord {
+function drawRecord(
+  program: Program,
+  topic: Topic,
+  transaction: Transaction | undefined,
+  isUsual: boolean,
+): SentRecord {
   const { random, ledger, process } = program;
   const partition = random.below(topic.partitions);
   const common = { partition, timestampMs: process.clock.wallTimeMs(), transaction };

@@ -72,9 +72,16 @@ export class Program {
   protocol(site: Site): KafkaClient {
     const known = this.#protocols.get(site);
     if (known !== undefined) return known;
-    const addresses = site.cluster.members.map(({ id, machine: { host } }) => [site.nodeIdOf(id), { host, port: kafkaPort }] as const);
+    const addresses = site.cluster.members.map(
+      ({ id, machine: { host } }) => [site.nodeIdOf(id), { host, port: kafkaPort }] as const,
+    );
     const traits = { ...configurationOf(0).brokers.clients, requestTimeoutMs };
-    const client = new KafkaClient({ process: this.process, network: this.network, brokers: new Map(addresses), traits });
+    const client = new KafkaClient({
+      process: this.process,
+      network: this.network,
+      brokers: new Map(addresses),
+      traits,
+    });
     this.#protocols.set(site, client);
     return client;
   }

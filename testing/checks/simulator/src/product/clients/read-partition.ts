@@ -38,7 +38,11 @@ export async function readPartition(program: Program, target: PartitionName): Pr
   if (known?.leader === undefined) return `${label} has no leader`;
   const leader = { broker: idForOutside(known.leader), currentLeaderEpoch: known.leaderEpoch };
   const offsets: number[] = [];
-  for (const [time, isolation] of [[latest, uncommitted], [earliest, uncommitted], [latest, committed]] as const) {
+  for (const [time, isolation] of [
+    [latest, uncommitted],
+    [earliest, uncommitted],
+    [latest, committed],
+  ] as const) {
     const offset = await listOffset(program, target, leader, time, isolation);
     if (typeof offset === 'string') return `ListOffsets of ${label}: ${offset}`;
     offsets.push(offset);
@@ -48,11 +52,14 @@ export async function readPartition(program: Program, target: PartitionName): Pr
   if (typeof found === 'string') return `Fetch of ${label}: ${found}`;
   if (topic?.configs.get('remote.storage.enable') === 'true') {
     const localOffset = await listOffset(program, target, leader, earliestLocal, uncommitted);
-    if (typeof localOffset === 'number' && localOffset > startOffset) program.stage.count('partitions read from the store');
+    if (typeof localOffset === 'number' && localOffset > startOffset)
+      program.stage.count('partitions read from the store');
   }
   if (site.metadata?.topics.get(name)?.topicId !== topicId) return `${label} was deleted`;
   program.stage.count('partitions read');
-  program.note(`has read ${label} from ${startOffset} to ${endOffset} of ${highWatermark}: ${found.visible.length} records`);
+  program.note(
+    `has read ${label} from ${startOffset} to ${endOffset} of ${highWatermark}: ${found.visible.length} records`,
+  );
   return { label, site, partition, began, startOffset, endOffset, highWatermark, ...found };
 }
 
@@ -80,7 +87,9 @@ async function listOffset(
 ): Promise<number | string> {
   const client = program.protocol(site);
   const topics = [{ name, partitions: [{ partitionIndex, currentLeaderEpoch, timestamp }] }];
-  const response = await client.attempt(() => client.call(broker, apis.listOffsets, 8, { replicaId: -1, isolationLevel, topics }));
+  const response = await client.attempt(() =>
+    client.call(broker, apis.listOffsets, 8, { replicaId: -1, isolationLevel, topics }),
+  );
   const result = response?.topics[0]?.partitions[0];
   if (result === undefined) return 'no response';
   return result.errorCode === 0 ? result.offset : errorName(result.errorCode);
@@ -123,7 +132,14 @@ async function fetchOnce(
   const client = program.protocol(site);
   const partitionMaxBytes = program.random.below(4) === 0 ? 300 : 1_000_000;
   const topics = [{ topicId, partitions: [{ partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes }] }];
-  const request = { maxWaitMs, minBytes: 1, maxBytes: 1_000_000, isolationLevel: committed, topics, forgottenTopicsData: [] };
+  const request = {
+    maxWaitMs,
+    minBytes: 1,
+    maxBytes: 1_000_000,
+    isolationLevel: committed,
+    topics,
+    forgottenTopicsData: [],
+  };
   const response = await client.attempt(() => client.call(broker, apis.fetch, 13, request));
   return response?.responses[0]?.partitions[0];
 }

@@ -18,7 +18,7 @@ export async function registerSchemas(program: Program): Promise<void> {
     program.note(`registers ${subject}: ${JSON.stringify(response)}`);
     if (response?.id === undefined) continue;
     const { id } = response;
-    if (ledger.schemas.values().some((other) => other.id === id)) {
+    if ([...ledger.schemas.values()].some((other) => other.id === id)) {
       throw new Violation(schemasStay, `${subject} gets the id ${id}, which another schema has`);
     }
     ledger.schemas.set(subject, { id, stored: ledger.now });
@@ -35,7 +35,10 @@ export async function checkSchemas(program: Program, site: Site, isDue: (stored:
       program.note(`looks up ${subject} in cluster ${site.name}: ${JSON.stringify(response)}`);
       if (response?.id === id) break;
       if (response?.status === 200 || response?.status === 404) {
-        throw new Violation(schemasStay, `${subject} had the id ${id}; cluster ${site.name}: ${JSON.stringify(response)}`);
+        throw new Violation(
+          schemasStay,
+          `${subject} had the id ${id}; cluster ${site.name}: ${JSON.stringify(response)}`,
+        );
       }
       await program.sleep(1000);
     }

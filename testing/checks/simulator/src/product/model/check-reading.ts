@@ -115,8 +115,12 @@ export function checkDeletedKeys(ledger: Ledger, topic: Topic, reading: Reading)
     const tombstone = topic.records.get(`-${record.key}`);
     if (tombstone === undefined || seen.has(tombstone) || isTombstone(record)) continue;
     const { offset = -1 } = tombstone;
-    if (promisedSince(tombstone) === undefined || offset < (record.offset ?? 0) || offset >= reading.endOffset) continue;
-    throw new Violation(onlyCommitted, `${reading.label} has ${describe([record])}, whose key was deleted at ${offset}`);
+    if (promisedSince(tombstone) === undefined || offset < (record.offset ?? 0) || offset >= reading.endOffset)
+      continue;
+    throw new Violation(
+      onlyCommitted,
+      `${reading.label} has ${describe([record])}, whose key was deleted at ${offset}`,
+    );
   }
 }
 

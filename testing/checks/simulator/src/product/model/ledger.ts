@@ -117,7 +117,7 @@ export function idOf(key: string, value: string): string {
 export function isSuperseded(topic: Topic, record: SentRecord): boolean {
   if (topic.kind !== 'compacted') return false;
   if (isTombstone(record)) return true;
-  return topic.records.values().some((other) => {
+  return [...topic.records.values()].some((other) => {
     const { key, offset = Number.POSITIVE_INFINITY, isRefused, transaction } = other;
     const mayCount = isRefused !== true && transaction?.state !== 'aborted' && transaction?.state !== 'open';
     return key === record.key && other !== record && mayCount && offset > (record.offset ?? 0);

@@ -32,7 +32,10 @@ export class BackupOperator {
   /** @returns whether it reports that everything is saved that was acknowledged before this time */
   async status(sinceUs = 0): Promise<boolean> {
     const { us } = this.#program.ledger.now;
-    const { exitCode, stdout } = await streambus(this.#program, `backup status --json --bootstrap ${this.#site.bootstrap}`);
+    const { exitCode, stdout } = await streambus(
+      this.#program,
+      `backup status --json --bootstrap ${this.#site.bootstrap}`,
+    );
     if (exitCode !== 0) return false;
     const brokers = JSON.parse(stdout) as readonly { readonly lagMs: number | null }[];
     const lagMs = Math.max(...brokers.map((broker) => broker.lagMs ?? Number.POSITIVE_INFINITY));
@@ -109,10 +112,14 @@ export class BackupOperator {
             : absent(program, spare, topic.name, partition);
         if (reading === undefined || topic.state === 'gone' || topic.kind === 'delaying') continue;
         const lacked = lackedBy(ledger, topic, reading, (record, since) => {
-          const isHole = record.transaction === undefined && (record.offset ?? Number.POSITIVE_INFINITY) < reading.endOffset;
-          return isDue(record, since) || (isHole && reading.visible.some(({ offset }) => offset > (record.offset ?? 0)));
+          const isHole =
+            record.transaction === undefined && (record.offset ?? Number.POSITIVE_INFINITY) < reading.endOffset;
+          return (
+            isDue(record, since) || (isHole && reading.visible.some(({ offset }) => offset > (record.offset ?? 0)))
+          );
         });
-        if (lacked.length > 0) throw new Violation(trueSuccess, `restore succeeded, and ${reading.label} lacks ${describe(lacked)}`);
+        if (lacked.length > 0)
+          throw new Violation(trueSuccess, `restore succeeded, and ${reading.label} lacks ${describe(lacked)}`);
         checkDeletedKeys(ledger, topic, reading);
       }
     }

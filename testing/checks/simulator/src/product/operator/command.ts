@@ -14,7 +14,11 @@ export interface CommandResult {
 export const trueSuccess = 'Success Is True';
 
 /** Runs the `streambus` command in a simulated process. @param line - arguments, separated by spaces */
-export async function streambus(program: Program, line: string, disk: Disk = createMemoryDisk()): Promise<CommandResult> {
+export async function streambus(
+  program: Program,
+  line: string,
+  disk: Disk = createMemoryDisk(),
+): Promise<CommandResult> {
   const printed = { stdout: '', stderr: '' };
   const output = (name: keyof typeof printed): Writable =>
     new Writable({

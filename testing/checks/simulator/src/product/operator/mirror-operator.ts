@@ -82,7 +82,10 @@ export class MirrorOperator {
     let report = '';
     for (let isForced = chance(random, 30); look(); isForced = true) {
       const watch = this.#target.onMetadata(look);
-      const { exitCode, stdout, stderr } = await streambus(program, this.#line('stop', isForced ? '--accept-loss' : ''));
+      const { exitCode, stdout, stderr } = await streambus(
+        program,
+        this.#line('stop', isForced ? '--accept-loss' : ''),
+      );
       watch();
       isComplete = (exitCode === 0 && !isForced) || stdout.includes('all records were copied');
       report += stdout + stderr;
@@ -153,9 +156,15 @@ export class MirrorOperator {
   }
 
   /** A partition that the target cluster lacks is an empty one. */
-  async #readCopy(source: Topic, copy: Copy | undefined, partition: number, isStopped: boolean): Promise<Reading | undefined> {
+  async #readCopy(
+    source: Topic,
+    copy: Copy | undefined,
+    partition: number,
+    isStopped: boolean,
+  ): Promise<Reading | undefined> {
     const program = this.#program;
-    if (copy === undefined || partition >= copy.partitions) return absent(program, this.#target, source.name, partition);
+    if (copy === undefined || partition >= copy.partitions)
+      return absent(program, this.#target, source.name, partition);
     const isWanted = (): boolean => source.state !== 'gone';
     if (isStopped) return await insistOnReading(program, { ...copy, partition }, isWanted);
     for (; isWanted(); await program.sleep(1000)) {
@@ -170,7 +179,16 @@ export class MirrorOperator {
   async #adopt(copy: Copy, report: string): Promise<void> {
     const program = this.#program;
     const { site, name, topicId, source, partitions } = copy;
-    const topic: Topic = { ...source, site, topicId, partitions, records: new Map(), deletableBelow: [], deletedBelow: [], state: 'used' };
+    const topic: Topic = {
+      ...source,
+      site,
+      topicId,
+      partitions,
+      records: new Map(),
+      deletableBelow: [],
+      deletedBelow: [],
+      state: 'used',
+    };
     for (let partition = 0; partition < partitions; partition++) {
       const reading = await insistOnReading(program, { ...copy, partition }, () => source.state !== 'gone');
       if (reading === undefined || source.state === 'gone') return await deleteTopic(program, copy);
@@ -179,7 +197,10 @@ export class MirrorOperator {
       const aborted = reading.hidden.flatMap(({ key, value }) => source.records.get(idOf(key, value)) ?? []);
       const lost = aborted.filter((record) => promisedSince(record) !== undefined);
       if (lost.length > 0 && !(report.includes(name) && report.includes('undecided'))) {
-        throw new Violation(recordsStay, `mirror stop has aborted ${describe(lost)} in ${reading.label}, which are committed`);
+        throw new Violation(
+          recordsStay,
+          `mirror stop has aborted ${describe(lost)} in ${reading.label}, which are committed`,
+        );
       }
     }
     program.ledger.topics.push(topic);

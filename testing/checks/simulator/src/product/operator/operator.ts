@@ -3,7 +3,14 @@ import type { ActionKind } from '../setup/kinds.ts';
 import { chance } from '../setup/product-traits.ts';
 import type { BackupOperator } from './backup-operator.ts';
 import type { MirrorOperator } from './mirror-operator.ts';
-import { addPartition, changeRetention, createTopic, deleteRecords, deleteTopic, topicKindsOf } from './topic-actions.ts';
+import {
+  addPartition,
+  changeRetention,
+  createTopic,
+  deleteRecords,
+  deleteTopic,
+  topicKindsOf,
+} from './topic-actions.ts';
 
 /** The actions that are possible at the moment. */
 type Choices = Partial<Record<ActionKind, false | (() => Promise<unknown>)>>;
@@ -34,7 +41,8 @@ export async function operateTopics(program: Program, mirror: MirrorOperator | u
     const topic = program.anyOf(ledger.used);
     const isAtHome = mirror?.state !== 'stopped' && mirror?.isReversed !== true;
     const creating: Choices = {
-      'create a topic': isAtHome && ledger.topics.length < maxTopics && (() => createTopic(program, program.anyOf(kinds) ?? 'plain')),
+      'create a topic':
+        isAtHome && ledger.topics.length < maxTopics && (() => createTopic(program, program.anyOf(kinds) ?? 'plain')),
       'lose a broker': mayLoseBroker(program) && (async () => loseBroker(program)),
     };
     if (topic === undefined) return creating;
@@ -75,16 +83,20 @@ export async function operateBackup(program: Program, backup: BackupOperator): P
     'backup status': () => backup.status(),
     'switch backup off and on': () => backup.switchOffAndOn(),
     'change backup location': () => backup.changeLocation(),
-    'verify and restore': (counts['verify and restore'] ?? 0) < maxRestores && (() => backup.status().then(() => backup.verifyAndRestore())),
+    'verify and restore':
+      (counts['verify and restore'] ?? 0) < maxRestores &&
+      (() => backup.status().then(() => backup.verifyAndRestore())),
   }));
 }
 
 /** A cluster survives the loss of one broker if each partition has three replicas in sync, and keeps three. */
 function mayLoseBroker({ stage }: Program): boolean {
   const [{ members, cluster, metadata }] = stage.sites;
-  const isReplicated = metadata?.topics.values().every(({ partitions }) => partitions.every(({ isr }) => isr.length >= 3));
+  const isReplicated = [...(metadata?.topics.values() ?? [])].every(({ partitions }) =>
+    partitions.every(({ isr }) => isr.length >= 3),
+  );
   const isWhole = members.length === cluster.members.length && members.every(({ wasReady }) => wasReady);
-  return members.length >= 3 && isWhole && isReplicated === true && !stage.traits.siteFaults.has('reassignment');
+  return members.length >= 3 && isWhole && isReplicated && !stage.traits.siteFaults.has('reassignment');
 }
 
 function loseBroker(program: Program): void {

@@ -37,7 +37,9 @@ export async function createTopic(program: Program, kind: TopicKind, earlier?: T
   const name = earlier?.name ?? `${kind}${ledger.nextNumber()}`;
   const retentionMs = kind === 'compacted' ? -1 : pick(random, [-1, -1, 365 * dayMs, 365 * dayMs, 2 * dayMs]);
   const numPartitions = 1 + random.below(2);
-  const strays = [...(earlier?.strays ?? []), ...(earlier?.records ?? [])].filter(([, { stored }]) => stored === undefined);
+  const strays = [...(earlier?.strays ?? []), ...(earlier?.records ?? [])].filter(
+    ([, { stored }]) => stored === undefined,
+  );
   let hasLostRequest = false;
   while (!site.metadata?.topics.has(name)) {
     const replicationFactor = Math.min(3, site.members.length);
@@ -48,9 +50,14 @@ export async function createTopic(program: Program, kind: TopicKind, earlier?: T
     };
     const configs = Object.entries(settings).map(([key, value]) => ({ name: key, value }));
     const topics = [{ name, numPartitions, replicationFactor, assignments: [], configs }];
-    const error = await ask(program, site, `create ${name} with ${JSON.stringify(settings)}`, async (client, broker) => {
-      return (await client.call(broker, apis.createTopics, 5, { topics, timeoutMs })).topics[0]?.errorCode;
-    });
+    const error = await ask(
+      program,
+      site,
+      `create ${name} with ${JSON.stringify(settings)}`,
+      async (client, broker) => {
+        return (await client.call(broker, apis.createTopics, 5, { topics, timeoutMs })).topics[0]?.errorCode;
+      },
+    );
     hasLostRequest ||= error === undefined;
     if (error !== 'NONE') await program.sleep(500);
   }
@@ -101,10 +108,18 @@ export async function changeRetention(program: Program, topic: Topic): Promise<v
   const retentionMs = pick(program.random, [4000, dayMs, 365 * dayMs]);
   topic.retentionMs = Math.min(topic.retentionMs, retentionMs);
   const configs = [{ name: 'retention.ms', configOperation: 0, value: String(retentionMs) }];
-  const request = { resources: [{ resourceType: topicResource, resourceName: topic.name, configs }], validateOnly: false };
-  const error = await ask(program, topic.site, `set the retention of ${topic.name} to ${retentionMs}`, async (client, broker) => {
-    return (await client.call(broker, apis.incrementalAlterConfigs, 1, request)).responses[0]?.errorCode;
-  });
+  const request = {
+    resources: [{ resourceType: topicResource, resourceName: topic.name, configs }],
+    validateOnly: false,
+  };
+  const error = await ask(
+    program,
+    topic.site,
+    `set the retention of ${topic.name} to ${retentionMs}`,
+    async (client, broker) => {
+      return (await client.call(broker, apis.incrementalAlterConfigs, 1, request)).responses[0]?.errorCode;
+    },
+  );
   topic.hasLostRequest ||= error === undefined;
 }
 

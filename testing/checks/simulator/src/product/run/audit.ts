@@ -3,13 +3,23 @@ import { type GroupKind, topicOfGroup } from '../clients/consumers.ts';
 import type { Program } from '../clients/program.ts';
 import { insistOnReading } from '../clients/read-partition.ts';
 import { checkSchemas } from '../clients/schemas.ts';
-import { checkDeletedKeys, checkMarkers, checkReading, describe, lackedBy, type Reading } from '../model/check-reading.ts';
+import {
+  checkDeletedKeys,
+  checkMarkers,
+  checkReading,
+  describe,
+  lackedBy,
+  type Reading,
+} from '../model/check-reading.ts';
 import { isSuperseded, promisedSince, type Topic } from '../model/ledger.ts';
 import { trueSuccess } from '../operator/command.ts';
 import type { Site } from '../stage/site.ts';
 
 /** Waits for a condition. @param problem - says what is still wrong */
-export async function until(program: Program, problem: () => string | undefined | Promise<string | undefined>): Promise<void> {
+export async function until(
+  program: Program,
+  problem: () => string | undefined | Promise<string | undefined>,
+): Promise<void> {
   for (let found = await problem(); found !== undefined; found = await problem()) {
     program.note(found);
     await program.sleep(1000);
@@ -25,8 +35,10 @@ export function findTrouble({ name, members, cluster, metadata, settings }: Site
     for (const [index, { leader, replicas, isr }] of topic.partitions.entries()) {
       const label = `${topic.name}-${index} in cluster ${name}`;
       if (leader === undefined || isLost(leader)) return `${label} has no leader`;
-      if (replicas.some((id) => isr.includes(id) === isLost(id))) return `of ${replicas}, ${isr} are in sync in ${label}`;
-      if (settings.balanceEnable === true && replicas.some(isLost)) return `${label} keeps a replica on the lost broker`;
+      if (replicas.some((id) => isr.includes(id) === isLost(id)))
+        return `of ${replicas}, ${isr} are in sync in ${label}`;
+      if (settings.balanceEnable === true && replicas.some(isLost))
+        return `${label} keeps a replica on the lost broker`;
     }
   }
   return undefined;
@@ -42,7 +54,10 @@ export async function auditTopics(program: Program, isUndisturbed: (topic: Topic
         return reading && auditPartition(program, topic, reading, isUndisturbed(topic));
       });
     }
-    stage.count('delayed records delivered', [...topic.records.values()].filter((one) => one.isDelayed && one.offset !== undefined).length);
+    stage.count(
+      'delayed records delivered',
+      [...topic.records.values()].filter((one) => one.isDelayed && one.offset !== undefined).length,
+    );
   }
   await checkSchemas(program, stage.sites[0], () => true);
   if (stage.traits.features.has('consumer groups')) await until(program, () => findUnhandled(program, 'consumers'));
@@ -50,14 +65,22 @@ export async function auditTopics(program: Program, isUndisturbed: (topic: Topic
 }
 
 /** @returns what is still to come */
-function auditPartition({ ledger, stage }: Program, topic: Topic, reading: Reading, isUndisturbed: boolean): string | undefined {
+function auditPartition(
+  { ledger, stage }: Program,
+  topic: Topic,
+  reading: Reading,
+  isUndisturbed: boolean,
+): string | undefined {
   const { label, partition, startOffset, visible } = reading;
   checkReading(ledger, topic, reading);
   checkDeletedKeys(ledger, topic, reading);
   if (isUndisturbed) checkMarkers(topic, reading);
   const deletedBelow = topic.deletedBelow[partition] ?? 0;
   if (startOffset < deletedBelow) {
-    throw new Violation(trueSuccess, `records below ${deletedBelow} were deleted, and ${label} begins at ${startOffset}`);
+    throw new Violation(
+      trueSuccess,
+      `records below ${deletedBelow} were deleted, and ${label} begins at ${startOffset}`,
+    );
   }
   const waiting = lackedBy(ledger, topic, reading, () => true);
   if (waiting.length > 0) return `${label} lacks ${describe(waiting)}`;

@@ -94,8 +94,16 @@ async function breakAndHeal(stage: Stage): Promise<void> {
       await world.run(traits.storeMs * 10_000 + 1_000_000);
     }
   }
-  const disturbances = [...countedKinds.faults, 'lose a broker', 'switch backup off and on', 'change backup location', 'stop a mirror', 'pause a mirror'] as const;
-  const isUndisturbed = !traits.features.has('balancing') && disturbances.every((kind) => stage.counts[kind] === undefined);
+  const disturbances = [
+    ...countedKinds.faults,
+    'lose a broker',
+    'switch backup off and on',
+    'change backup location',
+    'stop a mirror',
+    'pause a mirror',
+  ] as const;
+  const isUndisturbed =
+    !traits.features.has('balancing') && disturbances.every((kind) => stage.counts[kind] === undefined);
   for (const _step of cast.audits(() => isUndisturbed)) await complete(stage, cast, () => cast.isIdle);
 }
 

@@ -79,7 +79,8 @@ function drawFeatures(random: SeededRandom): ReadonlySet<Feature> {
   const used = subset(random, features, percent);
   // What needs more brokers costs most, and what meets other features has had most faults.
   if (!chance(random, 15)) used.delete('balancing');
-  for (const feature of ['transactions', 'remote storage', 'mirrors'] as const) if (chance(random, 20)) used.add(feature);
+  for (const feature of ['transactions', 'remote storage', 'mirrors'] as const)
+    if (chance(random, 20)) used.add(feature);
   if (used.has('remote storage')) used.add('backup');
   return used;
 }
@@ -114,7 +115,7 @@ function drawConfig(random: SeededRandom, variations: ReadonlySet<Variation>): P
     backupRetentionMs: pick(random, [hourMs, 7 * dayMs]),
     remoteLogIndexFileCacheTotalSizeBytes: 1_073_741_824,
     balanceCheckIntervalSeconds: 2,
-    balanceAbsenceSeconds: 5,
+    balanceAbsenceSeconds: 10,
     groupInitialRebalanceDelayMs: 0,
     groupConsumerMinHeartbeatIntervalMs: 1000,
     groupConsumerHeartbeatIntervalMs: 1000,
