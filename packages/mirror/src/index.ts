@@ -5,6 +5,7 @@
  */
 export { Mirrors } from './mirrors.ts';
 export type {
+  Group,
   MirrorDependencies,
   MirroredGroups,
   MirrorSample,

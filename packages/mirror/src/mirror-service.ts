@@ -1,7 +1,7 @@
 import type { PeerHandler } from '@streambus/broker-api';
 import { manageMirrors } from '@streambus/broker-api';
 import type { MetadataDelta, MetadataState, Topic } from '@streambus/metadata';
-import type { Timer } from '@streambus/runtime';
+import { reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import { CatchUpLimit } from './copying/catch-up-limit.ts';
 import { isSameWork, type MirrorDefinition, mirrorsIn } from './definition/mirror-definition.ts';
 import type { MirrorDependencies, MirrorSample } from './ports/dependencies.ts';
@@ -129,6 +129,7 @@ export class MirrorService {
       this.#mirrors.set(name, mirror);
       return mirror;
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       logger.error({ err: thrown, mirror: name }, 'the mirror has invalid settings');
       return undefined;
     }

@@ -24,8 +24,8 @@ export class Mirrors {
   }
 
   /** Answers a request of a client that has the rights for it. */
-  async answer(request: MirrorRequest): Promise<MirrorResponse> {
-    return (await this.#load()).requests.answer(request);
+  async answer(request: MirrorRequest, version = 1): Promise<MirrorResponse> {
+    return (await this.#load()).requests.answer(request, version);
   }
 
   /** Handles the requests of other brokers. */

@@ -1,4 +1,4 @@
-/** Actions of {@link manageMirrors}, by their number. Brokers send those from `report` to `return`, and `follow`, to each other. */
+/** Actions of {@link manageMirrors}, by their number. Brokers send those from `report` to `return`, and from `follow` on, to each other. */
 export const mirrorActions = [
   'list',
   'create',
@@ -12,6 +12,8 @@ export const mirrorActions = [
   'return',
   'alter',
   'follow',
+  'refresh',
+  'advance',
 ] as const;
 
 /** One of {@link mirrorActions}. */
@@ -21,7 +23,7 @@ export type MirrorAction = (typeof mirrorActions)[number];
 export const manageMirrors = {
   key: 1027,
   name: 'ManageMirrors',
-  versions: '0',
+  versions: '0-1',
   flexible: 'none',
   request: {
     /** The index in {@link mirrorActions}. */
@@ -36,6 +38,8 @@ export const manageMirrors = {
     },
     /** The topics to stop; none for the whole mirror. */
     topics: { type: 'array', versions: '0+', items: 'string' },
+    /** Stops although something is missing, or the source cluster cannot be reached. */
+    acceptLoss: { type: 'boolean', versions: '1+', default: false },
   },
   response: {
     errorCode: { type: 'int16', versions: '0+' },
@@ -62,13 +66,35 @@ export const manageMirrors = {
             state: { type: 'string', versions: '0+' },
             /** The end of the copy; -1 if unknown, like the fields below. */
             endOffset: { type: 'int64', versions: '0+' },
-            /** The end of the records in the other cluster that are committed. */
+            /** The high watermark in the source cluster. */
             sourceEndOffset: { type: 'int64', versions: '0+' },
             /** The time since the copy was complete, in milliseconds. */
             lagMs: { type: 'int64', versions: '0+' },
             problem: { type: 'string', versions: '0+' },
           },
         },
+        /** What the source cluster has and this one does not, or may not. Null unless the action compares them: `list` and `stop` do. */
+        missing: {
+          type: 'array',
+          versions: '1+',
+          nullable: '1+',
+          default: null,
+          items: {
+            /** `source`, `paused`, `topic`, `settings`, `partition`, `records`, `groups`, `delayed`, `schedule` or `acls`. */
+            kind: { type: 'string', versions: '1+' },
+            /** Empty if it concerns no single topic. */
+            topic: { type: 'string', versions: '1+' },
+            /** -1 if it concerns no single partition. */
+            partition: { type: 'int32', versions: '1+' },
+            /** The number of offsets, for the kind `records`; otherwise 0. */
+            offsets: { type: 'int64', versions: '1+' },
+            message: { type: 'string', versions: '1+' },
+          },
+        },
+        /** Whether a `stop` has made all its topics writable. */
+        isStopped: { type: 'boolean', versions: '1+', default: false },
+        /** Whether a `stop` has returned while the backlog was shrinking, and should be repeated. */
+        isCatchingUp: { type: 'boolean', versions: '1+', default: false },
       },
     },
   },

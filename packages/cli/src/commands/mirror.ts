@@ -1,11 +1,11 @@
 import { type MirrorAction, manageMirrors, mirrorActions, writeMirrorSettings } from '@streambus/broker-api';
-import type { RequestInputOf, ResponseOf } from '@streambus/kafka';
+import { apis, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
-import { createBrokerCalls } from '../client/protocol-call.ts';
+import { type CallBroker, createBrokerCalls } from '../client/protocol-call.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { readCommandConfig } from '../security/command-config.ts';
@@ -19,7 +19,13 @@ Examples:
   streambus mirror create old --from kafka-1:9092 --topics '*' --groups '*'
   streambus mirror status
   streambus mirror stop old --topics orders
-  streambus mirror stop old`;
+  streambus mirror stop old
+  streambus mirror stop old --accept-loss`;
+
+/** A stop needs many round trips to both clusters, and waits for timeouts if the source is gone. */
+const requestTimeoutMs = 300_000;
+const shownMissing = 30;
+const notCompared = 'the broker has an earlier version that does not compare the clusters';
 
 interface SourceOptions extends CommonOptions {
   readonly from?: string;
@@ -35,6 +41,7 @@ interface CreateOptions extends SourceOptions {
 
 interface StopOptions extends CommonOptions {
   readonly topics?: string;
+  readonly acceptLoss?: boolean;
 }
 
 type Mirror = ResponseOf<typeof manageMirrors>['mirrors'][number];
@@ -157,12 +164,16 @@ async function readSource(context: CliContext, path: string): Promise<readonly (
 }
 
 function defineStatus(command: Command, context: CliContext): void {
-  command.description('show how far mirrors are').argument('[NAME]', 'name of the mirror; default: all');
+  command
+    .description('compare mirrors with their source; exits with 1 if something is missing')
+    .argument('[NAME]', 'name of the mirror; default: all');
   addCommonOptions(command);
   command.action(async (name: string | undefined, options: CommonOptions) => {
     const mirrors = await call(options, context, 'list', 'cannot list mirrors', nothingBut(name ?? ''));
     const text = mirrors.length === 0 ? 'there are no mirrors\n' : mirrors.map(describe).join('\n');
     printResult(context, options, mirrors, text);
+    const incomplete = mirrors.filter(({ missing }) => missing?.length !== 0).map((mirror) => mirror.name);
+    if (incomplete.length > 0) throw new CliError('CLI_FAILED', `not everything is copied by ${incomplete.join(', ')}`);
   });
 }
 
@@ -184,19 +195,39 @@ function defineAction(
 
 function defineStop(command: Command, context: CliContext): void {
   command
-    .description('end the copy, so that the topics can be written here, and show what was not copied')
+    .description('end the copy when nothing is missing, so that the topics can be written here')
     .argument('<NAME>', 'name of the mirror')
-    .option('--topics <PATTERN,…>', 'only these topics (default: all, and the mirror itself)');
+    .option('--topics <PATTERN,…>', 'only these topics (default: all, and the mirror itself)')
+    .option('--accept-loss', 'stop although something is missing, or the source cluster cannot be reached');
   addCommonOptions(command);
   command.action(async (name: string, options: StopOptions) => {
     const topics = options.topics?.split(',').map((topic) => topic.trim()) ?? [];
-    const request = { ...nothingBut(name), topics };
-    const [mirror] = await call(options, context, 'stop', `cannot stop the mirror ${name}`, request);
-    if (mirror === undefined) throw new CliError('CLI_FAILED', 'the broker answers without the mirror');
+    const { acceptLoss = false } = options;
+    const mirror = await stop(options, context, { ...nothingBut(name), topics, acceptLoss });
     printResult(context, options, mirror, describeEnd(mirror));
-    if (mirror.partitions.some(({ state }) => state !== 'stopped'))
-      throw new CliError('CLI_FAILED', `some partitions have no leader; repeat the command when they have one`);
+    if (isStopped(mirror)) return;
+    const advice =
+      acceptLoss || mirror.missing?.length === 0
+        ? 'some partitions have no leader; repeat the command when they have one'
+        : `${name} is not stopped; repeat the command when nothing is missing, or add --accept-loss`;
+    throw new CliError('CLI_FAILED', advice);
   });
+}
+
+/** Repeats the request while the mirror catches up. It keeps running meanwhile, so the command can be interrupted. */
+async function stop(options: CommonOptions, context: CliContext, request: Request): Promise<Mirror> {
+  for (;;) {
+    const [mirror] = await call(options, context, 'stop', `cannot stop the mirror ${request.name}`, request);
+    if (mirror === undefined) throw new CliError('CLI_FAILED', 'the broker responds without the mirror');
+    if (!mirror.isCatchingUp) return mirror;
+    const offsets = (mirror.missing ?? []).reduce((sum, one) => sum + one.offsets, 0);
+    context.stderr.write(`waiting for ${offsets} offsets to be copied\n`);
+  }
+}
+
+/** A broker of an earlier version reports only the partitions. */
+function isStopped(mirror: Mirror): boolean {
+  return mirror.missing === null ? mirror.partitions.every(({ state }) => state === 'stopped') : mirror.isStopped;
 }
 
 function nothingBut(name: string): Request {
@@ -210,12 +241,22 @@ async function call(
   what: string,
   request: Request,
 ): Promise<readonly Mirror[]> {
-  const callBroker = createBrokerCalls(await readConnection(options, context), what);
-  const answer = await callBroker(manageMirrors, { ...request, action: mirrorActions.indexOf(action) }, 0);
-  return answer.mirrors;
+  const connection = { ...(await readConnection(options, context)), requestTimeout: requestTimeoutMs };
+  const callBroker = createBrokerCalls(connection, what);
+  const version = action === 'list' || action === 'stop' ? await versionOf(callBroker) : 0;
+  if (action === 'stop' && version === 0 && request.acceptLoss !== true)
+    throw new CliError('CLI_FAILED', `${what}: ${notCompared}; upgrade it, or add --accept-loss`);
+  const sent = { ...request, action: mirrorActions.indexOf(action), acceptLoss: version > 0 && !!request.acceptLoss };
+  return (await callBroker(manageMirrors, sent, version)).mirrors;
 }
 
-function describe({ name, from, state, problem, partitions }: Mirror): string {
+/** Version 1 compares the clusters. */
+async function versionOf(callBroker: CallBroker): Promise<number> {
+  const { apiKeys } = await callBroker(apis.apiVersions, {}, 0);
+  return apiKeys.find(({ apiKey }) => apiKey === manageMirrors.key)?.maxVersion === 0 ? 0 : 1;
+}
+
+function describe({ name, from, state, problem, partitions, missing }: Mirror): string {
   const title = `${name}: ${state}, from ${from}${problem === '' ? '' : `\n  ${problem}`}\n`;
   const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].toSorted(([one], [other]) =>
     one < other ? -1 : 1,
@@ -226,7 +267,10 @@ function describe({ name, from, state, problem, partitions }: Mirror): string {
   ]);
   const problems = partitions.filter((partition) => partition.problem !== '').map(describeProblem);
   const table = formatTable(['TOPIC', 'PARTITIONS', 'STATE', 'RECORDS BEHIND', 'SECONDS BEHIND'], rows);
-  return `${title}${rows.length === 0 ? '  no topics yet\n' : table}${problems.join('')}`;
+  const shown = new Set(problems);
+  const others = messagesOf(missing).filter((message) => !shown.has(`  ${message}\n`));
+  const rest = others.length === 0 ? '' : `missing:\n${listMissing(others)}`;
+  return `${title}${rows.length === 0 ? '  no topics yet\n' : table}${problems.join('')}${rest}`;
 }
 
 const states = ['failed', 'unknown', 'paused', 'returning', 'copying', 'complete', 'stopped'];
@@ -248,15 +292,21 @@ function describeProblem({ topic, partition, problem }: Partition): string {
   return `  ${topic}-${partition}: ${problem}\n`;
 }
 
-function describeEnd({ name, problem, partitions }: Mirror): string {
+function messagesOf(missing: Mirror['missing']): readonly string[] {
+  return missing?.map(({ message }) => message) ?? [notCompared];
+}
+
+function listMissing(messages: readonly string[]): string {
+  const others = messages.length - shownMissing;
+  const lines = [...messages.slice(0, shownMissing), ...(others > 0 ? [`${others} more; --json shows all`] : [])];
+  return lines.map((line) => `  - ${line}\n`).join('');
+}
+
+function describeEnd(mirror: Mirror): string {
+  const { name, partitions, missing } = mirror;
   const stopped = partitions.filter(({ state }) => state === 'stopped');
-  const behind = stopped.filter((partition) => partition.lagMs !== 0);
   const done = `stopped ${stopped.length} of ${partitions.length} partitions of mirror ${name}\n`;
-  if (behind.length === 0) return `${done}${stopped.length === 0 ? '' : 'all records were copied\n'}`;
-  const rows = behind.map((partition) => [
-    ...[partition.topic, String(partition.partition), String(missingRecords(partition)), longestLag([partition])],
-  ]);
-  const reason = problem === '' ? '' : ` (${problem})`;
-  const table = formatTable(['TOPIC', 'PARTITION', 'RECORDS KNOWN TO BE MISSING', 'SECONDS SINCE COMPLETE'], rows);
-  return `${done}not copied to the end${reason}:\n${table}`;
+  const messages = messagesOf(missing);
+  if (messages.length > 0) return `${done}not copied to the end:\n${listMissing(messages)}`;
+  return isStopped(mirror) && stopped.length > 0 ? `${done}all records were copied\n` : done;
 }

@@ -227,9 +227,11 @@ const ofServices = [
       : [change({ action, schedule, ...(isNew && { topic }) }, response)];
   }),
 
-  audit(manageMirrors, 'manage mirror', ({ action: code, name: mirror, topics }, response) => {
+  audit(manageMirrors, 'manage mirror', ({ action: code, name: mirror, topics, acceptLoss }, response) => {
     const action = mirrorActions[code];
-    return action === 'list' || action === 'report' ? [] : [change({ action, mirror, topics }, response)];
+    if (action === 'list' || action === 'report') return [];
+    const stop = action === 'stop' && { acceptLoss, isStopped: response?.mirrors?.[0]?.isStopped === true };
+    return [change({ action, mirror, topics, ...stop }, response)];
   }),
 ];
 

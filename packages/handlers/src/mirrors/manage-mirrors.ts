@@ -32,7 +32,7 @@ export function manageMirrorsHandler({
       }
       if (!authorizer.allows(context, rights[action], 'cluster', clusterResource))
         return { errorCode: errorCode('CLUSTER_AUTHORIZATION_FAILED'), mirrors: [] };
-      return mirrors.answer(request);
+      return mirrors.answer(request, context.apiVersion);
     },
   };
 }

@@ -1,62 +1,135 @@
 import { offsetsTopicName } from '@streambus/kafka';
-import type { MirroredGroups, OffsetToCommit } from '@streambus/mirror';
-import { mapLimited } from '@streambus/runtime';
+import type { Group, MirroredGroups, OffsetToCommit } from '@streambus/mirror';
+import { mapLimited, rethrowProgrammingError } from '@streambus/runtime';
 import type { BrokerServices } from '../services/services.ts';
 
 /** Dependencies of {@link mirroredGroups}. */
-export type MirroredGroupsParts = Pick<
-  BrokerServices,
-  'config' | 'clock' | 'coordinator' | 'logger' | 'offsetsTopic' | 'store'
->;
+export type MirroredGroupsParts = Pick<BrokerServices, 'config' | 'clock' | 'coordinator' | 'offsetsTopic' | 'store'>;
 
 const maxConcurrent = 20;
 
-/** The consumer groups of this cluster, for mirrors. */
+/** The consumer groups and share groups of this cluster, for mirrors. */
 export function mirroredGroups(parts: MirroredGroupsParts): MirroredGroups {
-  const { config, clock, coordinator, logger, offsetsTopic, store } = parts;
-  const coordinates = (groupId: string): boolean =>
-    store.state.topics.has(offsetsTopicName) &&
-    offsetsTopic.leaderOf(coordinator.partitionFor(groupId)) === config.nodeId;
-  /** @returns whether the group has them now; one with members here does not */
-  const commit = async (groupId: string, offsets: readonly OffsetToCommit[]): Promise<boolean> => {
-    const topics = [...Map.groupBy(offsets, ({ topic }) => topic)].map(([name, own]) => ({
-      name,
-      topicId: store.state.topics.get(name)?.topicId,
-      partitions: own.map(({ partition, offset, metadata }) => ({
-        ...{ partitionIndex: partition, offset, metadata, leaderEpoch: -1 },
-      })),
-    }));
-    const { topics: answers } = await coordinator.commitOffsets({
-      ...{ groupId, generationId: -1, memberId: '', groupInstanceId: null, topics },
-    });
-    const refusal = answers.flatMap(({ partitions }) => partitions).find(({ error }) => error !== 'NONE');
-    if (refusal !== undefined) logger.debug({ group: groupId, error: refusal.error }, 'offsets were not mirrored');
-    return refusal === undefined;
-  };
+  const { coordinator, offsetsTopic } = parts;
   return {
     ready: () => offsetsTopic.ensure(),
-    coordinates,
-    committed(groupId, topic, partition) {
-      const wanted = [{ name: topic, partitionIndexes: [partition] }];
-      const { topics } = coordinator.fetchOffsets({ groupId, topics: wanted });
-      return topics[0]?.partitions[0]?.offset ?? -1;
+    coordinates: (groupId) => coordinates(parts, groupId),
+    async committed({ groupId, type }, topic, partition) {
+      if (type === 'share') return startOffsetOf(parts, groupId, topic, partition);
+      const { error, topics } = coordinator.fetchOffsets({
+        groupId,
+        topics: [{ name: topic, partitionIndexes: [partition] }],
+      });
+      return error === 'NONE' ? (topics[0]?.partitions[0]?.offset ?? -1) : undefined;
     },
-    async commit(groupId, offsets) {
-      await commit(groupId, offsets);
-    },
-    async setBack(ends) {
-      const late = new Map<string, OffsetToCommit[]>();
-      for (const { groupId, topic, partitionIndex: partition, offset: before } of coordinator.committedOffsets()) {
-        const offset = ends.get(topic)?.[partition] ?? Number.POSITIVE_INFINITY;
-        if (before <= offset || !coordinates(groupId)) continue;
-        const own = late.get(groupId) ?? [];
-        late.set(groupId, own);
-        own.push({ topic, partition, offset, metadata: '' });
-      }
-      const busy = await mapLimited(clock, [...late], maxConcurrent, async ([groupId, offsets]) =>
-        (await commit(groupId, offsets)) ? [] : [groupId],
-      );
-      return busy.flat();
+    commit: (group, offsets) => commit(parts, group, offsets),
+    async move(topics, newOffset) {
+      const consumerGroups = await moveConsumerGroups(parts, topics, newOffset);
+      return [...consumerGroups, ...(await moveShareGroups(parts, topics, newOffset))];
     },
   };
+}
+
+type NewOffset = Parameters<MirroredGroups['move']>[1];
+
+function coordinates({ store, coordinator, config }: MirroredGroupsParts, groupId: string): boolean {
+  const partitions = store.state.topics.get(offsetsTopicName)?.partitions;
+  return partitions?.[coordinator.partitionFor(groupId)]?.leader === config.nodeId;
+}
+
+/** @returns -1 if the group has not started in the partition; undefined if its state cannot be read */
+async function startOffsetOf(
+  { coordinator, store }: MirroredGroupsParts,
+  groupId: string,
+  topic: string,
+  partition: number,
+): Promise<number | undefined> {
+  const { error, topics } = coordinator.shareGroups.topicsOf(groupId);
+  if (error !== 'NONE') return undefined;
+  const topicId = store.state.topics.get(topic)?.topicId;
+  const started = topics.find((one) => one.topicId === topicId);
+  if (started?.partitions.includes(partition) !== true) return -1;
+  try {
+    return (await coordinator.shareGroups.progressOf(groupId, started.topicId, partition))?.startOffset ?? -1;
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
+    return undefined;
+  }
+}
+
+async function commit(
+  { coordinator, store }: MirroredGroupsParts,
+  { groupId, type }: Group,
+  offsets: readonly OffsetToCommit[],
+): Promise<string | undefined> {
+  if (type === 'share') {
+    const starts = offsets.map(({ topic, partition, offset }) => ({
+      topicName: topic,
+      partitionIndex: partition,
+      startOffset: offset,
+    }));
+    const { error } = await coordinator.shareGroups.alterOffsets(groupId, starts);
+    return error === 'NONE' ? undefined : error;
+  }
+  const topics = [...Map.groupBy(offsets, ({ topic }) => topic)].map(([name, own]) => ({
+    name,
+    topicId: store.state.topics.get(name)?.topicId,
+    partitions: own.map(({ partition, offset, metadata }) => ({
+      partitionIndex: partition,
+      offset,
+      metadata,
+      leaderEpoch: -1,
+    })),
+  }));
+  const request = { groupId, generationId: -1, memberId: '', groupInstanceId: null, topics };
+  const response = await coordinator.commitOffsets(request);
+  return response.topics.flatMap(({ partitions }) => partitions).find(({ error }) => error !== 'NONE')?.error;
+}
+
+async function moveConsumerGroups(
+  parts: MirroredGroupsParts,
+  topics: ReadonlySet<string>,
+  newOffset: NewOffset,
+): Promise<readonly string[]> {
+  const { coordinator, clock } = parts;
+  const moved = new Map<string, OffsetToCommit[]>();
+  for (const { groupId, topic, partitionIndex: partition, offset: before } of coordinator.committedOffsets()) {
+    const offset = topics.has(topic) ? newOffset(topic, partition, before) : before;
+    if (offset === before || !coordinates(parts, groupId)) continue;
+    const stored = coordinator.fetchOffsets({ groupId, topics: [{ name: topic, partitionIndexes: [partition] }] });
+    // Applications keep their own state there, which does not apply to an earlier offset.
+    const metadata = offset > before ? (stored.topics[0]?.partitions[0]?.metadata ?? '') : '';
+    const own = moved.get(groupId) ?? [];
+    moved.set(groupId, own);
+    own.push({ topic, partition, offset, metadata });
+  }
+  const unmoved = await mapLimited(clock, [...moved], maxConcurrent, async ([groupId, offsets]) =>
+    (await commit(parts, { groupId, type: 'consumer' }, offsets)) === undefined ? [] : [groupId],
+  );
+  return unmoved.flat();
+}
+
+async function moveShareGroups(
+  parts: MirroredGroupsParts,
+  topics: ReadonlySet<string>,
+  newOffset: NewOffset,
+): Promise<readonly string[]> {
+  const { coordinator, clock } = parts;
+  const { groups } = coordinator.listGroups({ states: [], types: ['share'] });
+  const unmoved = await mapLimited(clock, groups, maxConcurrent, async ({ groupId }) => {
+    const offsets: OffsetToCommit[] = [];
+    for (const { topicName: topic, partitions } of coordinator.shareGroups.topicsOf(groupId).topics) {
+      if (!topics.has(topic)) continue;
+      const starts = await Promise.all(partitions.map((partition) => startOffsetOf(parts, groupId, topic, partition)));
+      for (const [index, partition] of partitions.entries()) {
+        const before = starts[index];
+        if (before === undefined) return [groupId];
+        const offset = newOffset(topic, partition, before);
+        if (offset !== before) offsets.push({ topic, partition, offset, metadata: '' });
+      }
+    }
+    const error = offsets.length === 0 ? undefined : await commit(parts, { groupId, type: 'share' }, offsets);
+    return error === undefined ? [] : [groupId];
+  });
+  return unmoved.flat();
 }

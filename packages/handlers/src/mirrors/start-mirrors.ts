@@ -7,7 +7,10 @@ import { mirroredGroups } from './mirrored-groups.ts';
 /** Dependencies of {@link startMirrors}. */
 export interface MirrorsParts
   extends Pick<BrokerServices, 'config' | 'clusterId' | 'clock' | 'random' | 'logger' | 'store' | 'peers'>,
-    Pick<BrokerServices, 'coordinator' | 'offsetsTopic' | 'partitions' | 'replicaPositions' | 'topics'> {
+    Pick<
+      BrokerServices,
+      'coordinator' | 'offsetsTopic' | 'partitions' | 'replicaPositions' | 'topics' | 'topicConfigs'
+    > {
   isController(): boolean;
 }
 
@@ -41,6 +44,7 @@ export function startMirrors(parts: MirrorsParts): Mirrors {
         throw thrown;
       }
     },
+    effectiveSetting: (configs, name) => parts.topicConfigs.effective(store.state, configs, [name])[0]?.value,
     highWatermarks: (wanted) => replicaPositions.highWatermarks(wanted),
   };
   return new Mirrors(dependencies);

@@ -45,7 +45,7 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
         },
       },
     };
-    return new PartitionCopy(partition as never, '', { clock, random });
+    return new PartitionCopy(partition as never, '', { clock, random, logger: silentLogger, store: {} as never });
   });
   for (const copy of copies) copier.add(copy);
   return {

@@ -200,7 +200,9 @@ export class Copier {
   async #follow(steps: ReadonlyMap<PartitionCopy, NextStep>): Promise<void> {
     for (const [copy, step] of steps) {
       const { topic, partition } = copy.partition;
-      if (step === 'find ends') copy.limit(await this.#parts.source.ends(topic, partition));
+      if (step !== 'find ends') continue;
+      const ends = await this.#parts.source.ends(topic, partition);
+      if (this.#copies.has(copy)) copy.limit(ends);
     }
     if ([...steps.values()].includes('find leader')) await this.#refresh();
   }
@@ -223,6 +225,6 @@ export class Copier {
 /** Bytes per second that producers add to the partitions that are catching up. */
 function inflowOfBehind(copies: readonly PartitionCopy[]): number {
   let sum = 0;
-  for (const { isComplete, problem, inflow } of copies) if (!isComplete && problem === '') sum += inflow.bytesPerSecond;
+  for (const { isCaughtUp, problem, inflow } of copies) if (!isCaughtUp && problem === '') sum += inflow.bytesPerSecond;
   return sum;
 }

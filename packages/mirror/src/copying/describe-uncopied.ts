@@ -2,19 +2,13 @@ import { isReturning, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import type { DescribedPartition } from '../ports/dependencies.ts';
 
-/** A partition of which nothing is copied at the moment; undefined if this broker does not lead it. */
-export function describeUncopied(
-  topic: Topic,
-  partition: number,
-  open: Partition | undefined,
-): DescribedPartition | undefined {
-  if (open === undefined) return undefined;
-  const state = isReturning(topic.configs) ? 'returning' : 'paused';
+/** A partition of which nothing is copied at the moment. */
+export function describeUncopied(topic: Topic, { partition, logEndOffset }: Partition): DescribedPartition {
   return {
     topic: topic.name,
     partition,
-    state,
-    endOffset: open.logEndOffset,
+    state: isReturning(topic.configs) ? 'returning' : 'paused',
+    endOffset: logEndOffset,
     sourceEndOffset: -1,
     lagMs: -1,
     problem: '',

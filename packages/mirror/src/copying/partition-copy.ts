@@ -1,15 +1,20 @@
 import { protocolError } from '@streambus/client/parts';
-import { errorCodes } from '@streambus/kafka';
+import { batchBaseOffset, batchHeaderBytes, errorCodes } from '@streambus/kafka';
+import { MetadataError } from '@streambus/metadata';
 import { type CopyResult, type Partition, PartitionError } from '@streambus/replication';
-import { type BackoffBounds, backoffMs, type Clock, type Random } from '@streambus/runtime';
+import { type BackoffBounds, backoffMs, type Clock, type Logger, type Random } from '@streambus/runtime';
 import type { FetchedPartition } from '../source/source-cluster.ts';
 import { Inflow } from './inflow.ts';
 import { isOtherBatch, type LastBatch, readLastBatch, receivedEpochs } from './last-batch.ts';
+import { type NotesStore, PartitionNotes } from './partition-notes.ts';
+import { planAppend } from './plan-append.ts';
 
 /** Dependencies of a {@link PartitionCopy}. */
 export interface PartitionCopyParts {
   readonly clock: Clock;
   readonly random: Random;
+  readonly logger: Logger;
+  readonly store: NotesStore;
 }
 
 /** Records that other replicas do not have yet. With more than this, nothing is fetched. */
@@ -37,7 +42,13 @@ export class PartitionCopy {
   #sourceEpoch = -1;
   /** Where the log has to begin, as in the other cluster; -1 if that is done. */
   #trimTo = -1;
+  /** The last stable offset of the source, up to which records can be fetched. */
+  #stableOffset = -1;
   #sourceEndOffset = -1;
+  /** The oldest end offset of the source that the copy has not reached, and when it was requested. */
+  #awaited: { readonly endOffset: number; readonly askedMs: number } | undefined;
+  #isWritingNotes = false;
+  readonly #notes: PartitionNotes;
   #completeMs: number;
   #pendingBytes = 0;
   /** Since when the other cluster has sent none of the records that it says it has. */
@@ -54,6 +65,7 @@ export class PartitionCopy {
     this.leaderEpoch = partition.leaderEpoch;
     this.sourceTopicId = sourceTopicId;
     this.#parts = parts;
+    this.#notes = new PartitionNotes(parts.store, partition);
     this.#completeMs = parts.clock.monotonicMs();
     void this.#open();
   }
@@ -73,14 +85,19 @@ export class PartitionCopy {
     return this.fetchOffset === this.partition.logEndOffset ? this.#sourceEpoch : -1;
   }
 
-  /** The end of the committed records in the other cluster, -1 before the first answer. */
+  /** The high watermark of the source, -1 before the first response. */
   get sourceEndOffset(): number {
     return this.#sourceEndOffset;
   }
 
-  /** When the copy was last complete, in monotonic milliseconds. */
+  /** The copy has all records that the source had at this time, in monotonic milliseconds. */
   get completeMs(): number {
     return this.#completeMs;
+  }
+
+  /** Whether nothing can be fetched at the moment. An open transaction in the source may still hold records back. */
+  get isCaughtUp(): boolean {
+    return this.#stableOffset >= 0 && this.partition.logEndOffset >= this.#stableOffset;
   }
 
   get isComplete(): boolean {
@@ -93,7 +110,7 @@ export class PartitionCopy {
   }
 
   isReady(nowMs: number): boolean {
-    return this.#isOpen && this.#pendingBytes < maxPendingBytes && this.#retryAtMs <= nowMs;
+    return this.#isOpen && !this.#isWritingNotes && this.#pendingBytes < maxPendingBytes && this.#retryAtMs <= nowMs;
   }
 
   /**
@@ -116,25 +133,69 @@ export class PartitionCopy {
       this.#failAsOther(divergingEpoch.endOffset);
       return 'fetch';
     }
-    this.#sourceEndOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
-    this.inflow.noteEnd(this.#sourceEndOffset, askedMs);
+    this.#stableOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
+    this.#sourceEndOffset = Math.max(highWatermark, lastStableOffset);
+    this.inflow.noteEnd(this.#stableOffset, askedMs);
     if (records !== null && records.length > 0) {
-      const epochs = receivedEpochs(records);
-      const { copiedBytes } = this;
-      const fromOffset = Math.max(this.#startOffset, this.partition.logEndOffset);
-      if (!this.#heed(this.partition.copies.append(records, highWatermark >= 0 ? highWatermark : undefined)))
-        return 'fetch';
-      this.#lastBatch = undefined;
-      const { logEndOffset } = this.partition;
-      this.inflow.noteCopied(logEndOffset - fromOffset, this.copiedBytes - copiedBytes);
-      this.#sourceEpoch = epochs.findLast(({ endOffset }) => endOffset <= logEndOffset)?.epoch ?? -1;
-    } else if (isFirst && !this.isComplete) {
+      if (!this.#append(records, answer)) return 'fetch';
+    } else if (this.#startOffset > this.partition.logEndOffset && this.#startOffset === this.#stableOffset) {
+      this.#skipTo(this.#startOffset);
+    } else if (isFirst && !this.isCaughtUp) {
       this.#noteSilence(askedMs);
-    } else if (this.isComplete || this.#silentSinceMs === undefined) {
+    } else if (this.isCaughtUp || this.#silentSinceMs === undefined) {
       this.#succeed();
     }
-    if (this.isComplete) this.#completeMs = askedMs;
+    this.#noteProgress(askedMs);
     return 'fetch';
+  }
+
+  /** @returns whether records were accepted */
+  #append(records: Uint8Array, { abortedTransactions, highWatermark }: FetchedPartition): boolean {
+    const { partition, copiedBytes } = this;
+    const fromOffset = Math.max(this.#startOffset, partition.logEndOffset);
+    const followsGap = fromOffset > partition.logEndOffset && records.length >= batchHeaderBytes;
+    if (followsGap && !this.#endTransactionsBefore(Math.min(fromOffset, batchBaseOffset(records)))) return false;
+    const { appendable, missingNotes } = planAppend(records, abortedTransactions, partition, this.#notes);
+    if (missingNotes.length > 0) void this.#writeNotes(() => this.#notes.addTransactions(missingNotes));
+    if (appendable.length === 0) return false;
+    const epochs = receivedEpochs(appendable);
+    if (!this.#heed(partition.copies.append(appendable, highWatermark >= 0 ? highWatermark : undefined))) return false;
+    this.#lastBatch = undefined;
+    const { logEndOffset } = partition;
+    this.inflow.noteCopied(logEndOffset - fromOffset, this.copiedBytes - copiedBytes);
+    this.#sourceEpoch = epochs.findLast(({ endOffset }) => endOffset <= logEndOffset)?.epoch ?? -1;
+    return true;
+  }
+
+  /** The markers of open transactions may be among the offsets that the source has deleted. */
+  #endTransactionsBefore(offset: number): boolean {
+    const isCommitted = (firstOffset: number): boolean => this.#notes.outcomeOf(firstOffset) === 'committed';
+    return this.#heed(this.partition.copies.endTransactions(isCommitted, offset));
+  }
+
+  /** Nothing is fetched until the metadata has the notes. */
+  async #writeNotes(write: () => Promise<void>): Promise<void> {
+    this.#isWritingNotes = true;
+    try {
+      await write();
+    } catch (thrown) {
+      if (!(thrown instanceof MetadataError)) throw thrown;
+      this.fail(`the state of the copy cannot be stored: ${thrown.message}`);
+    } finally {
+      this.#isWritingNotes = false;
+    }
+  }
+
+  /** With overlapping transactions the copy never reaches the current end of the source, only earlier ones. */
+  #noteProgress(askedMs: number): void {
+    if (this.isComplete) {
+      this.#completeMs = askedMs;
+      this.#awaited = undefined;
+      return;
+    }
+    if (this.#awaited !== undefined && this.partition.logEndOffset < this.#awaited.endOffset) return;
+    this.#completeMs = this.#awaited?.askedMs ?? this.#completeMs;
+    this.#awaited = { endOffset: this.#sourceEndOffset, askedMs };
   }
 
   /** The log of the other cluster may be damaged so that its broker does not find the next batch. */
@@ -142,13 +203,13 @@ export class PartitionCopy {
     this.#silentSinceMs ??= askedMs;
     if (askedMs - this.#silentSinceMs < maxSilenceMs) return;
     this.fail(
-      `the other cluster has records up to offset ${this.#sourceEndOffset - 1}, and sends none from offset ${this.fetchOffset} on`,
+      `the other cluster has records up to offset ${this.#stableOffset - 1}, and sends none from offset ${this.fetchOffset} on`,
     );
   }
 
   /** The log of the other cluster has the offsets from `start` to `end`, and not the one to fetch. */
   limit({ start, end }: { readonly start: number; readonly end: number }): void {
-    const { logEndOffset, logStartOffset } = this.partition;
+    const { logEndOffset, earliestOffset } = this.partition;
     // The other cluster may not know the epoch, and may have deleted the last copied batch.
     this.#sourceEpoch = -1;
     if (logEndOffset > end) {
@@ -157,10 +218,28 @@ export class PartitionCopy {
     }
     if (this.#lastBatch !== undefined && this.#lastBatch.offset < start) this.#lastBatch = undefined;
     if (logEndOffset >= start) return;
+    // A new copy begins where the source does. Any other has missed records, which must be noted before it continues.
+    if (logEndOffset > 0 && (this.#notes.gap?.toOffset ?? 0) < start) {
+      void this.#writeNotes(() => this.#noteGap(logEndOffset, start));
+      return;
+    }
     // The batch with the first record may begin before it.
     this.#startOffset = start;
-    if (logStartOffset === logEndOffset) this.#trimTo = start;
-    if (start === end) this.#heed(this.partition.copies.skipTo(start));
+    if (earliestOffset === logEndOffset) this.#trimTo = start;
+  }
+
+  async #noteGap(fromOffset: number, toOffset: number): Promise<void> {
+    await this.#notes.addGap({ fromOffset, toOffset });
+    const { topic, partition } = this.partition;
+    this.#parts.logger.warn(
+      { topic, partition, from: fromOffset, to: toOffset },
+      'the source cluster deleted records before they were mirrored',
+    );
+    this.#startOffset = toOffset;
+  }
+
+  #skipTo(offset: number): void {
+    if (this.#endTransactionsBefore(offset)) this.#heed(this.partition.copies.skipTo(offset));
   }
 
   /** @param endOffset - where the common records end at most; -1 if unknown */

@@ -3,8 +3,8 @@ import { CatchUpLimit } from './catch-up-limit.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { planFetch } from './plan-fetch.ts';
 
-const copies = (count: number, isComplete: boolean) =>
-  Array.from({ length: count }, () => ({ isComplete, inflow: { hasSize: true } }) as PartitionCopy);
+const copies = (count: number, isCaughtUp: boolean) =>
+  Array.from({ length: count }, () => ({ isCaughtUp, inflow: { hasSize: true } }) as PartitionCopy);
 
 const at = (nowMs: number) => ({ nowMs, roundTripMs: 0 });
 

@@ -35,8 +35,8 @@ export function planFetch(
   { nowMs, roundTripMs }: { readonly nowMs: number; readonly roundTripMs: number },
 ): FetchPlan {
   const dueMs = limit.dueMs(nowMs);
-  const behind = dueMs > nowMs ? [] : ready.filter((copy) => !copy.isComplete);
-  const complete = ready.filter((copy) => copy.isComplete);
+  const behind = dueMs > nowMs ? [] : ready.filter((copy) => !copy.isCaughtUp);
+  const complete = ready.filter((copy) => copy.isCaughtUp);
   const planned = [...planCatchUp(behind, limit.requestBytes(roundTripMs)), ...complete.map(unthrottled)];
   const isWaiting = planned.length < ready.length;
   return { planned, waitMs: isWaiting ? Math.min(maxWaitMs, dueMs - nowMs) : maxWaitMs };

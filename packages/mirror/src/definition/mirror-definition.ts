@@ -1,4 +1,11 @@
-import { type ClientSettings, type Login, parseBrokers, readOptions, type TlsOptions } from '@streambus/client/parts';
+import {
+  ClientError,
+  type ClientSettings,
+  type Login,
+  parseBrokers,
+  readOptions,
+  type TlsOptions,
+} from '@streambus/client/parts';
 import type { ConfigValues, MetadataState } from '@streambus/metadata';
 
 /** The settings of a mirror in the metadata. */
@@ -81,9 +88,23 @@ export function definitionProblem(name: string, settings: ConfigValues): string 
     connectionOf(readDefinition(name, settings));
     return undefined;
   } catch (thrown) {
-    if (thrown instanceof Error) return thrown.message;
+    if (thrown instanceof ClientError) return thrown.message;
     throw thrown;
   }
+}
+
+/**
+ * Why a change must come with new credentials; undefined if it need not. Permission to alter a mirror does not include reading its
+ * password, so stored secrets are used only with the address and protection that they were given for.
+ */
+export function secretsProblem(before: ConfigValues, given: ConfigValues): string | undefined {
+  const { from, tls, tlsAuthorities, mechanism, password, tlsKey } = mirrorSettings;
+  const changed = [from, tls, tlsAuthorities, mechanism].find(
+    (key) => given.has(key) && given.get(key) !== (before.get(key) ?? ''),
+  );
+  const kept = [password, tlsKey].find((key) => before.has(key) && !given.has(key));
+  if (changed === undefined || kept === undefined) return undefined;
+  return `the stored ${kept} is not used with another ${changed}; give the credentials again with --from-config`;
 }
 
 /** How to connect to the other cluster. @throws ClientError `CLIENT_INVALID` */

@@ -22,6 +22,14 @@ export function createTopicFilter(patterns: string): (name: string) => boolean {
   return createNameFilter(patterns, '_');
 }
 
+/** The names among patterns that have no `*`. */
+export function literalNames(patterns: string): readonly string[] {
+  return patterns
+    .split(',')
+    .map((part) => part.trim())
+    .filter((part) => part !== '' && !part.includes('*'));
+}
+
 function escaped(text: string): string {
   return text.replace(/[\\^$.|?+()[\]{}]/g, '\\$&');
 }

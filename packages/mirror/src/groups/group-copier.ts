@@ -1,50 +1,96 @@
+import { protocolError } from '@streambus/client/parts';
 import { mapLimited } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
-import { createNameFilter } from '../definition/name-patterns.ts';
-import type { MirrorDependencies } from '../ports/dependencies.ts';
+import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
+import type { MirrorDependencies, OffsetToCommit } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
+import { isGroupDenied, readGroups, type SourceGroup } from '../source/source-groups.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
-import { planOffsets } from './plan-offsets.ts';
 
 const maxConcurrent = 20;
+/** The id of a group can fill a whole string of the protocol. */
+const shownIdLength = 250;
 
-/** Commits the offsets of the other cluster's groups here, for the groups that this broker coordinates. */
+type Dependencies = Pick<MirrorDependencies, 'clock' | 'groups' | 'store' | 'highWatermarks'>;
+
+/** Copies the positions of consumer groups and share groups, for the groups that this broker coordinates. */
 export class GroupCopier {
   readonly #definition: MirrorDefinition;
   readonly #source: SourceCluster;
-  readonly #dependencies: MirrorDependencies;
+  readonly #dependencies: Dependencies;
   readonly #isWanted: (groupId: string) => boolean;
 
-  constructor(definition: MirrorDefinition, source: SourceCluster, dependencies: MirrorDependencies) {
+  constructor(definition: MirrorDefinition, source: SourceCluster, dependencies: Dependencies) {
     this.#definition = definition;
     this.#source = source;
     this.#dependencies = dependencies;
     this.#isWanted = createNameFilter(definition.groups);
   }
 
-  /** Copies the offsets once. @throws ClientError if the other cluster cannot be read */
-  async run(): Promise<void> {
-    const { groups, store, highWatermarks } = this.#dependencies;
-    if (this.#definition.groups === '') return;
+  /**
+   * Copies the positions once.
+   *
+   * @param only - topics; none for all of the mirror
+   * @returns the groups that are not copied, each with the reason
+   * @throws ClientError if the source cluster cannot be read
+   */
+  async run(only: readonly string[] = []): Promise<readonly string[]> {
+    const { clock, groups, store, highWatermarks } = this.#dependencies;
+    if (this.#definition.groups === '') return [];
     await groups.ready();
-    const isOwn = (groupId: string): boolean => this.#isWanted(groupId) && groups.coordinates(groupId);
-    const offsets = await this.#source.committedOffsets(isOwn);
-    const copied = offsets.filter(
-      ({ topic, partition }) =>
-        store.state.topics.get(topic)?.configs.get(topicMarks.name) === this.#definition.name &&
-        store.state.topics.get(topic)?.partitions[partition] !== undefined,
-    );
-    if (copied.length === 0) return;
+    // The groups of a broker that is missing in old metadata would go unnoticed.
+    await this.#source.refresh();
+    const found = await readGroups(this.#source.link, (id) => this.#isWanted(id) && groups.coordinates(id));
+    const selected = new Set(only);
+    const isCopied = ({ topic: name, partition }: OffsetToCommit): boolean => {
+      const topic = store.state.topics.get(name);
+      const isOwn = topic?.configs.get(topicMarks.name) === this.#definition.name;
+      return isOwn && topic?.partitions[partition] !== undefined && (selected.size === 0 || selected.has(name));
+    };
+    const copied = found.map((group) => ({ ...group, offsets: group.offsets.filter(isCopied) }));
     const partitions = new Map(
-      copied.map(({ topic, partition }) => [`${topic}-${partition}`, { name: topic, partition }]),
+      copied
+        .flatMap(({ offsets }) => offsets)
+        .map(({ topic, partition }) => [`${topic}-${partition}`, { name: topic, partition }]),
     );
     const ends = await highWatermarks(partitions.values());
-    const planned = planOffsets(copied, {
-      endOf: (topic, partition) => ends.get(`${topic}-${partition}`),
-      committed: (groupId, topic, partition) => groups.committed(groupId, topic, partition),
+    const problems = await mapLimited(clock, copied, maxConcurrent, async (group) => {
+      const problem = await this.#copy(group, ends);
+      return problem === undefined ? [] : [`${group.groupId.slice(0, shownIdLength)} (${problem})`];
     });
-    await mapLimited(this.#dependencies.clock, [...planned], maxConcurrent, ([groupId, own]) =>
-      groups.commit(groupId, own),
+    return [...problems.flat(), ...(await this.#denied(found))];
+  }
+
+  /**
+   * A group never goes back: it may have continued here already. It never goes beyond the copied records either, because a consumer would
+   * start over from there.
+   */
+  async #copy(group: SourceGroup, ends: ReadonlyMap<string, number>): Promise<string | undefined> {
+    const { groups } = this.#dependencies;
+    let problem = group.errorCode === 0 ? undefined : protocolError('in the source cluster', group.errorCode).message;
+    const present = await Promise.all(
+      group.offsets.map(({ topic, partition }) => groups.committed(group, topic, partition)),
     );
+    const offsets: OffsetToCommit[] = [];
+    for (const [index, { topic, partition, offset, metadata }] of group.offsets.entries()) {
+      const [end, here] = [ends.get(`${topic}-${partition}`), present[index]];
+      if (end === undefined) problem ??= `${topic}-${partition} has no leader here`;
+      else if (here === undefined) problem ??= 'its coordinator here is not available';
+      else if (Math.min(offset, end) > here)
+        offsets.push({ topic, partition, offset: Math.min(offset, end), metadata });
+    }
+    const error = offsets.length === 0 ? undefined : await groups.commit(group, offsets);
+    if (error === undefined) return problem;
+    return error === 'UNKNOWN_MEMBER_ID' || error === 'NON_EMPTY_GROUP' ? 'it has members here' : error;
+  }
+
+  async #denied(found: readonly SourceGroup[]): Promise<readonly string[]> {
+    const absent = literalNames(this.#definition.groups).filter(
+      (name) => this.#dependencies.groups.coordinates(name) && !found.some(({ groupId }) => groupId === name),
+    );
+    const isDenied = await Promise.all(absent.map((name) => isGroupDenied(this.#source.link, name)));
+    return absent
+      .filter((_, index) => isDenied[index])
+      .map((name) => `${name.slice(0, shownIdLength)} (the mirror's user has no Describe permission on it)`);
   }
 }

@@ -1,6 +1,6 @@
 import type { manageMirrors, PeerRpc } from '@streambus/broker-api';
 import type { ResponseOf } from '@streambus/kafka';
-import type { MetadataStore } from '@streambus/metadata';
+import type { ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import type { Clock, Logger, Random } from '@streambus/runtime';
 
@@ -12,22 +12,34 @@ export interface OffsetToCommit {
   readonly metadata: string;
 }
 
-/** The consumer groups of this cluster. */
+/** The position of a share group is the start offset: its first record that is not finished. */
+export type GroupType = 'consumer' | 'share';
+
+/** A group of either cluster. */
+export interface Group {
+  readonly groupId: string;
+  readonly type: GroupType;
+}
+
+/** The groups of this cluster. */
 export interface MirroredGroups {
   /** Prepares the topic with the offsets. Resolves when this broker knows the offsets of the groups that it coordinates. */
   ready(): Promise<void>;
   /** Whether this broker coordinates a group. */
   coordinates(groupId: string): boolean;
-  /** What the group has committed; -1 for nothing. */
-  committed(groupId: string, topic: string, partition: number): number;
-  /** Commits offsets, unless the group has members here. */
-  commit(groupId: string, offsets: readonly OffsetToCommit[]): Promise<void>;
+  /** The position of a group; -1 if it has none, undefined if it cannot be read. */
+  committed(group: Group, topic: string, partition: number): Promise<number | undefined>;
+  /** Sets positions. @returns the error if that is refused, as for a group with members here */
+  commit(group: Group, offsets: readonly OffsetToCommit[]): Promise<string | undefined>;
   /**
-   * Sets the offsets back that are higher than the ends of these partitions, by topic, of all groups that this broker coordinates.
+   * Changes the positions in these topics, of all groups that this broker coordinates.
    *
-   * @returns the groups that have members, so that their offsets stay
+   * @returns the groups whose positions could not be changed, such as those with members
    */
-  setBack(ends: ReadonlyMap<string, readonly number[]>): Promise<readonly string[]>;
+  move(
+    topics: ReadonlySet<string>,
+    newOffset: (topic: string, partition: number, offset: number) => number,
+  ): Promise<readonly string[]>;
 }
 
 /** A topic to create for a mirror. */
@@ -62,6 +74,8 @@ export interface MirrorDependencies {
   throttledRate(): number;
   /** Whether this version has a topic setting, and allows the value. */
   isSetting(name: string, value: string): boolean;
+  /** The value of a setting for a topic with these settings, with the defaults of this cluster. */
+  effectiveSetting(configs: ConfigValues, name: string): string | undefined;
   /** The ends of partitions for consumers, by `topic-partition`. */
   highWatermarks(
     partitions: Iterable<{ readonly name: string; readonly partition: number }>,
@@ -83,6 +97,9 @@ export interface MirrorSample {
 export type DescribedMirror = ResponseOf<typeof manageMirrors>['mirrors'][number];
 /** A partition of a mirror. */
 export type DescribedPartition = DescribedMirror['partitions'][number];
+
+/** Something that the source cluster has and this one does not, or may not. */
+export type Missing = NonNullable<DescribedMirror['missing']>[number];
 
 /** What the brokers say about the partitions of a mirror, each about those that it leads. */
 export interface MirrorReport {

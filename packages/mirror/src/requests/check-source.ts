@@ -33,6 +33,20 @@ export async function withSource<Result>(
   }
 }
 
+/** @param wasWanted - topics that need no check @throws Refusal if the user may not read the settings of the mirror's topics */
+export async function requireSettings(
+  definition: MirrorDefinition,
+  source: SourceCluster,
+  wasWanted: (topic: string) => boolean = () => false,
+): Promise<void> {
+  const isWanted = createTopicFilter(definition.topics);
+  const names = [...source.topics.keys()].filter((name) => isWanted(name) && !wasWanted(name));
+  const { problems } = await source.settingsOf(names, [topicMarks.name]);
+  if (problems.size === 0) return;
+  const reasons = nameSome(Array.from(problems, ([name, problem]) => `${name} (${problem})`));
+  throw new Refusal('INVALID_REQUEST', `topics cannot be copied without their settings: ${reasons}`);
+}
+
 /**
  * Finds topics of this cluster that are to follow the other one.
  *
@@ -47,7 +61,7 @@ export async function requireReturning(
   const { state } = dependencies.store;
   const isWanted = createTopicFilter(definition.topics);
   const present = [...source.topics.keys()].filter((topic) => isWanted(topic) && state.topics.has(topic));
-  const { returning, problems } = await findReturning(source, present, state);
+  const { returning, problems } = await findReturning(source, present, dependencies);
   if (problems.size > 0) {
     const reasons = Array.from(problems, ([name, problem]) => `${name} ${problem}`);
     throw inTheWay(reasons);
@@ -66,18 +80,19 @@ export async function requireReturning(
  * @throws Refusal if they exist in this cluster: they would stay as they are
  */
 export async function requireAbsent(
-  { store }: Dependencies,
+  dependencies: Dependencies,
   before: MirrorDefinition,
   definition: MirrorDefinition,
   source: SourceCluster,
 ): Promise<void> {
+  const { store } = dependencies;
   const wasWanted = createTopicFilter(before.topics);
   const isWanted = createTopicFilter(definition.topics);
   const present = [...source.topics.keys()].filter((name) => {
     const own = store.state.topics.get(name);
     return own !== undefined && own.configs.get(topicMarks.name) !== before.name && isWanted(name) && !wasWanted(name);
   });
-  const { returning, problems } = await findReturning(source, present, store.state);
+  const { returning, problems } = await findReturning(source, present, dependencies);
   const reasons = [
     ...Array.from(problems, ([name, problem]) => `${name} ${problem}`),
     ...returning.map(({ topic }) => `${topic.name} was copied from here (create a mirror of its own for it)`),

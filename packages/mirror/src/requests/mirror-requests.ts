@@ -9,35 +9,32 @@ import {
   mirrorSettings,
   mirrorsIn,
   readDefinition,
+  secretsProblem,
 } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
-import type { DescribedMirror, DescribedPartition, MirrorDependencies } from '../ports/dependencies.ts';
+import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports/dependencies.ts';
 import { returnCommands } from '../returning/begin-return.ts';
-import { requireAbsent, requireReturning, withSource } from './check-source.ts';
-import type { MirrorRequest, MirrorResponse, PartitionReports } from './partition-reports.ts';
+import { nameSome } from '../topics/name-some.ts';
+import { requireAbsent, requireReturning, requireSettings, withSource } from './check-source.ts';
+import { Comparison, type ComparisonDependencies, nameOf } from './comparison.ts';
+import type { MirrorRequest, MirrorResponse } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
 import { stopTopics } from './stop-topics.ts';
 
 /** Not a setting of the mirror: whether existing topics may lose records that the other cluster does not have. */
 const truncateOption = 'truncate';
 
-/** Dependencies of {@link MirrorRequests}. */
-export interface MirrorRequestsDependencies extends MirrorDependencies {
-  readonly reports: PartitionReports;
-  topicsOf(mirror: string): readonly Topic[];
-}
-
 /** Answers requests of clients that have the rights for them. */
 export class MirrorRequests {
-  readonly #dependencies: MirrorRequestsDependencies;
+  readonly #dependencies: ComparisonDependencies;
 
-  constructor(dependencies: MirrorRequestsDependencies) {
+  constructor(dependencies: ComparisonDependencies) {
     this.#dependencies = dependencies;
   }
 
-  async answer(request: MirrorRequest): Promise<MirrorResponse> {
+  async answer(request: MirrorRequest, version: number): Promise<MirrorResponse> {
     try {
-      return { errorCode: errorCode('NONE'), mirrors: [...(await this.#execute(request))] };
+      return { errorCode: errorCode('NONE'), mirrors: [...(await this.#execute(request, version))] };
     } catch (thrown) {
       if (thrown instanceof Refusal) return refused(thrown.error, thrown.message);
       if (thrown instanceof MetadataError) return refused('INVALID_REQUEST', thrown.message);
@@ -45,14 +42,14 @@ export class MirrorRequests {
     }
   }
 
-  async #execute(request: MirrorRequest): Promise<readonly DescribedMirror[]> {
+  async #execute(request: MirrorRequest, version: number): Promise<readonly DescribedMirror[]> {
     const { name } = request;
     switch (mirrorActions[request.action]) {
       case 'list':
         return this.#list(name);
       case 'create':
         await this.#create(name, readMirrorSettings(request.settings));
-        return this.#list(name);
+        return [await this.#describe(this.#find(name))];
       case 'alter':
         await this.#alter(this.#find(name), readMirrorSettings(request.settings));
         return this.#listChanged(name);
@@ -63,7 +60,7 @@ export class MirrorRequests {
         await this.#setState(this.#find(name), 'active');
         return this.#listChanged(name);
       case 'stop':
-        return [await this.#stop(this.#find(name), request.topics)];
+        return [await this.#stop(this.#find(name), request, version)];
       default:
         throw new Refusal('INVALID_REQUEST', `there is no action ${request.action}`);
     }
@@ -78,24 +75,25 @@ export class MirrorRequests {
   async #list(name: string): Promise<readonly DescribedMirror[]> {
     const { store } = this.#dependencies;
     const mirrors = name === '' ? mirrorsIn(store.state) : [this.#find(name)];
-    return Promise.all(mirrors.map((mirror) => this.#describe(mirror)));
+    return Promise.all(mirrors.map((mirror) => this.#status(mirror)));
+  }
+
+  async #status(mirror: MirrorDefinition): Promise<DescribedMirror> {
+    using comparison = new Comparison(this.#dependencies, mirror);
+    const verdict = await comparison.status();
+    return { ...describeMirror(mirror, comparison.topics, verdict), missing: [...verdict.missing] };
   }
 
   /** Answers when the change is in force on every broker: what the other cluster gets after a pause must not be copied. */
   async #listChanged(name: string): Promise<readonly DescribedMirror[]> {
     const { problem } = await this.#dependencies.reports.ask('follow', name);
-    return (await this.#list(name)).map((mirror) => ({ ...mirror, problem: problem || mirror.problem }));
+    const mirror = await this.#describe(this.#find(name));
+    return [{ ...mirror, problem: problem || mirror.problem }];
   }
 
   async #describe(mirror: MirrorDefinition): Promise<DescribedMirror> {
     const { reports, topicsOf } = this.#dependencies;
-    const { problem, partitions } = await reports.ask('report', mirror.name);
-    const known = new Map(partitions.map((partition) => [`${partition.topic}-${partition.partition}`, partition]));
-    const all = topicsOf(mirror.name).flatMap((topic) =>
-      topic.partitions.map((_, index) => known.get(`${topic.name}-${index}`) ?? unknownPartition(topic, index)),
-    );
-    const { name, from, topics, groups, state } = mirror;
-    return { name, from, topics, groups, state, problem, partitions: all };
+    return describeMirror(mirror, topicsOf(mirror.name), await reports.ask('report', mirror.name));
   }
 
   async #create(name: string, given: ReadonlyMap<string, string>): Promise<void> {
@@ -109,9 +107,10 @@ export class MirrorRequests {
     if (store.state.resourceConfigs.mirror.has(name))
       throw new Refusal('INVALID_REQUEST', `there is a mirror ${name} already`);
     const definition = readDefinition(name, settings);
-    const returning = await withSource(this.#dependencies, definition, (source) =>
-      requireReturning(this.#dependencies, definition, source, mayTruncate),
-    );
+    const returning = await withSource(this.#dependencies, definition, async (source) => {
+      await requireSettings(definition, source);
+      return requireReturning(this.#dependencies, definition, source, mayTruncate);
+    });
     const changes = Array.from(settings, ([key, value]) => ({ operation: 'set', key, value }) as const);
     const [refusal, ...others] = await submitEach(this.#dependencies, [
       { kind: 'configureResource', resource: 'mirror', name, changes },
@@ -128,12 +127,13 @@ export class MirrorRequests {
     const { name } = before;
     const settings = new Map([...before.settings, ...given].filter(([, value]) => value !== ''));
     const own = new Map([...settings].filter(([key]) => key !== copiedRulesKey));
-    const problem = definitionProblem(name, own);
+    const problem = definitionProblem(name, own) ?? secretsProblem(before.settings, given);
     if (problem !== undefined) throw new Refusal('INVALID_REQUEST', problem);
     const definition = readDefinition(name, settings);
-    await withSource(this.#dependencies, definition, (source) =>
-      requireAbsent(this.#dependencies, before, definition, source),
-    );
+    await withSource(this.#dependencies, definition, async (source) => {
+      await requireSettings(definition, source, createTopicFilter(before.topics));
+      await requireAbsent(this.#dependencies, before, definition, source);
+    });
     const changes = Array.from(given, ([key, value]) =>
       value === '' ? ({ operation: 'delete', key } as const) : ({ operation: 'set', key, value } as const),
     );
@@ -147,25 +147,44 @@ export class MirrorRequests {
     await this.#dependencies.store.configureResource({ resource: 'mirror', name, changes });
   }
 
-  /** Ends the copy of topics, or of all with the mirror itself. Can be repeated when a partition had no leader. */
-  async #stop(mirror: MirrorDefinition, patterns: readonly string[]): Promise<DescribedMirror> {
+  /** Ends the copy of topics, or of all with the mirror itself. */
+  async #stop(mirror: MirrorDefinition, request: MirrorRequest, version: number): Promise<DescribedMirror> {
     const { store, topicsOf } = this.#dependencies;
-    const isWhole = patterns.length === 0;
-    const isWanted = isWhole ? () => true : createTopicFilter(patterns.join(','));
-    const topics = topicsOf(mirror.name).filter(({ name }) => isWanted(name));
-    if (topics.length === 0 && !isWhole)
-      throw new Refusal('UNKNOWN_TOPIC_OR_PARTITION', `${mirror.name} has no topic ${patterns.join(', ')}`);
-    const { name, from, groups } = mirror;
-    const change = (value: MirrorState) => [{ operation: 'set', key: mirrorSettings.state, value } as const];
-    if (isWhole) await store.configureResource({ resource: 'mirror', name, changes: change('stopping') });
-    const { partitions, problem } = await stopTopics(this.#dependencies, name, topics);
-    const isOver = partitions.every(({ state }) => state === 'stopped');
-    if (isWhole && isOver) await store.configureResource({ resource: 'mirror', name, replace: true, changes: [] });
-    return { name, from, topics: mirror.topics, groups, state: 'stopping', problem, partitions: [...partitions] };
+    const isWanted = request.topics.length === 0 ? () => true : createTopicFilter(request.topics.join(','));
+    const result = await stopTopics(this.#dependencies, mirror, request);
+    const { missing, isStopped, isCatchingUp } = result;
+    // A client of version 0 would take the response for a success.
+    if (version === 0 && missing.length > 0) {
+      const reasons = nameSome(missing.map(({ message }) => message));
+      throw new Refusal('POLICY_VIOLATION', `${reasons}; a newer streambus command can accept the loss`);
+    }
+    const left = topicsOf(mirror.name).filter(({ name }) => isWanted(name));
+    const now = mirrorsIn(store.state).find(({ name }) => name === mirror.name);
+    const described = describeMirror(mirror, left, result);
+    const stopped = result.partitions.filter(({ state }) => state === 'stopped');
+    return {
+      ...described,
+      state: isStopped ? 'stopping' : (now?.state ?? mirror.state),
+      partitions: [...stopped, ...described.partitions],
+      missing: [...missing],
+      isStopped,
+      isCatchingUp,
+    };
   }
 }
 
-export function unknownPartition({ name }: Topic, partition: number): DescribedPartition {
+/** Describes a mirror with all partitions of these topics, also those that no leader has reported. */
+function describeMirror(mirror: MirrorDefinition, own: readonly Topic[], report: MirrorReport): DescribedMirror {
+  const known = new Map(report.partitions.map((partition) => [nameOf(partition), partition]));
+  const partitions = own.flatMap((topic) =>
+    topic.partitions.map((_, index) => known.get(`${topic.name}-${index}`) ?? unknownPartition(topic, index)),
+  );
+  const { name, from, topics, groups, state } = mirror;
+  const uncompared = { missing: null, isStopped: false, isCatchingUp: false };
+  return { name, from, topics, groups, state, problem: report.problem, partitions, ...uncompared };
+}
+
+function unknownPartition({ name }: Topic, partition: number): DescribedPartition {
   const problem = 'its leader does not answer';
   return { topic: name, partition, state: 'unknown', endOffset: -1, sourceEndOffset: -1, lagMs: -1, problem };
 }

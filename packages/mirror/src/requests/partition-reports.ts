@@ -1,11 +1,21 @@
-import { callPeer, type MirrorAction, manageMirrors, mirrorActions } from '@streambus/broker-api';
+import {
+  callPeer,
+  type MirrorAction,
+  manageMirrors,
+  mirrorActions,
+  readMirrorSettings,
+  writeMirrorSettings,
+} from '@streambus/broker-api';
 import { errorCode, type RequestOf, type ResponseInputOf } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
-import { delay } from '@streambus/runtime';
+import type { Partition } from '@streambus/replication';
+import { delay, reportIfProgrammingError } from '@streambus/runtime';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
 import { readDefinition } from '../definition/mirror-definition.ts';
-import type { DescribedMirror, DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
+import type { DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import type { RunningMirror } from '../running/running-mirror.ts';
+import { topicMarks } from '../topics/topic-marks.ts';
+import { finishPartition, isAcknowledged, lossesOf } from './end-partition.ts';
 
 /** A request for mirrors. */
 export type MirrorRequest = RequestOf<typeof manageMirrors>;
@@ -13,12 +23,20 @@ export type MirrorRequest = RequestOf<typeof manageMirrors>;
 export type MirrorResponse = ResponseInputOf<typeof manageMirrors>;
 
 const call = { api: manageMirrors, version: 0 };
-/** Longer than the end of a copy takes. */
-const answerWithinMs = 8000;
+/** For reports from memory. */
+const reportWithinMs = 8000;
+/** For work that needs round trips to the source cluster, the controller or followers. */
+const workWithinMs = 60_000;
+/** These act on the latest metadata: a leader that has not seen the stop would continue to copy. */
+const needLatest: readonly (MirrorAction | undefined)[] = ['follow', 'refresh', 'drain', 'finish'];
+const nothing: MirrorReport = { problem: '', partitions: [] };
+
+/** The offsets of the control batches that a stop has appended: from and to, by `topic-partition`. */
+export type AppendedRanges = ReadonlyMap<string, readonly [number, number]>;
 
 /** Dependencies of {@link PartitionReports}. */
 export interface PartitionReportsDependencies
-  extends Pick<MirrorDependencies, 'nodeId' | 'clock' | 'store' | 'peers' | 'leading'> {
+  extends Pick<MirrorDependencies, 'nodeId' | 'clock' | 'store' | 'peers' | 'leading' | 'groups'> {
   find(mirror: string): RunningMirror | undefined;
   topicsOf(mirror: string): readonly Topic[];
   /** Resolves when this broker works as the newest metadata says. @throws MetadataError */
@@ -37,10 +55,17 @@ export class PartitionReports {
    * Lets every broker do something for a mirror, and returns what they say. A broker that does not answer in time is left out.
    *
    * @param topics - undefined for all
+   * @param appended - for `advance`
    */
-  async ask(action: MirrorAction, name: string, topics: readonly string[] = []): Promise<MirrorReport> {
+  async ask(
+    action: MirrorAction,
+    name: string,
+    topics: readonly string[] = [],
+    appended: AppendedRanges = new Map(),
+  ): Promise<MirrorReport> {
     const { store, nodeId } = this.#dependencies;
-    const request = { action: mirrorActions.indexOf(action), name, settings: [], topics: [...topics] };
+    const settings = writeMirrorSettings(Array.from(appended, ([partition, range]) => [partition, range.join()]));
+    const request = { action: mirrorActions.indexOf(action), name, settings, topics: [...topics], acceptLoss: false };
     const brokers = [...store.state.brokers.values()].filter(({ status }) => status !== 'fenced');
     const answers = await Promise.all(
       brokers.map(({ brokerId }) => (brokerId === nodeId ? this.#report(request) : this.#askOther(brokerId, request))),
@@ -59,12 +84,13 @@ export class PartitionReports {
       request.name,
       store.state.resourceConfigs.mirror.get(request.name) ?? new Map(),
     );
-    const mirror: DescribedMirror = { name, from, topics, groups, state, problem, partitions: [...partitions] };
+    const mirror = { name, from, topics, groups, state, problem, partitions: [...partitions] };
     return { errorCode: errorCode('NONE'), mirrors: [mirror] };
   }
 
   async #askOther(broker: number, request: MirrorRequest): Promise<MirrorReport> {
     const { peers, clock } = this.#dependencies;
+    const answerWithinMs = mirrorActions[request.action] === 'report' ? reportWithinMs : workWithinMs;
     const late = new AbortController();
     const ended = new AbortController();
     delay(clock, answerWithinMs, ended.signal).then(
@@ -73,8 +99,9 @@ export class PartitionReports {
     );
     try {
       const { mirrors } = await callPeer(peers, broker, call, request, late.signal);
-      return mirrors[0] ?? { problem: '', partitions: [] };
-    } catch {
+      return mirrors[0] ?? { problem: `broker ${broker} responds without the mirror`, partitions: [] };
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // Its partitions are missing in the result, and may have other leaders soon.
       return { problem: `broker ${broker} does not answer`, partitions: [] };
     } finally {
@@ -82,50 +109,67 @@ export class PartitionReports {
     }
   }
 
-  async #report({ action, name, topics: names }: MirrorRequest): Promise<MirrorReport> {
+  async #report(request: MirrorRequest): Promise<MirrorReport> {
     const { find, follow, topicsOf, nodeId, leading } = this.#dependencies;
-    if (mirrorActions[action] === 'follow') {
-      await follow();
-      return { problem: '', partitions: [] };
+    const action = mirrorActions[request.action];
+    if (needLatest.includes(action)) await follow();
+    const mirror = find(request.name);
+    if (action === 'follow') return nothing;
+    if (action === 'advance') return this.#advance(request);
+    if (action === 'refresh') {
+      await mirror?.refresh();
+      return nothing;
     }
-    const mirror = find(name);
-    const topics = topicsOf(name).filter((topic) => names.length === 0 || names.includes(topic.name));
+    if (action === 'commit') {
+      const problem = (await mirror?.commit(request.topics)) ?? `broker ${nodeId} does not run the mirror`;
+      return { problem, partitions: [] };
+    }
+    const names = new Set(request.topics);
+    const topics = topicsOf(request.name).filter(({ name }) => names.size === 0 || names.has(name));
+    const problem = (action === 'return' ? await mirror?.setBack(topics) : mirror?.problem) ?? '';
     const led = topics.flatMap((topic) =>
-      topic.partitions.flatMap(({ leader }, index) => (leader === nodeId ? [{ topic, index }] : [])),
+      topic.partitions.flatMap(({ leader }, index) => {
+        const partition = leader === nodeId ? leading(topic.name, index) : undefined;
+        return partition === undefined ? [] : [{ topic, partition }];
+      }),
     );
-    if (mirror === undefined) {
-      const isAsked = mirrorActions[action] === 'report';
-      const paused = led.flatMap(
-        ({ topic, index }) => describeUncopied(topic, index, leading(topic.name, index)) ?? [],
-      );
-      return { problem: '', partitions: isAsked ? paused : [] };
-    }
-    if (mirrorActions[action] === 'commit') {
-      await mirror.commit();
-      return { problem: mirror.problem, partitions: [] };
-    }
-    const problem = mirrorActions[action] === 'return' ? await mirror.setBack(topics) : mirror.problem;
-    const work = workOf(mirror, mirrorActions[action]);
-    const described = await Promise.all(led.map(({ topic, index }) => work(topic, index)));
-    return { problem, partitions: described.filter((partition) => partition !== undefined) };
+    const described = await Promise.all(
+      led.map(async ({ topic, partition }) =>
+        (await this.#work(action, mirror, topic, partition)) ? this.#describe(mirror, topic, partition) : [],
+      ),
+    );
+    return { problem, partitions: described.flat() };
   }
-}
 
-type Described = DescribedPartition | undefined;
+  /** What a request does with each partition. A paused mirror does not run, and can be stopped too. @returns whether it is done */
+  async #work(
+    action: MirrorAction | undefined,
+    mirror: RunningMirror | undefined,
+    topic: Topic,
+    partition: Partition,
+  ): Promise<boolean> {
+    if (action === 'return') return mirror?.hasReturned(topic, partition.partition) ?? false;
+    if (action !== 'drain' && action !== 'finish') return true;
+    if (topic.configs.get(topicMarks.state) !== 'stopping') return false;
+    mirror?.halt(partition);
+    return action === 'drain'
+      ? isAcknowledged(partition, partition.logEndOffset)
+      : finishPartition(this.#dependencies.store, partition);
+  }
 
-/** What a request does with each partition. */
-function workOf(
-  mirror: RunningMirror,
-  action: MirrorAction | undefined,
-): (topic: Topic, index: number) => Described | Promise<Described> {
-  switch (action) {
-    case 'drain':
-      return (topic, index) => mirror.drain(topic, index);
-    case 'finish':
-      return (topic, index) => mirror.finish(topic, index);
-    case 'return':
-      return (topic, index) => (mirror.hasReturned(topic, index) ? mirror.describe(topic, index) : undefined);
-    default:
-      return (topic, index) => mirror.describe(topic, index);
+  #describe(mirror: RunningMirror | undefined, topic: Topic, partition: Partition): DescribedPartition {
+    const described = mirror?.describe(topic, partition) ?? describeUncopied(topic, partition);
+    const problems = [described.problem, ...lossesOf(this.#dependencies.store, partition)];
+    return { ...described, problem: problems.filter((problem) => problem !== '').join('; ') };
+  }
+
+  /** Moves groups that have read all copied records past the control batches of a stop, which would count as lag. */
+  async #advance({ topics, settings }: MirrorRequest): Promise<MirrorReport> {
+    const ranges = readMirrorSettings(settings);
+    await this.#dependencies.groups.move(new Set(topics), (topic, partition, offset) => {
+      const [from = -1, to = -1] = ranges.get(`${topic}-${partition}`)?.split(',').map(Number) ?? [];
+      return offset >= from && offset < to ? to : offset;
+    });
+    return nothing;
   }
 }

@@ -8,65 +8,141 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import { delay } from '@streambus/runtime';
-import type { DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
-import { topicMarks } from '../topics/topic-marks.ts';
-import type { PartitionReports } from './partition-reports.ts';
+import { type MirrorDefinition, type MirrorState, mirrorSettings } from '../definition/mirror-definition.ts';
+import type { DescribedPartition } from '../ports/dependencies.ts';
+import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
+import { Comparison, type ComparisonDependencies, nameOf, type Verdict } from './comparison.ts';
+import { Refusal } from './refusal.ts';
 
-/** Partitions may get another leader meanwhile. */
-const patienceMs = 10_000;
-const pauseMs = 100;
+/** How long each step waits for partitions that get another leader. */
+const leaderTimeoutMs = 10_000;
+/** One request waits this long for a mirror that catches up. The client repeats it. */
+const catchUpTimeoutMs = 10_000;
+/** A mirror that gets no closer for this time, and in {@link minAttempts} comparisons, is not waited for. */
+const stallTimeoutMs = 3000;
+const minAttempts = 3;
+const backoffMs = 100;
 
-/** Dependencies of {@link stopTopics}. */
-interface Dependencies extends Pick<MirrorDependencies, 'clock' | 'store'> {
-  readonly reports: PartitionReports;
+/** What to stop. */
+export interface StopOptions {
+  /** None for the whole mirror. */
+  readonly topics: readonly string[];
+  readonly acceptLoss: boolean;
 }
 
-const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
-  `${topic}-${partition}`;
+/** The result of {@link stopTopics}. */
+export interface StopResult extends Verdict {
+  readonly isStopped: boolean;
+  readonly isCatchingUp: boolean;
+}
+
+type Dependencies = ComparisonDependencies;
+type Partitions = ReadonlyMap<string, DescribedPartition>;
+
+const markStopping = { operation: 'set', key: topicMarks.state, value: 'stopping' } as const;
 
 /**
- * Ends the copy of topics, so that producers can write to them. First the metadata says so, and no new leader continues the copy. The leaders copy
- * the last records, and the metadata keeps where they end. Then the leaders end their partitions, and the groups get their last offsets. Topics
- * with a partition that has no leader stay as they are.
+ * Ends the copy of topics, so that producers can write to them. May be repeated after any step:
+ *
+ * 1. Waits until nothing is missing. The mirror keeps running.
+ * 2. Marks the topics, so that no new leader continues the copy, and lets their leaders halt it.
+ * 3. Compares again. Unless the loss is accepted, anything missing takes step 2 back.
+ * 4. Stores where the copied records end. From here on there is no way back.
+ * 5. The leaders end their partitions, and the marks are removed. Topics with a partition that has no leader stay as they are.
  */
 export async function stopTopics(
   dependencies: Dependencies,
-  mirror: string,
-  topics: readonly Topic[],
-): Promise<MirrorReport> {
-  const { clock, reports } = dependencies;
-  if (topics.length === 0) return { problem: '', partitions: [] };
-  await configure(dependencies, topics, () => [{ operation: 'set', key: topicMarks.state, value: 'stopping' }]);
-  const untilMs = clock.monotonicMs() + patienceMs;
-  const drained = await collect(dependencies, 'drain', mirror, topics, untilMs);
-  const ready = topics.filter((topic) => isWhole(topic, drained));
-  await configure(dependencies, ready, (topic) => {
-    const copied = sharedOffsets(topic, drained);
-    return copied === undefined
-      ? []
-      : [{ operation: 'set', key: topicMarks.copied, value: formatCopiedOffsets(copied) }];
-  });
-  const finished = await collect(dependencies, 'finish', mirror, ready, untilMs);
-  await reports.ask('commit', mirror);
-  const marks = [topicMarks.name, topicMarks.state, topicMarks.topicId];
-  const over = ready.filter((topic) => isWhole(topic, finished));
-  await configure(dependencies, over, () => marks.map((key) => ({ operation: 'delete', key })));
-  const partitions = topics.flatMap(({ name, partitions: all }) =>
-    all.map((_, partition) => {
-      const one = { topic: name, partition };
-      const last = drained.partitions.get(nameOf(one));
-      return last === undefined || !finished.partitions.has(nameOf(one))
-        ? leaderless(one)
-        : { ...last, state: 'stopped' };
-    }),
-  );
-  return { problem: drained.problem || finished.problem, partitions };
+  mirror: MirrorDefinition,
+  { topics: patterns, acceptLoss }: StopOptions,
+): Promise<StopResult> {
+  const { store, topicsOf, logger } = dependencies;
+  const { name } = mirror;
+  const isWhole = patterns.length === 0;
+  using comparison = new Comparison(dependencies, mirror, patterns);
+  await comparison.refresh();
+  if (comparison.topics.length === 0 && !isWhole)
+    throw new Refusal('UNKNOWN_TOPIC_OR_PARTITION', `${name} has no topic ${patterns.join(', ')}`);
+  const refuse = async (verdict: Verdict, isCatchingUp: boolean): Promise<StopResult> => {
+    const halted = comparison.topics.filter(
+      ({ configs }) => configs.get(topicMarks.state) === 'stopping' && !configs.has(topicMarks.copied),
+    );
+    await configure(dependencies, halted, () => [{ operation: 'delete', key: topicMarks.state }]);
+    if (isWhole) await changeState(dependencies, name, 'stopping', 'active');
+    return { ...verdict, isStopped: false, isCatchingUp };
+  };
+
+  const { verdict: before, isCatchingUp } = await catchUp(dependencies, comparison);
+  if (before.missing.length > 0 && !acceptLoss) return refuse(before, isCatchingUp);
+
+  if (isWhole) await changeState(dependencies, name, 'active', 'stopping');
+  await configure(dependencies, comparison.topics, () => [markStopping]);
+  const { topics } = comparison;
+  const drained = await collect(dependencies, 'drain', name, topics);
+  const verdict = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
+  if (verdict.missing.length > 0 && !acceptLoss) return refuse(verdict, false);
+
+  const stopped = await finish(dependencies, name, topics, drained);
+  if (verdict.missing.length > 0) {
+    const missing = verdict.missing.slice(0, 20).map(({ message }) => message);
+    logger.warn({ mirror: name, missing, count: verdict.missing.length }, 'a mirror was stopped with an accepted loss');
+  }
+  const isStopped = comparison.topics.length === 0;
+  if (isWhole && topicsOf(name).length === 0)
+    await store.configureResource({ resource: 'mirror', name, replace: true, changes: [] });
+  const partitions = verdict.partitions.map((one) => (stopped.has(one.topic) ? { ...one, state: 'stopped' } : one));
+  return { ...verdict, partitions, isStopped, isCatchingUp: false };
 }
 
-/** What the leaders have answered, by partition. */
-interface Collected {
-  readonly problem: string;
-  readonly partitions: ReadonlyMap<string, DescribedPartition>;
+/** Compares until nothing is missing, or waiting does not help. */
+async function catchUp(
+  { clock }: Dependencies,
+  comparison: Comparison,
+): Promise<{ readonly verdict: Verdict; readonly isCatchingUp: boolean }> {
+  const startedMs = clock.monotonicMs();
+  let best = { backlog: Number.POSITIVE_INFINITY, atMs: startedMs, attempt: 0 };
+  for (let attempt = 0; ; attempt++) {
+    const verdict = await comparison.final();
+    const nowMs = clock.monotonicMs();
+    const temporary = verdict.missing.filter(({ isTemporary }) => isTemporary);
+    const isHalted = verdict.missing.some(
+      ({ kind, isTemporary }) => kind === 'paused' || (kind === 'source' && !isTemporary),
+    );
+    if (temporary.length === 0 || isHalted) return { verdict, isCatchingUp: false };
+    const backlog = temporary.reduce((sum, { offsets }) => sum + 1 + offsets, 0);
+    if (backlog < best.backlog) best = { backlog, atMs: nowMs, attempt };
+    if (nowMs - best.atMs > stallTimeoutMs && attempt - best.attempt >= minAttempts)
+      return { verdict, isCatchingUp: false };
+    if (nowMs - startedMs > catchUpTimeoutMs && best.attempt > 0)
+      return { verdict, isCatchingUp: temporary.length === verdict.missing.length };
+    await delay(clock, backoffMs * Math.min(attempt + 1, 10));
+  }
+}
+
+/** Steps 4 and 5. @returns the topics that are writable now */
+async function finish(
+  dependencies: Dependencies,
+  mirror: string,
+  topics: readonly Topic[],
+  drained: Partitions,
+): Promise<ReadonlySet<string>> {
+  const ready = topics.filter((topic) => hasAll(topic, drained));
+  await configure(dependencies, ready, (topic) => [
+    markStopping,
+    { operation: 'set', key: topicMarks.copied, value: formatCopiedOffsets(sharedOffsets(topic, drained)) },
+  ]);
+  const finished = await collect(dependencies, 'finish', mirror, ready);
+  const over = ready.filter((topic) => hasAll(topic, finished));
+  const names = over.map(({ name }) => name);
+  const appended = new Map(
+    Array.from(finished, ([key, { endOffset }]) => [
+      key,
+      [drained.get(key)?.endOffset ?? endOffset, endOffset] as const,
+    ]),
+  );
+  if (names.length > 0) await dependencies.reports.ask('advance', mirror, names, appended);
+  const marks = Object.values(topicMarks).filter((key) => key !== topicMarks.copied);
+  await configure(dependencies, over, () => marks.map((key) => ({ operation: 'delete', key })));
+  return new Set(names);
 }
 
 /** Lets the leaders of all partitions do something. Asks again for those that have no leader at the moment. */
@@ -75,41 +151,39 @@ async function collect(
   action: MirrorAction,
   mirror: string,
   topics: readonly Topic[],
-  untilMs: number,
-): Promise<Collected> {
+): Promise<Partitions> {
   const partitions = new Map<string, DescribedPartition>();
-  let problem = '';
+  const untilMs = clock.monotonicMs() + leaderTimeoutMs;
   for (let left = topics; left.length > 0; ) {
-    const report = await reports.ask(
-      action,
-      mirror,
-      left.map(({ name }) => name),
-    );
-    problem ||= report.problem;
-    for (const partition of report.partitions) {
+    const names = left.map(({ name }) => name);
+    for (const partition of (await reports.ask(action, mirror, names)).partitions)
       if (!partitions.has(nameOf(partition))) partitions.set(nameOf(partition), partition);
-    }
-    left = left.filter((topic) => !isWhole(topic, { partitions }));
+    left = left.filter((topic) => !hasAll(topic, partitions));
     if (clock.monotonicMs() > untilMs) break;
-    if (left.length > 0) await delay(clock, pauseMs);
+    if (left.length > 0) await delay(clock, backoffMs);
   }
-  return { problem, partitions };
+  return partitions;
 }
 
-function isWhole({ name, partitions }: Topic, collected: Pick<Collected, 'partitions'>): boolean {
-  return partitions.every((_, partition) => collected.partitions.has(nameOf({ topic: name, partition })));
+function hasAll({ name, partitions }: Topic, collected: Partitions): boolean {
+  return partitions.every((_, partition) => collected.has(nameOf({ topic: name, partition })));
 }
 
 /** Up to where both clusters have the same records. An earlier stop that was interrupted may have ended partitions already. */
-function sharedOffsets({ name, configs, partitions }: Topic, drained: Collected): CopiedOffsets | undefined {
-  const topicId = configs.get(topicMarks.topicId);
-  if (topicId === undefined) return undefined;
-  const ends = partitions.map(
-    (_, partition) => drained.partitions.get(nameOf({ topic: name, partition }))?.endOffset ?? 0,
-  );
+function sharedOffsets({ name, configs, partitions }: Topic, drained: Partitions): CopiedOffsets {
+  const topicId = configs.get(topicMarks.topicId) || unknownTopicId;
+  const ends = partitions.map((_, partition) => drained.get(nameOf({ topic: name, partition }))?.endOffset ?? 0);
   return copiedOffsetsOf(configs) ?? { topicId, ends };
 }
 
+async function changeState({ store }: Dependencies, name: string, from: MirrorState, to: MirrorState): Promise<void> {
+  const settings = store.state.resourceConfigs.mirror.get(name);
+  if (settings === undefined || (settings.get(mirrorSettings.state) ?? 'active') !== from) return;
+  const changes = [{ operation: 'set', key: mirrorSettings.state, value: to } as const];
+  await store.configureResource({ resource: 'mirror', name, changes });
+}
+
+/** @throws Refusal unless the change is applied to all topics that still exist */
 async function configure(
   dependencies: Dependencies,
   topics: readonly Topic[],
@@ -118,11 +192,8 @@ async function configure(
   const commands = topics.map(
     (topic) => ({ kind: 'configureTopic', name: topic.name, changes: changesOf(topic) }) as const,
   );
-  const changing = commands.filter(({ changes }) => changes.length > 0);
-  if (changing.length > 0) await submitEach(dependencies, changing);
-}
-
-function leaderless(one: Pick<DescribedPartition, 'topic' | 'partition'>): DescribedPartition {
-  const problem = 'it has no leader that answers; stop the mirror again when it has one';
-  return { ...one, state: 'unknown', endOffset: -1, sourceEndOffset: -1, lagMs: -1, problem };
+  const refusals = await submitEach(dependencies, commands);
+  const exists = (index: number): boolean => dependencies.store.state.topics.has(commands[index]?.name ?? '');
+  const refusal = refusals.find((one, index) => one !== undefined && exists(index));
+  if (refusal !== undefined) throw new Refusal('INVALID_REQUEST', refusal.message);
 }

@@ -1,5 +1,6 @@
 import { type ConfigureTopicCommand, formatCopiedOffsets } from '@streambus/metadata';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
+import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import type { ReturningTopic } from './find-returning.ts';
 
@@ -17,15 +18,24 @@ export async function describeUncopied(
   { highWatermarks }: Pick<MirrorDependencies, 'highWatermarks'>,
   returning: readonly ReturningTopic[],
 ): Promise<string> {
-  const all = returning.flatMap(({ topic: { name }, ends }) =>
-    ends.map((fromOffset, partition) => ({ name, partition, fromOffset })),
+  const all = returning.flatMap(({ topic: { name, partitions }, ends }) =>
+    ends.slice(0, partitions.length).map((fromOffset, partition) => ({ name, partition, fromOffset })),
   );
   const present = await highWatermarks(all);
+  const unknown = all.map(({ name, partition }) => `${name}-${partition}`).filter((name) => !present.has(name));
   const uncopied = all.flatMap(({ name, partition, fromOffset }): readonly Uncopied[] => {
     const count = (present.get(`${name}-${partition}`) ?? fromOffset) - fromOffset;
     return count > 0 ? [{ name: `${name}-${partition}`, fromOffset, count }] : [];
   });
-  if (uncopied.length === 0) return '';
+  return [
+    ...(uncopied.length === 0 ? [] : [describeOffsets(uncopied)]),
+    ...(unknown.length === 0
+      ? []
+      : [`an unknown number of records in ${nameSome(unknown)}, whose leaders do not respond`]),
+  ].join('; and ');
+}
+
+function describeOffsets(uncopied: readonly Uncopied[]): string {
   const total = uncopied.reduce((sum, { count }) => sum + count, 0);
   const shown = uncopied.slice(0, shownPartitions).map(({ name, fromOffset }) => `${name} from offset ${fromOffset}`);
   const others = uncopied.length - shown.length;

@@ -1,4 +1,5 @@
-import { copiedOffsetsOf, hasRemoteStorage, type MetadataState, type Topic } from '@streambus/metadata';
+import { copiedOffsetsOf, hasRemoteStorage, type Topic } from '@streambus/metadata';
+import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
@@ -22,21 +23,38 @@ export interface PresentTopics {
 export async function findReturning(
   source: SourceCluster,
   names: readonly string[],
-  { topics }: Pick<MetadataState, 'topics'>,
+  { store, highWatermarks }: Pick<MirrorDependencies, 'store' | 'highWatermarks'>,
 ): Promise<PresentTopics> {
-  const settings = await source.settingsOf(names, Object.values(topicMarks));
+  const keys = [topicMarks.name, topicMarks.topicId, topicMarks.copied];
+  const { settings, problems: unreadable } = await source.settingsOf(names, keys);
   const returning: ReturningTopic[] = [];
-  const problems = new Map<string, string>();
-  for (const name of names) {
-    const topic = topics.get(name);
+  const problems = new Map(Array.from(unreadable, ([name, problem]) => [name, `cannot be compared (${problem})`]));
+  for (const [name, { configured: there }] of settings) {
+    const topic = store.state.topics.get(name);
     if (topic === undefined) continue;
-    const there = settings.get(name) ?? new Map<string, string>();
-    const copied = copiedOffsetsOf(there);
-    const problem = problemOf(topic, there);
+    const ends = copiedOffsetsOf(there)?.ends ?? [];
+    const problem = problemOf(topic, there) ?? (await remoteProblemOf(topic, ends, highWatermarks));
     if (problem !== undefined) problems.set(name, problem);
-    else returning.push({ topic, sourceId: source.topics.get(name)?.id ?? '', ends: copied?.ends ?? [] });
+    else returning.push({ topic, sourceId: source.topics.get(name)?.id ?? '', ends });
   }
   return { returning, problems };
+}
+
+/** Records in the remote storage cannot be truncated, so such a topic can follow only if it has nothing to remove. */
+async function remoteProblemOf(
+  { name, configs, partitions }: Topic,
+  ends: readonly number[],
+  highWatermarks: MirrorDependencies['highWatermarks'],
+): Promise<string | undefined> {
+  if (!hasRemoteStorage(configs)) return undefined;
+  const present = await highWatermarks(partitions.map((_, partition) => ({ name, partition })));
+  for (const partition of partitions.keys()) {
+    const [end, shared = 0] = [present.get(`${name}-${partition}`), ends[partition]];
+    if (end === undefined) return `has remote storage, and its partition ${partition} has no leader that responds`;
+    if (end > shared)
+      return `has remote storage, and records that were never copied, in partition ${partition} from offset ${shared} on (save them, and delete the topic here to copy it again)`;
+  }
+  return undefined;
 }
 
 function problemOf({ topicId, configs, partitions }: Topic, there: ReadonlyMap<string, string>): string | undefined {
@@ -48,6 +66,5 @@ function problemOf({ topicId, configs, partitions }: Topic, there: ReadonlyMap<s
   if (copied?.topicId !== topicId) return 'has records of its own (delete it here to copy the other one)';
   if (copied.ends.length < partitions.length)
     return 'has more partitions than were copied (delete it here to copy the other one)';
-  // What was moved out of the logs cannot be cut.
-  return hasRemoteStorage(configs) ? 'keeps old records in a bucket (delete it here to copy the other one)' : undefined;
+  return undefined;
 }

@@ -45,7 +45,7 @@ const withoutReturn: ConfigureTopicCommand['changes'] = [
 ];
 
 /** Who coordinates groups, and since when. */
-function coordinatorsIn({ state }: Pick<MirrorDependencies['store'], 'state'>): string {
+export function coordinatorsIn({ state }: Pick<MirrorDependencies['store'], 'state'>): string {
   return (
     state.topics
       .get(offsetsTopicName)

@@ -79,23 +79,34 @@ export async function copyRules(
   if (settings === undefined) return '';
   const before = settings.get(copiedRulesKey) ?? '';
   const { add, remove, marks } = planRules(there, accessRules, new Set(before.split(',')));
-  const value = marks.join(',');
-  if (value !== before) {
+  // A rule without its mark would never be removed, so the mark stays until the next comparison finds the rule gone.
+  const value = [...marks, ...remove.map((rule) => markOf(accessRuleKey(rule)))].join(',');
+  if (value !== before && dependencies.store.state.resourceConfigs.mirror.has(name)) {
     const changes = [{ operation: 'set', key: copiedRulesKey, value } as const];
     await dependencies.store.configureResource({ resource: 'mirror', name, changes });
   }
-  const all = [
-    ...add.map((rule) => ({ add: [rule], remove: [] })),
-    ...remove.map((rule) => ({ add: [], remove: [rule] })),
-  ];
-  const commands = Array.from({ length: Math.ceil(all.length / rulesPerCommand) }, (_, index) => {
-    const some = all.slice(index * rulesPerCommand, (index + 1) * rulesPerCommand);
-    return {
-      kind: 'changeAccessRules',
-      add: some.flatMap((one) => one.add),
-      remove: some.flatMap((one) => one.remove),
-    } as const;
+  // In this order, a change in several commands never grants more than either cluster does.
+  return (
+    (await changeRules(dependencies, 'add', add.filter(isDenying))) ||
+    (await changeRules(dependencies, 'remove', remove.filter(isAllowing))) ||
+    (await changeRules(dependencies, 'remove', remove.filter(isDenying))) ||
+    (await changeRules(dependencies, 'add', add.filter(isAllowing)))
+  );
+}
+
+const isAllowing = ({ permission }: AccessRule): boolean => permission === 'allow';
+const isDenying = (rule: AccessRule): boolean => !isAllowing(rule);
+
+/** @returns the first refusal; empty if there is none */
+async function changeRules(
+  dependencies: Pick<MirrorDependencies, 'clock' | 'store'>,
+  change: 'add' | 'remove',
+  rules: readonly AccessRule[],
+): Promise<string> {
+  const commands = Array.from({ length: Math.ceil(rules.length / rulesPerCommand) }, (_, index) => {
+    const some = rules.slice(index * rulesPerCommand, (index + 1) * rulesPerCommand);
+    return { kind: 'changeAccessRules', add: [], remove: [], [change]: some } as const;
   });
-  if (commands.length > 0) await submitEach(dependencies, commands);
-  return '';
+  const refusal = (await submitEach(dependencies, commands)).find((one) => one !== undefined);
+  return refusal === undefined ? '' : `ACLs cannot be copied: ${refusal.message}`;
 }

@@ -25,6 +25,7 @@ export class ClusterWork {
   readonly #dependencies: ClusterWorkDependencies;
   readonly #topics: TopicCopier;
   #extrasDueMs = 0;
+  #last: Promise<void> = Promise.resolve();
   #problem = '';
   #rulesProblem = '';
 
@@ -40,8 +41,20 @@ export class ClusterWork {
     return this.#problem || this.#rulesProblem;
   }
 
-  /** Compares both clusters once. @throws ClientError if the other one cannot be read */
-  async run(): Promise<void> {
+  /**
+   * Compares both clusters once, after earlier calls have ended.
+   *
+   * @param isFull - whether settings and ACLs are copied even if they are not due
+   * @throws ClientError if the source cluster cannot be read
+   */
+  run(isFull = false): Promise<void> {
+    const next = (): Promise<void> => this.#run(isFull);
+    this.#last = this.#last.then(next, next);
+    return this.#last;
+  }
+
+  async #run(isFull: boolean): Promise<void> {
+    if (isFull) this.#extrasDueMs = 0;
     if (!this.#dependencies.isController()) {
       this.#problem = '';
       this.#rulesProblem = '';

@@ -1,7 +1,7 @@
 import { ClientError } from '@streambus/client/parts';
-import type { Topic } from '@streambus/metadata';
-import { type Partition, PartitionError } from '@streambus/replication';
-import { delay } from '@streambus/runtime';
+import { MetadataError, type Topic } from '@streambus/metadata';
+import type { Partition } from '@streambus/replication';
+import { delay, reportIfProgrammingError } from '@streambus/runtime';
 import type { CatchUpLimit } from '../copying/catch-up-limit.ts';
 import { Copier } from '../copying/copier.ts';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
@@ -12,17 +12,12 @@ import type { DescribedPartition, MirrorSample } from '../ports/dependencies.ts'
 import { endsOf } from '../returning/return-topics.ts';
 import { openSource } from '../source/open-link.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
+import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { ClusterWork, type ClusterWorkDependencies } from './cluster-work.ts';
 
 /** How often the topics and groups of both clusters are compared. */
 const comparisonMs = 5000;
-/** How long a stop waits for the last records of a cluster that answers. */
-const drainMs = 2000;
-/** A cluster that is silent for longer is not waited for. */
-const silenceMs = 1500;
-const pauseMs = 20;
-const acknowledgedWithinMs = 5000;
 
 /** Dependencies of {@link RunningMirror}. */
 export interface RunningMirrorDependencies extends ClusterWorkDependencies {
@@ -53,7 +48,7 @@ export class RunningMirror {
     void this.#repeat(async () => {
       if (this.#state === 'active') await this.#clusterWork.run();
     });
-    void this.#repeat(() => this.#groups.run());
+    void this.#repeat(async () => void (await this.#groups.run()));
   }
 
   /** What keeps the mirror from working; empty for nothing. */
@@ -86,7 +81,7 @@ export class RunningMirror {
     const wanted = new Set<Partition>();
     let isMissing = false;
     for (const topic of topics) {
-      const isStopping = topic.configs.has(topicMarks.state);
+      const isStopping = topic.configs.has(topicMarks.state) || topic.configs.has(topicMarks.copied);
       for (const [index, { leader }] of topic.partitions.entries()) {
         if (leader !== nodeId) continue;
         const partition = leading(topic.name, index);
@@ -106,7 +101,11 @@ export class RunningMirror {
   /** A topic that is being stopped is copied only by the leader that has begun to: another one may have ended the copy. */
   #add(partition: Partition, topic: Topic, isStopping: boolean): boolean {
     const known = this.#copies.get(partition);
-    if (known?.leaderEpoch === partition.leaderEpoch) return true;
+    if (known?.leaderEpoch === partition.leaderEpoch) {
+      // A stop that found something missing was taken back.
+      if (!isStopping && !this.#copier.has(known)) this.#copier.add(known);
+      return true;
+    }
     if (known !== undefined) this.#copier.delete(known);
     if (isStopping) return false;
     const copy = new PartitionCopy(partition, topic.configs.get(topicMarks.topicId) ?? '', this.#dependencies);
@@ -115,57 +114,37 @@ export class RunningMirror {
     return true;
   }
 
-  describe(topic: Topic, index: number): DescribedPartition | undefined {
-    const partition = this.#dependencies.leading(topic.name, index);
-    if (partition === undefined) return undefined;
+  describe(topic: Topic, partition: Partition): DescribedPartition {
     const copy = this.#copies.get(partition);
-    if (copy === undefined) return describeUncopied(topic, index, partition);
+    if (copy === undefined) return describeUncopied(topic, partition);
     const { problem } = copy;
     const lagMs =
       copy.isComplete && this.#copier.problem === '' ? 0 : this.#dependencies.clock.monotonicMs() - copy.completeMs;
     const state = problem !== '' ? 'failed' : copy.isComplete ? 'complete' : 'copying';
     const { sourceEndOffset } = copy;
-    const where = { topic: topic.name, partition: index, endOffset: partition.logEndOffset };
+    const where = { topic: topic.name, partition: partition.partition, endOffset: partition.logEndOffset };
     return { ...where, state, sourceEndOffset, lagMs: Math.round(lagMs), problem };
   }
 
-  /** Copies the last records of a partition if the other cluster answers, and then no more. */
-  async drain(topic: Topic, index: number): Promise<DescribedPartition | undefined> {
-    const partition = this.#dependencies.leading(topic.name, index);
-    if (partition === undefined) return undefined;
+  /** Copies no more records to a partition whose topic is being stopped. */
+  halt(partition: Partition): void {
     const copy = this.#copies.get(partition);
-    if (copy !== undefined && this.#copier.has(copy)) await this.#drain(copy);
-    const described = this.describe(topic, index);
     if (copy !== undefined) this.#copier.delete(copy);
-    if (described === undefined || !(await isAcknowledged(partition, described.endOffset))) return undefined;
-    return described;
   }
 
-  /** Lets producers of this cluster follow the copied records of a partition. */
-  async finish(topic: Topic, index: number): Promise<DescribedPartition | undefined> {
-    const partition = this.#dependencies.leading(topic.name, index);
-    const result = partition?.copies.finish();
-    if (partition === undefined || result?.kind !== 'copied') return undefined;
-    return (await isAcknowledged(partition, result.endOffset)) ? this.describe(topic, index) : undefined;
+  /** Copies topics, settings and ACLs now, if this broker is the one that does. */
+  async refresh(): Promise<void> {
+    if (this.#state === 'active') await this.#attempt(() => this.#clusterWork.run(true));
   }
 
-  async #drain(copy: PartitionCopy): Promise<void> {
-    const { clock } = this.#dependencies;
-    const sinceMs = clock.monotonicMs();
-    for (;;) {
-      const nowMs = clock.monotonicMs();
-      const isSilent = this.#copier.problem !== '' || nowMs - this.#copier.answeredMs > silenceMs;
-      if (isSilent || nowMs - sinceMs > drainMs || copy.problem !== '') return;
-      if (copy.isComplete && copy.completeMs >= sinceMs) return;
-      await delay(clock, pauseMs);
+  /** Copies the positions of groups now. @param topics - none for all @returns what is not copied; empty for nothing */
+  async commit(topics: readonly string[]): Promise<string> {
+    try {
+      return nameSome(await this.#groups.run(topics));
+    } catch (thrown) {
+      if (thrown instanceof ClientError || thrown instanceof MetadataError) return thrown.message;
+      throw thrown;
     }
-  }
-
-  /** Copies the offsets of groups now, if the other cluster answers in time. */
-  async commit(): Promise<void> {
-    if (this.#copier.problem !== '') return;
-    const late = delay(this.#dependencies.clock, drainMs);
-    await Promise.race([this.#attempt(() => this.#groups.run()), late]);
   }
 
   close(): void {
@@ -188,7 +167,10 @@ export class RunningMirror {
   async setBack(topics: readonly Topic[]): Promise<string> {
     const { groups } = this.#dependencies;
     await groups.ready();
-    const busy = await groups.setBack(endsOf(topics));
+    const ends = endsOf(topics);
+    const busy = await groups.move(new Set(ends.keys()), (topic, partition, offset) =>
+      Math.min(offset, ends.get(topic)?.[partition] ?? offset),
+    );
     if (busy.length === 0) return '';
     return `stop the consumers of ${busy.slice(0, 5).join(', ')} in this cluster: the groups have read records that are removed`;
   }
@@ -205,22 +187,11 @@ export class RunningMirror {
     try {
       await work();
     } catch (thrown) {
-      if (this.#closed.signal.aborted) return;
+      if (reportIfProgrammingError(thrown) || this.#closed.signal.aborted) return;
       const { logger } = this.#dependencies;
       const message = 'topics or groups of the mirrored cluster cannot be compared; trying again';
       if (thrown instanceof ClientError) logger.debug({ err: thrown }, message);
       else logger.error({ err: thrown, mirror: this.definition.name }, message);
     }
-  }
-}
-
-/** Whether all replicas in sync have the records before an offset in time. */
-async function isAcknowledged(partition: Partition, endOffset: number): Promise<boolean> {
-  try {
-    await partition.whenAcknowledged(endOffset, { timeoutMs: acknowledgedWithinMs });
-    return true;
-  } catch (thrown) {
-    if (thrown instanceof PartitionError) return false;
-    throw thrown;
   }
 }

@@ -1,7 +1,6 @@
 import { type ClusterLink, listAccessRules, protocolError } from '@streambus/client/parts';
-import { apis, errorCodes, type FetchResponse } from '@streambus/kafka';
+import { apis, delaysTopicName, errorCodes, type FetchResponse } from '@streambus/kafka';
 import type { AccessRule } from '@streambus/metadata';
-import { mapLimited } from '@streambus/runtime';
 
 /** A topic of the other cluster. */
 export interface SourceTopic {
@@ -25,21 +24,24 @@ export interface PartitionToFetch {
 /** The answer for one partition. */
 export type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
-/** An offset that a group has committed. */
-export interface CommittedOffset {
-  readonly groupId: string;
-  readonly topic: string;
-  readonly partition: number;
-  readonly offset: number;
-  readonly metadata: string;
+/** The settings of a topic in the source cluster. */
+export interface SourceSettings {
+  /** Set for the topic, or for its brokers. */
+  readonly configured: ReadonlyMap<string, string>;
+  /** With the built-in defaults. */
+  readonly effective: ReadonlyMap<string, string>;
 }
 
-/** From the next version on, OffsetFetch names topics by their ids alone, and Fetch from 13 on. */
-const lastOffsetFetchWithNames = 9;
+/** The settings of several topics. */
+export interface SettingsResult {
+  readonly settings: ReadonlyMap<string, SourceSettings>;
+  /** Why each of the other topics has none. */
+  readonly problems: ReadonlyMap<string, string>;
+}
+
+/** From the next version on, Fetch names topics by their ids alone. */
 const lastFetchWithNames = 12;
-/** From this version on, one OffsetFetch asks for several groups. */
-const firstWithGroups = 8;
-const groupsAtOnce = 100;
+const settingsAtOnce = 500;
 /** Kafka's code for the settings of a topic, and for a default value. */
 const topicResource = 2;
 const defaultSource = 5;
@@ -54,13 +56,15 @@ export interface FetchLimits {
 
 /** The cluster that is copied: only requests that read. */
 export class SourceCluster {
-  readonly #link: ClusterLink;
+  readonly link: ClusterLink;
   readonly #lane: ReturnType<ClusterLink['openLane']>;
   #topics: ReadonlyMap<string, SourceTopic> = new Map();
+  #unreadable: ReadonlyMap<string, string> = new Map();
+  #hasDelaysTopic = false;
   #refreshing: Promise<void> | undefined;
 
   constructor(link: ClusterLink) {
-    this.#link = link;
+    this.link = link;
     this.#lane = link.openLane('fetch');
   }
 
@@ -69,8 +73,18 @@ export class SourceCluster {
     return this.#topics;
   }
 
+  /** The topics for which the last {@link refresh} returned an error, with its message. */
+  get unreadable(): ReadonlyMap<string, string> {
+    return this.#unreadable;
+  }
+
+  /** Whether the last {@link refresh} showed the topic in which StreamBus keeps delayed records. */
+  get hasDelaysTopic(): boolean {
+    return this.#hasDelaysTopic;
+  }
+
   get clusterId(): string | undefined {
-    return this.#link.view.clusterId;
+    return this.link.view.clusterId;
   }
 
   /** Loads the topics and their leaders again. Concurrent calls share the request. @throws ClientError */
@@ -82,7 +96,7 @@ export class SourceCluster {
   }
 
   leaderOf(topic: string, partition: number): number | undefined {
-    return this.#link.view.leaderOf(topic, partition)?.id;
+    return this.link.view.leaderOf(topic, partition)?.id;
   }
 
   /** @returns the answers in the order of the partitions; undefined for one without an answer @throws ClientError */
@@ -96,14 +110,14 @@ export class SourceCluster {
       ...{ topic, topicId: this.#topics.get(topic)?.id ?? '' },
       partitions: items.map(({ topic: _topic, ...item }) => item),
     }));
-    // Committed records only: what is open here would have to be aborted when the mirror stops.
+    // Below the last stable offset every transaction is decided, so a stop knows how to end those that are open here.
     const request = { maxWaitMs, minBytes: 1, maxBytes, isolationLevel: 1, topics, forgottenTopicsData: [] };
     const limits = hasIds ? {} : { maxVersion: lastFetchWithNames };
-    const answer = await this.#link.call({ broker }, apis.fetch, request, { lane: this.#lane, ...limits });
+    const answer = await this.link.call({ broker }, apis.fetch, request, { lane: this.#lane, ...limits });
     if (answer.errorCode !== 0) throw protocolError('cannot read records', answer.errorCode);
     const found = new Map<string, FetchedPartition>();
     for (const { topic, topicId, partitions: answers } of answer.responses) {
-      const name = topic === '' ? this.#link.view.nameOf(topicId) : topic;
+      const name = topic === '' ? this.link.view.nameOf(topicId) : topic;
       for (const one of answers) found.set(`${one.partitionIndex} ${name}`, one);
     }
     return partitions.map(({ topic, partition }) => found.get(`${partition} ${topic}`));
@@ -119,7 +133,7 @@ export class SourceCluster {
         isolationLevel: 0,
         topics: [{ name: topic, partitions: [{ partitionIndex: partition, timestamp }] }],
       };
-      const { topics } = await this.#link.call({ broker }, apis.listOffsets, request);
+      const { topics } = await this.link.call({ broker }, apis.listOffsets, request);
       const { errorCode, offset } = topics[0]?.partitions[0] ?? {
         errorCode: errorCodes.UNKNOWN_SERVER_ERROR,
         offset: -1,
@@ -130,42 +144,46 @@ export class SourceCluster {
     return { start: await find(earliest), end: await find(latest) };
   }
 
-  /**
-   * The settings of topics that differ from Kafka's defaults.
-   *
-   * @param keys - default: all
-   * @throws ClientError
-   */
-  async settingsOf(
-    topics: readonly string[],
-    keys?: readonly string[],
-  ): Promise<ReadonlyMap<string, ReadonlyMap<string, string>>> {
-    if (topics.length === 0) return new Map();
+  /** @param keys - default: all @throws ClientError */
+  async settingsOf(topics: readonly string[], keys?: readonly string[]): Promise<SettingsResult> {
+    const settings = new Map<string, SourceSettings>();
+    const problems = new Map(topics.map((name) => [name, 'the source cluster does not return its settings']));
     const configurationKeys = keys === undefined ? null : [...keys];
-    const resources = topics.map((resourceName) => ({
-      ...{ resourceType: topicResource, resourceName, configurationKeys },
-    }));
-    const { results } = await this.#link.call('any', apis.describeConfigs, { resources });
-    return new Map(
-      results
-        .filter(({ errorCode }) => errorCode === 0)
-        .map(({ resourceName, configs }) => {
-          const own = configs.filter(({ value, configSource }) => value !== null && configSource !== defaultSource);
-          return [resourceName, new Map(own.map(({ name, value }) => [name, value ?? '']))];
-        }),
-    );
+    for (let at = 0; at < topics.length; at += settingsAtOnce) {
+      const resources = topics
+        .slice(at, at + settingsAtOnce)
+        .map((resourceName) => ({ resourceType: topicResource, resourceName, configurationKeys }));
+      const { results } = await this.link.call('any', apis.describeConfigs, { resources });
+      for (const { errorCode, resourceName, configs } of results) {
+        if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
+          problems.set(resourceName, "the mirror's user has no DescribeConfigs permission on it in the source cluster");
+        } else if (errorCode !== 0) {
+          problems.set(resourceName, protocolError('cannot read its settings', errorCode).message);
+        } else {
+          const all = configs.filter(({ value }) => value !== null);
+          const toMap = (some: typeof all) => new Map(some.map(({ name, value }) => [name, value ?? '']));
+          const configured = toMap(all.filter(({ configSource }) => configSource !== defaultSource));
+          settings.set(resourceName, { configured, effective: toMap(all) });
+          problems.delete(resourceName);
+        }
+      }
+    }
+    return { settings, problems };
   }
 
-  /** What the groups with these names have committed, except share groups. @throws ClientError */
-  async committedOffsets(isWanted: (groupId: string) => boolean): Promise<readonly CommittedOffset[]> {
-    const brokers = [...this.#link.view.brokers.keys()];
-    const found = await Promise.all(brokers.map((broker) => this.#committedAt(broker, isWanted)));
-    return found.flat();
+  /** Those of these topics that the user may not describe. A list of all topics leaves them out without an error. @throws ClientError */
+  async deniedTopics(names: readonly string[]): Promise<readonly string[]> {
+    if (names.length === 0) return [];
+    const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+    const { topics } = await this.link.call('any', apis.metadata, request);
+    return topics.flatMap(({ name, errorCode }) =>
+      errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED && name !== null ? [name] : [],
+    );
   }
 
   /** The rights on topics, groups and transactional ids. @throws ClientError */
   async accessRules(): Promise<readonly AccessRule[]> {
-    const rules = await listAccessRules(this.#link, {});
+    const rules = await listAccessRules(this.link, {});
     return rules.flatMap(({ resource, name, pattern = 'literal', host = '*', principal, operation, permission }) =>
       resource === 'topic' || resource === 'group' || resource === 'transactionalId'
         ? [{ resourceType: resource, resourceName: name, pattern, host, principal, operation, permission }]
@@ -174,59 +192,26 @@ export class SourceCluster {
   }
 
   close(): void {
-    this.#link.close();
+    this.link.close();
   }
 
   async #load(): Promise<void> {
-    const answer = await this.#link.call('any', apis.metadata, { topics: null, allowAutoTopicCreation: false });
-    this.#link.view.apply(answer);
-    const topics = answer.topics.flatMap(({ errorCode, name, topicId, isInternal, partitions }) => {
-      const isReadable = errorCode === 0 || errorCode === errorCodes.LEADER_NOT_AVAILABLE;
-      if (!isReadable || name === null || isInternal) return [];
+    const answer = await this.link.call('any', apis.metadata, { topics: null, allowAutoTopicCreation: false });
+    this.link.view.apply(answer);
+    const topics = new Map<string, SourceTopic>();
+    const unreadable = new Map<string, string>();
+    for (const { errorCode, name, topicId, isInternal, partitions } of answer.topics) {
+      if (name === null || isInternal) continue;
+      if (errorCode !== 0 && (errorCode !== errorCodes.LEADER_NOT_AVAILABLE || partitions.length === 0)) {
+        unreadable.set(name, protocolError('cannot describe it in the source cluster', errorCode).message);
+        continue;
+      }
       const replicationFactor = partitions[0]?.replicaNodes.length ?? 1;
-      const id = this.#link.view.topic(name)?.id === undefined ? '' : topicId;
-      return [[name, { name, id, partitionCount: partitions.length, replicationFactor }] as const];
-    });
-    this.#topics = new Map(topics);
-  }
-
-  async #committedAt(broker: number, isWanted: (groupId: string) => boolean): Promise<readonly CommittedOffset[]> {
-    const { errorCode, groups } = await this.#link.call({ broker }, apis.listGroups, {
-      statesFilter: [],
-      typesFilter: [],
-    });
-    if (errorCode !== 0) throw protocolError('cannot list groups', errorCode);
-    const names = groups.filter(({ groupId, groupType }) => groupType !== 'share' && isWanted(groupId));
-    const parts: string[][] = [];
-    for (const [index, { groupId }] of names.entries()) {
-      if (index % groupsAtOnce === 0) parts.push([]);
-      parts.at(-1)?.push(groupId);
+      const id = this.link.view.topic(name)?.id === undefined ? '' : topicId;
+      topics.set(name, { name, id, partitionCount: partitions.length, replicationFactor });
     }
-    const found: CommittedOffset[] = [];
-    for (const part of parts) found.push(...(await this.#offsetsOf(broker, part)));
-    return found;
-  }
-
-  async #offsetsOf(broker: number, groupIds: readonly string[]): Promise<readonly CommittedOffset[]> {
-    const connection = await this.#link.connect({ broker });
-    const version = connection.versionOf(apis.offsetFetch, lastOffsetFetchWithNames) ?? 0;
-    const ask = async (request: object): Promise<readonly CommittedOffset[]> => {
-      const answer = await this.#link.call({ broker }, apis.offsetFetch, request as { topics: null }, {
-        maxVersion: lastOffsetFetchWithNames,
-      });
-      const groups = version >= firstWithGroups ? answer.groups : [{ ...answer, groupId: groupIds[0] ?? '' }];
-      return groups.flatMap(({ groupId, topics }) =>
-        topics.flatMap(({ name, partitions }) =>
-          partitions
-            .filter(({ errorCode, committedOffset }) => errorCode === 0 && committedOffset >= 0)
-            .map(({ partitionIndex: partition, committedOffset: offset, metadata }) => ({
-              ...{ groupId, topic: name, partition, offset, metadata: metadata ?? '' },
-            })),
-        ),
-      );
-    };
-    if (version >= firstWithGroups) return ask({ groups: groupIds.map((groupId) => ({ groupId, topics: null })) });
-    const answers = await mapLimited(this.#link.ports.clock, groupIds, 10, (groupId) => ask({ groupId, topics: null }));
-    return answers.flat();
+    this.#topics = topics;
+    this.#unreadable = unreadable;
+    this.#hasDelaysTopic = answer.topics.some(({ name }) => name === delaysTopicName);
   }
 }

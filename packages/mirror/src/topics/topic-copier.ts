@@ -1,16 +1,16 @@
-import { type ConfigureTopicCommand, MetadataError, submitEach, type Topic } from '@streambus/metadata';
+import { type ConfigureTopicCommand, MetadataError, machineCount, submitEach, type Topic } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
-import type { SourceCluster, SourceTopic } from '../source/source-cluster.ts';
+import type { SourceCluster, SourceSettings, SourceTopic } from '../source/source-cluster.ts';
 import { nameSome } from './name-some.ts';
-import { changedSettings, copiedSettings, planTopics } from './plan-topics.ts';
+import { changedSettings, copiedSettings, identityProblem, planTopics } from './plan-topics.ts';
+import { keepingMore } from './retention.ts';
 import { topicMarks } from './topic-marks.ts';
 
 /** Topics that are created at the same time. */
 const maxConcurrent = 20;
-const settingsAtOnce = 500;
 
 /** Creates the topics of a mirror in this cluster, and lets them grow with those of the other one. */
 export class TopicCopier {
@@ -30,59 +30,71 @@ export class TopicCopier {
   async run(): Promise<string> {
     const { store, logger } = this.#dependencies;
     await this.#source.refresh();
-    const wanted = [...this.#source.topics.values()].filter(({ name }) => this.#isWanted(name));
-    const { create, grow, problems } = planTopics(this.#definition.name, wanted, store.state.topics);
+    const { name: mirror } = this.#definition;
+    // Topics that are copied stay with the mirror when its patterns change.
+    const wanted = [...this.#source.topics.values()].filter(
+      ({ name }) => this.#isWanted(name) || store.state.topics.get(name)?.configs.get(topicMarks.name) === mirror,
+    );
+    const { create, grow, problems } = planTopics(mirror, wanted, store.state.topics);
+    const failures: string[] = [];
     const tryTo = async (topic: string, change: () => Promise<void>): Promise<void> => {
       try {
         await change();
       } catch (thrown) {
         if (!(thrown instanceof MetadataError)) throw thrown;
-        logger.warn({ err: thrown, topic, mirror: this.#definition.name }, 'a topic cannot be mirrored; trying again');
+        logger.warn({ err: thrown, topic, mirror }, 'a topic cannot be mirrored; trying again');
+        failures.push(`${topic}: ${thrown.message}`);
       }
     };
-    for (let at = 0; at < create.length; at += settingsAtOnce) {
-      const some = create.slice(at, at + settingsAtOnce);
-      const settings = await this.#source.settingsOf(some.map(({ name }) => name));
-      await mapLimited(this.#dependencies.clock, some, maxConcurrent, (topic) =>
-        tryTo(topic.name, () => this.#create(topic, settings.get(topic.name) ?? new Map())),
-      );
-    }
+    const { settings } = await this.#source.settingsOf(create.map(({ name }) => name));
+    await mapLimited(this.#dependencies.clock, create, maxConcurrent, async (topic) => {
+      const own = settings.get(topic.name);
+      // With the defaults of this cluster, the copy could remove records that the source keeps.
+      if (own !== undefined) await tryTo(topic.name, () => this.#create(topic, own));
+    });
     await mapLimited(this.#dependencies.clock, grow, maxConcurrent, ({ name, partitionCount }) =>
       tryTo(name, () => this.#dependencies.addPartitions(name, partitionCount)),
     );
-    return nameSome(problems);
+    return nameSome([...problems, ...failures]);
   }
 
   /** Gives copied topics the settings that they have in the other cluster now. @throws ClientError if it cannot be read */
   async copySettings(topics: readonly Topic[]): Promise<void> {
     const commands: ConfigureTopicCommand[] = [];
-    for (let at = 0; at < topics.length; at += settingsAtOnce) {
-      const some = topics.slice(at, at + settingsAtOnce);
-      const there = await this.#source.settingsOf(some.map(({ name }) => name));
-      for (const { name, configs, partitions } of some) {
-        const settings = there.get(name);
-        // A topic that is gone in the other cluster keeps its settings.
-        if (settings === undefined) continue;
-        const replicas = partitions[0]?.replicas.length ?? 1;
-        const changes = changedSettings(configs, copiedSettings(settings, replicas, this.#dependencies.isSetting));
-        if (changes.length > 0) commands.push({ kind: 'configureTopic', name, changes });
-      }
+    const { settings } = await this.#source.settingsOf(topics.map(({ name }) => name));
+    await this.#source.refresh();
+    for (const { name, configs, partitions } of topics) {
+      const there = settings.get(name);
+      const id = configs.get(topicMarks.topicId) ?? '';
+      // A topic that is gone in the source cluster keeps its settings, also if another one has its name now.
+      if (there === undefined || identityProblem({ name, id }, this.#source.topics.get(name)) !== undefined) continue;
+      const changes = changedSettings(configs, this.#settingsFor(there, partitions[0]?.replicas.length ?? 1));
+      if (changes.length > 0) commands.push({ kind: 'configureTopic', name, changes });
     }
     if (commands.length > 0) await submitEach(this.#dependencies, commands);
   }
 
-  async #create(topic: SourceTopic, settings: ReadonlyMap<string, string>): Promise<void> {
+  /** Defaults of the source cluster are copied only where those of this one would remove more records. */
+  #settingsFor({ configured, effective }: SourceSettings, replicationFactor: number): Readonly<Record<string, string>> {
+    const { isSetting, effectiveSetting } = this.#dependencies;
+    const defaults = keepingMore(effective, (name) => effectiveSetting(new Map(), name));
+    return copiedSettings(new Map([...defaults, ...configured]), replicationFactor, isSetting);
+  }
+
+  async #create(topic: SourceTopic, settings: SourceSettings): Promise<void> {
     // It would lead back to this cluster, or in a circle.
-    if (settings.get(topicMarks.name)) return;
-    const { store, createTopic, isSetting, defaultReplicationFactor } = this.#dependencies;
+    if (settings.configured.get(topicMarks.name)) return;
+    const { store, createTopic, defaultReplicationFactor } = this.#dependencies;
     const { name, partitionCount, id } = topic;
-    const brokers = [...store.state.brokers.values()].filter(({ status }) => status === 'active');
     const wanted = Math.max(topic.replicationFactor, defaultReplicationFactor);
-    const replicationFactor = Math.max(1, Math.min(wanted, brokers.length));
+    // Brokers that are down count: they get their replicas when they return.
+    const replicationFactor = Math.max(1, Math.min(wanted, machineCount(store.state.brokers.values())));
     const marks = { [topicMarks.name]: this.#definition.name, ...(id !== '' && { [topicMarks.topicId]: id }) };
     await createTopic({
-      ...{ name, partitionCount, replicationFactor },
-      settings: { ...copiedSettings(settings, replicationFactor, isSetting), ...marks },
+      name,
+      partitionCount,
+      replicationFactor,
+      settings: { ...this.#settingsFor(settings, replicationFactor), ...marks },
     });
     // The mirror was stopped meanwhile, and nobody else would let the topic be written.
     if (!store.state.resourceConfigs.mirror.has(this.#definition.name)) {

@@ -87,28 +87,43 @@ export class CopiedLog {
   }
 
   /**
-   * Aborts the transactions whose end was not copied, and forgets the producers of the other cluster. Producers of this cluster can write
-   * afterwards. May be repeated.
+   * Appends markers for the open transactions, whose own markers will never be copied.
+   *
+   * @param isCommitted - the outcome in the source cluster of the transaction that begins at an offset
+   * @param beforeOffset - the offsets from here on are needed for copied records
    */
-  finish(): CopyResult {
+  endTransactions(
+    isCommitted: (firstOffset: number) => boolean,
+    beforeOffset: number = Number.POSITIVE_INFINITY,
+  ): CopyResult {
     const { log, partitionState, clock } = this.#parts;
     const unavailable = this.#unavailable();
     if (unavailable !== undefined) return unavailable;
-    // Nothing was copied, so there is no producer to forget.
-    if (log.startOffset === log.endOffset && log.endOffset === 0) return this.#copied(0);
-    const nowMs = clock.wallTimeMs();
-    const open = [...partitionState.producers.entries()].filter(({ openSinceOffset }) => openSinceOffset !== undefined);
-    const markers = open.map(({ producerId, epoch: producerEpoch, coordinatorEpoch }) =>
-      encodeTransactionMarker(
-        { producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch), committed: false },
-        nowMs,
-      ),
-    );
-    for (const bytes of [...markers, encodeEndOfMirror(nowMs)]) {
-      const refusal = this.#appendOwn(bytes);
+    for (const { producerId, epoch, coordinatorEpoch, openSinceOffset } of [...partitionState.producers.entries()]) {
+      if (openSinceOffset === undefined || log.endOffset >= beforeOffset) continue;
+      const marker = {
+        producerId,
+        producerEpoch: epoch,
+        coordinatorEpoch: Math.max(0, coordinatorEpoch),
+        committed: isCommitted(openSinceOffset),
+      };
+      const refusal = this.#appendOwn(encodeTransactionMarker(marker, clock.wallTimeMs()));
       if (refusal !== undefined) return refusal;
     }
     return this.#copied(0);
+  }
+
+  /**
+   * Ends the open transactions and forgets the producers of the source cluster. Producers of this cluster can write afterwards. May be
+   * repeated.
+   *
+   * @param isCommitted - see {@link endTransactions}. Default: all are aborted
+   */
+  finish(isCommitted: (firstOffset: number) => boolean = () => false): CopyResult {
+    const ended = this.endTransactions(isCommitted);
+    // If nothing was copied, there is no producer to forget.
+    if (ended.kind !== 'copied' || ended.endOffset === 0) return ended;
+    return this.#appendOwn(encodeEndOfMirror(this.#parts.clock.wallTimeMs())) ?? this.#copied(0);
   }
 
   #copied(sizeBytes: number): CopyResult {

@@ -1,0 +1,147 @@
+import { copiedOffsetsOf, type MetadataState, type Topic } from '@streambus/metadata';
+import { copiedRulesKey, type MirrorDefinition } from '../definition/mirror-definition.ts';
+import type { DescribedPartition, MirrorDependencies, Missing } from '../ports/dependencies.ts';
+import { planRules } from '../rights/rule-copier.ts';
+import type { SourceTopic } from '../source/source-cluster.ts';
+import { identityProblem } from '../topics/plan-topics.ts';
+import { keepingMore } from '../topics/retention.ts';
+import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
+import type { SourceState } from './read-source.ts';
+
+/** Something that is missing. */
+export interface Difference extends Missing {
+  /** Whether a running mirror may remove it without the operator. */
+  readonly isTemporary: boolean;
+}
+
+/** What this cluster has. */
+export interface TargetState extends Pick<MirrorDependencies, 'effectiveSetting'> {
+  readonly definition: MirrorDefinition;
+  readonly metadata: Pick<MetadataState, 'topics' | 'accessRules'>;
+  /** The topics of the mirror that are compared. */
+  readonly topics: readonly Topic[];
+  /** As their leaders report them, by `topic-partition`. */
+  readonly partitions: ReadonlyMap<string, DescribedPartition>;
+}
+
+/** Where a {@link Difference} is, and how large. */
+type Details = Partial<Pick<Difference, 'topic' | 'partition' | 'offsets' | 'isTemporary'>>;
+
+/** Creates a difference whose message begins with its topic or partition. */
+export function difference(kind: string, text: string, details: Details = {}): Difference {
+  const { topic = '', partition = -1, offsets = 0, isTemporary = false } = details;
+  const place = partition < 0 ? topic : `${topic}-${partition}`;
+  return { kind, topic, partition, offsets, isTemporary, message: place === '' ? text : `${place}: ${text}` };
+}
+
+/**
+ * Compares the topics and ACLs of both clusters. What cannot be verified counts as missing.
+ *
+ * @param source - undefined if it cannot be read: the result then has only what the leaders remember
+ */
+export function findMissing(source: SourceState | undefined, target: TargetState): readonly Difference[] {
+  const copied = target.topics.flatMap((topic) => compareCopy(topic, source, target));
+  if (source === undefined) return copied;
+  const names = new Set(target.topics.map(({ name }) => name));
+  const others = [...source.topics.values()].filter(({ name }) => !names.has(name));
+  return [
+    ...Array.from(source.unreadable, ([topic, problem]) => difference('topic', problem, { topic })),
+    ...others.flatMap((topic) => compareOther(topic, source, target)),
+    ...copied,
+    ...Array.from(source.delayed, ([topic, problem]) => difference('delayed', problem, { topic })),
+    ...source.schedules.map(({ name, topic }) => difference('schedule', `schedule ${name} is not copied`, { topic })),
+    ...compareRules(source, target),
+  ];
+}
+
+/** A topic that the mirror copies. */
+function compareCopy(topic: Topic, source: SourceState | undefined, target: TargetState): readonly Difference[] {
+  const { name, configs } = topic;
+  const there = source?.topics.get(name);
+  const changed = source && identityProblem({ name, id: configs.get(topicMarks.topicId) ?? '' }, there);
+  if (changed !== undefined) return [{ ...difference('topic', changed), topic: name }];
+  const partitions = topic.partitions.flatMap((_, partition) => comparePartition(topic, partition, source, target));
+  if (source === undefined || there === undefined) return partitions;
+  const count = `it has ${there.partitionCount} partitions in the source cluster, and ${topic.partitions.length} here`;
+  const isSmaller = topic.partitions.length < there.partitionCount;
+  return [
+    ...(isSmaller ? [difference('topic', count, { topic: name, isTemporary: true })] : []),
+    ...compareSettings(topic, source, target),
+    ...partitions,
+  ];
+}
+
+function comparePartition(
+  { name: topic, configs }: Topic,
+  partition: number,
+  source: SourceState | undefined,
+  { definition, partitions }: TargetState,
+): readonly Difference[] {
+  const where = { topic, partition, isTemporary: true };
+  const here = partitions.get(`${topic}-${partition}`);
+  if (here === undefined) return [difference('partition', 'it has no leader that responds', where)];
+  const isStopping = configs.get(topicMarks.state) === 'stopping';
+  // An interrupted stop may have appended control batches.
+  const endOffset = (isStopping ? copiedOffsetsOf(configs)?.ends[partition] : undefined) ?? here.endOffset;
+  const found =
+    source === undefined
+      ? compareEnds(where, endOffset, here.sourceEndOffset)
+      : compareWithSource(where, endOffset, source);
+  if (here.problem !== '') return [difference('partition', here.problem, where), ...found];
+  // Equal end offsets do not prove equal records until the leader has compared its last batch.
+  const isChecked = here.sourceEndOffset >= 0 || isStopping || definition.state === 'paused';
+  if (found.length > 0 || source === undefined || isChecked) return found;
+  return [difference('partition', 'its leader has not fetched from the source cluster yet', where)];
+}
+
+function compareWithSource(where: Details, endOffset: number, source: SourceState): readonly Difference[] {
+  const key = `${where.topic}-${where.partition}`;
+  const sourceEnd = source.endOffsets.get(key);
+  if (sourceEnd === undefined) return [difference('partition', 'its end in the source cluster is unknown', where)];
+  return compareEnds(where, endOffset, sourceEnd, source.stableOffsets.get(key));
+}
+
+function compareEnds(where: Details, endOffset: number, sourceEnd: number, stable = sourceEnd): readonly Difference[] {
+  if (endOffset >= sourceEnd) return [];
+  const reason = stable < sourceEnd ? `; a transaction is open in the source cluster at offset ${stable}` : '';
+  const text = `offsets ${endOffset} to ${sourceEnd - 1} are not copied${reason}`;
+  return [difference('records', text, { ...where, offsets: sourceEnd - endOffset })];
+}
+
+function compareSettings({ name: topic, configs }: Topic, source: SourceState, target: TargetState): Difference[] {
+  const there = source.settings.get(topic)?.effective;
+  if (there === undefined) return [difference('settings', source.problems.get(topic) ?? '', { topic })];
+  const here = (name: string): string | undefined => target.effectiveSetting(configs, name);
+  return Array.from(keepingMore(there, here), ([name, value]) => {
+    const text = `${name} is ${here(name)} here and ${value} in the source cluster, so the copy keeps fewer records`;
+    return difference('settings', text, { topic });
+  });
+}
+
+/** A topic that the mirror names and does not copy. */
+function compareOther(there: SourceTopic, source: SourceState, { metadata }: TargetState): readonly Difference[] {
+  const { name: topic } = there;
+  const configs = metadata.topics.get(topic)?.configs;
+  const settings = source.settings.get(topic);
+  if (settings === undefined) return [difference('topic', `not copied: ${source.problems.get(topic)}`, { topic })];
+  if (settings.effective.get(topicMarks.name))
+    return configs === undefined ? [difference('topic', 'not copied: it is a copy itself', { topic })] : [];
+  if (configs === undefined) return [difference('topic', 'it is not created here yet', { topic, isTemporary: true })];
+  // Another mirror is responsible for it.
+  if (configs.has(topicMarks.name) && (configs.get(topicMarks.topicId) ?? '') === there.id) return [];
+  const stopped = copiedOffsetsOf(configs);
+  if (configs.has(topicMarks.name) || stopped?.topicId !== (there.id || unknownTopicId))
+    return [difference('topic', 'not copied: another topic has its name here', { topic })];
+  // Producers may have continued in the source cluster after this topic was stopped.
+  return Array.from({ length: there.partitionCount }, (_, partition) =>
+    compareWithSource({ topic, partition }, stopped.ends[partition] ?? 0, source),
+  ).flat();
+}
+
+function compareRules({ accessRules }: SourceState, { definition, metadata }: TargetState): readonly Difference[] {
+  if (accessRules === undefined) return [];
+  const marks = new Set(definition.settings.get(copiedRulesKey)?.split(','));
+  const { add, remove } = planRules(accessRules, metadata.accessRules, marks);
+  const count = add.length + remove.length;
+  return count === 0 ? [] : [difference('acls', `${count} changes of ACLs are not copied`, { isTemporary: true })];
+}

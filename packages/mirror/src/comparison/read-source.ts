@@ -1,0 +1,112 @@
+import { delayedRecordActions, manageDelayedRecords, manageSchedules, scheduleActions } from '@streambus/broker-api';
+import { ClientError, protocolError } from '@streambus/client/parts';
+import { apis, errorCodes } from '@streambus/kafka';
+import type { AccessRule } from '@streambus/metadata';
+import { mapLimited } from '@streambus/runtime';
+import type { MirrorDefinition } from '../definition/mirror-definition.ts';
+import { literalNames } from '../definition/name-patterns.ts';
+import type { SettingsResult, SourceCluster, SourceTopic } from '../source/source-cluster.ts';
+import { retentionSettings } from '../topics/retention.ts';
+import { topicMarks } from '../topics/topic-marks.ts';
+
+/** What the source cluster has, as far as it concerns some topics of a mirror. */
+export interface SourceState extends SettingsResult {
+  readonly topics: ReadonlyMap<string, SourceTopic>;
+  /** Topics that cannot be described, with the reason. */
+  readonly unreadable: ReadonlyMap<string, string>;
+  /** High watermarks by `topic-partition`. Absent if the leader does not return one. */
+  readonly endOffsets: ReadonlyMap<string, number>;
+  readonly stableOffsets: ReadonlyMap<string, number>;
+  /** Topics that have, or may have, waiting delayed records, with a description. */
+  readonly delayed: ReadonlyMap<string, string>;
+  readonly schedules: readonly { readonly name: string; readonly topic: string }[];
+  /** Undefined unless the mirror copies them. */
+  readonly accessRules: readonly AccessRule[] | undefined;
+}
+
+const delaySetting = 'streambus.delay.enable';
+const latest = -1;
+const maxConcurrent = 50;
+
+/** @throws ClientError */
+export async function readSource(
+  source: SourceCluster,
+  definition: MirrorDefinition,
+  isWanted: (topic: string) => boolean,
+): Promise<SourceState> {
+  await source.refresh();
+  const topics = new Map([...source.topics].filter(([name]) => isWanted(name)));
+  const absent = literalNames(definition.topics).filter((name) => isWanted(name) && !topics.has(name));
+  const [denied, { settings, problems }, accessRules] = await Promise.all([
+    source.deniedTopics(absent),
+    source.settingsOf([...topics.keys()], [...retentionSettings, delaySetting, topicMarks.name]),
+    definition.also.includes('acls') ? source.accessRules() : undefined,
+  ]);
+  const unreadable = new Map([...source.unreadable].filter(([name]) => isWanted(name)));
+  for (const name of denied) unreadable.set(name, "the mirror's user has no Describe permission on it");
+  const isStreamBus = (await source.link.connect('any')).versionOf(manageSchedules) !== undefined;
+  // Records keep waiting when the setting is switched off.
+  const delaying = [...topics.keys()].filter(
+    (name) => isStreamBus && (source.hasDelaysTopic || settings.get(name)?.effective.get(delaySetting) === 'true'),
+  );
+  const [delayed, schedules] = await Promise.all([
+    readDelayed(source, delaying),
+    isStreamBus ? readSchedules(source, isWanted) : [],
+  ]);
+  // Last, so that a delayed record that is delivered meanwhile is counted.
+  const [endOffsets, stableOffsets] = await Promise.all([readEnds(source, topics, 0), readEnds(source, topics, 1)]);
+  return { topics, unreadable, settings, problems, endOffsets, stableOffsets, delayed, schedules, accessRules };
+}
+
+async function readEnds(
+  source: SourceCluster,
+  topics: ReadonlyMap<string, SourceTopic>,
+  isolationLevel: 0 | 1,
+): Promise<ReadonlyMap<string, number>> {
+  const all = [...topics.values()].flatMap(({ name, partitionCount }) =>
+    Array.from({ length: partitionCount }, (_, partitionIndex) => ({ name, partitionIndex })),
+  );
+  const ends = new Map<string, number>();
+  const byLeader = Map.groupBy(all, ({ name, partitionIndex }) => source.leaderOf(name, partitionIndex));
+  const read = async ([broker, led]: readonly [number | undefined, typeof all]): Promise<void> => {
+    if (broker === undefined) return;
+    const wanted = Array.from(
+      Map.groupBy(led, ({ name }) => name),
+      ([name, own]) => ({ name, partitions: own.map(({ partitionIndex }) => ({ partitionIndex, timestamp: latest })) }),
+    );
+    try {
+      const request = { replicaId: -1, isolationLevel, topics: wanted };
+      for (const { name, partitions } of (await source.link.call({ broker }, apis.listOffsets, request)).topics)
+        for (const { partitionIndex, errorCode, offset } of partitions)
+          if (errorCode === 0 && offset >= 0) ends.set(`${name}-${partitionIndex}`, offset);
+    } catch (thrown) {
+      // The partitions of this broker are reported as unknown.
+      if (!(thrown instanceof ClientError)) throw thrown;
+    }
+  };
+  await Promise.all(Array.from(byLeader, read));
+  return ends;
+}
+
+async function readDelayed({ link }: SourceCluster, topics: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const delayed = new Map<string, string>();
+  await mapLimited(link.ports.clock, topics, maxConcurrent, async (topic) => {
+    const request = { action: delayedRecordActions.indexOf('list'), topic, limit: 1 };
+    const { errorCode, records } = await link.call('any', manageDelayedRecords, request);
+    if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED)
+      delayed.set(topic, "its delayed records cannot be listed: the mirror's user has no Read permission on it");
+    else if (errorCode !== 0) throw protocolError(`cannot list the delayed records of ${topic}`, errorCode);
+    else if (records.length > 0) delayed.set(topic, 'delayed records are waiting in the source cluster');
+  });
+  return delayed;
+}
+
+async function readSchedules(
+  { link }: SourceCluster,
+  isWanted: (topic: string) => boolean,
+): Promise<SourceState['schedules']> {
+  const request = { action: scheduleActions.indexOf('list'), name: '' };
+  const { errorCode, schedules } = await link.call('any', manageSchedules, request);
+  if (errorCode !== 0) throw protocolError('cannot list schedules', errorCode);
+  return schedules.filter(({ topic }) => isWanted(topic));
+}

@@ -1,0 +1,110 @@
+import type { ConfigureTopicCommand, ConfigValues, MetadataStore } from '@streambus/metadata';
+import type { Partition } from '@streambus/replication';
+import { topicMarks } from '../topics/topic-marks.ts';
+
+/** Offsets from `fromOffset` up to, but not including, `toOffset`. */
+export interface Gap {
+  readonly fromOffset: number;
+  readonly toOffset: number;
+}
+
+/** What the source cluster decided about a transaction. */
+export type Outcome = 'committed' | 'aborted' | 'unknown';
+
+/** The metadata as {@link PartitionNotes} uses it. */
+export type NotesStore = Pick<MetadataStore, 'state' | 'configureTopic'>;
+
+/** All partitions of a topic read the same setting for each response. */
+const parsed = new WeakMap<ConfigValues, ReadonlySet<string>>();
+
+/**
+ * Facts about a copied partition that have no place in its log, because every offset belongs to the source cluster. They are list members in
+ * settings of the topic, so they survive restarts and leader changes, and leaders append and subtract them without conflicts.
+ *
+ * A mirror copies only records below the source's last stable offset, so every transaction that is open in the copy is decided. Invariants:
+ *
+ * 1. `PARTITION:EPOCH` is stored before the leader of that epoch appends the first batch of any transaction.
+ * 2. `PARTITION:EPOCH:OFFSET` is stored before it appends the first batch of an aborted one.
+ * 3. A member is removed only when its transactions have replicated markers.
+ */
+export class PartitionNotes {
+  readonly #store: NotesStore;
+  readonly #partition: Partition;
+
+  constructor(store: NotesStore, partition: Partition) {
+    this.#store = store;
+    this.#partition = partition;
+  }
+
+  /** The outcome of an open transaction. It is unknown if a version without these notes has copied it. */
+  outcomeOf(firstOffset: number): Outcome {
+    const { topic, partition } = this.#partition;
+    const epoch = this.#partition.epochOf(firstOffset);
+    // An unclean election can lose a replicated marker, whose note is gone by then.
+    const uncleanEpoch = this.#store.state.topics.get(topic)?.partitions[partition]?.uncleanEpoch ?? -1;
+    if (epoch < uncleanEpoch || !this.#transactions.has(`${partition}:${epoch}`)) return 'unknown';
+    return this.#transactions.has(`${partition}:${epoch}:${firstOffset}`) ? 'aborted' : 'committed';
+  }
+
+  /** What has to be stored before this leader appends the first batch of a transaction. */
+  missingFor(firstOffset: number, isAborted: boolean): readonly string[] {
+    const { partition, leaderEpoch } = this.#partition;
+    const epoch = `${partition}:${leaderEpoch}`;
+    const needed = isAborted ? [epoch, `${epoch}:${firstOffset}`] : [epoch];
+    return needed.filter((member) => !this.#transactions.has(member));
+  }
+
+  /** Stores results of {@link missingFor}, and removes notes that are no longer needed. @throws MetadataError */
+  addTransactions(members: readonly string[]): Promise<void> {
+    const { lastStableOffset, logEndOffset, leaderEpoch } = this.#partition;
+    const oldestEpoch = lastStableOffset < logEndOffset ? this.#partition.epochOf(lastStableOffset) : leaderEpoch;
+    const obsolete = this.#own(this.#transactions).filter((member) => {
+      const [, epoch = 0, offset = Number.POSITIVE_INFINITY] = member.split(':').map(Number);
+      return epoch < oldestEpoch || offset < lastStableOffset;
+    });
+    return this.#replace(topicMarks.transactions, obsolete, members);
+  }
+
+  /** The range with offsets that the source cluster deleted before they were copied, until the copy begins after it. */
+  get gap(): Gap | undefined {
+    const gaps = this.#gapMembers.map((member) => {
+      const [, fromOffset = 0, toOffset = 0] = member.split(':').map(Number);
+      return { fromOffset, toOffset };
+    });
+    return gaps.findLast(({ toOffset }) => toOffset > this.#partition.earliestOffset);
+  }
+
+  /** Extends {@link gap}. @throws MetadataError */
+  addGap({ fromOffset, toOffset }: Gap): Promise<void> {
+    const member = `${this.#partition.partition}:${this.gap?.fromOffset ?? fromOffset}:${toOffset}`;
+    return this.#replace(topicMarks.gaps, this.#gapMembers, [member]);
+  }
+
+  async #replace(key: string, removed: readonly string[], added: readonly string[]): Promise<void> {
+    const changes: ConfigureTopicCommand['changes'] = [
+      { operation: 'subtract', key, value: removed.join(',') },
+      { operation: 'append', key, value: added.join(',') },
+    ];
+    await this.#store.configureTopic({ name: this.#partition.topic, changes });
+  }
+
+  #own(members: Iterable<string>): readonly string[] {
+    const prefix = `${this.#partition.partition}:`;
+    return [...members].filter((member) => member.startsWith(prefix));
+  }
+
+  get #configs(): ConfigValues {
+    return this.#store.state.topics.get(this.#partition.topic)?.configs ?? new Map();
+  }
+
+  get #gapMembers(): readonly string[] {
+    return this.#own(this.#configs.get(topicMarks.gaps)?.split(',') ?? []);
+  }
+
+  get #transactions(): ReadonlySet<string> {
+    const configs = this.#configs;
+    const members = parsed.get(configs) ?? new Set(configs.get(topicMarks.transactions)?.split(','));
+    parsed.set(configs, members);
+    return members;
+  }
+}

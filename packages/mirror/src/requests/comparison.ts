@@ -1,0 +1,163 @@
+import { ClientError } from '@streambus/client/parts';
+import { offsetsTopicName } from '@streambus/kafka';
+import { metadataFeature, safeguardsFromLevel, type Topic } from '@streambus/metadata';
+import { type Difference, difference, findMissing } from '../comparison/find-missing.ts';
+import { readSource, type SourceState } from '../comparison/read-source.ts';
+import { type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
+import { createTopicFilter } from '../definition/name-patterns.ts';
+import type { DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
+import { coordinatorsIn } from '../returning/return-topics.ts';
+import { openSource } from '../source/open-link.ts';
+import type { SourceCluster } from '../source/source-cluster.ts';
+import { topicMarks } from '../topics/topic-marks.ts';
+import type { PartitionReports } from './partition-reports.ts';
+
+/** Dependencies of a {@link Comparison}. */
+export interface ComparisonDependencies extends MirrorDependencies {
+  readonly reports: PartitionReports;
+  topicsOf(mirror: string): readonly Topic[];
+}
+
+/** The result of comparing both clusters. */
+export interface Verdict extends MirrorReport {
+  /** Empty only if this cluster is known to have everything. */
+  readonly missing: readonly Difference[];
+}
+
+/** The source cluster at one time, or why it cannot be read. */
+type Reading = SourceState | ClientError;
+
+export const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
+  `${topic}-${partition}`;
+
+/** Compares a mirror, or some of its topics, with the source cluster. It has its own connection, so a paused mirror can be compared too. */
+export class Comparison implements Disposable {
+  readonly #dependencies: ComparisonDependencies;
+  readonly #mirror: MirrorDefinition;
+  readonly #isWhole: boolean;
+  readonly #isSelected: (topic: string) => boolean;
+  #source: SourceCluster | undefined;
+  /** After one failure that is not temporary, a stop in a disaster does not wait for the source again. */
+  #failure: ClientError | undefined;
+
+  /** @param patterns - of topics; none for the whole mirror */
+  constructor(dependencies: ComparisonDependencies, mirror: MirrorDefinition, patterns: readonly string[] = []) {
+    this.#dependencies = dependencies;
+    this.#mirror = mirror;
+    this.#isWhole = patterns.length === 0;
+    this.#isSelected = this.#isWhole ? () => true : createTopicFilter(patterns.join(','));
+  }
+
+  /** The selected topics that the mirror has now. */
+  get topics(): readonly Topic[] {
+    return this.#dependencies.topicsOf(this.#mirror.name).filter(({ name }) => this.#isSelected(name));
+  }
+
+  /** Whether this cluster has what the source had when the call began. Producers may be running. */
+  async status(): Promise<Verdict> {
+    const reading = await this.#read();
+    const groups = await this.#copyGroups(reading);
+    return this.#verdict(reading, await this.#report(), groups);
+  }
+
+  /**
+   * Whether this cluster has what the source has now, which fails while producers are running.
+   *
+   * @param drained - the final state of the partitions; default: the current one
+   */
+  async final(drained?: MirrorReport): Promise<Verdict> {
+    const report = drained ?? (await this.#report());
+    const reading = await this.#read();
+    return this.#verdict(reading, report, await this.#copyGroups(reading));
+  }
+
+  /** Lets the controller copy new topics, settings and ACLs without waiting for its next turn. */
+  async refresh(): Promise<void> {
+    const { reports, store } = this.#dependencies;
+    if (!((await this.#read()) instanceof ClientError)) await reports.ask('refresh', this.#mirror.name);
+    await store.read({ barrier: true });
+  }
+
+  [Symbol.dispose](): void {
+    this.#source?.close();
+  }
+
+  #report(): Promise<MirrorReport> {
+    return this.#dependencies.reports.ask('report', this.#mirror.name, this.#names);
+  }
+
+  get #names(): readonly string[] {
+    return this.#isWhole ? [] : this.topics.map(({ name }) => name);
+  }
+
+  async #read(): Promise<Reading> {
+    if (this.#failure !== undefined) return this.#failure;
+    const { name, topics } = this.#mirror;
+    const { store } = this.#dependencies;
+    const isNamed = createTopicFilter(topics);
+    const isWanted = (topic: string): boolean =>
+      this.#isSelected(topic) &&
+      (isNamed(topic) || store.state.topics.get(topic)?.configs.get(topicMarks.name) === name);
+    try {
+      this.#source ??= openSource(this.#mirror, this.#dependencies);
+      return await readSource(this.#source, this.#mirror, isWanted);
+    } catch (thrown) {
+      if (!(thrown instanceof ClientError)) throw thrown;
+      if (!isTemporary(thrown)) this.#failure = thrown;
+      return thrown;
+    }
+  }
+
+  /** Each coordinator copies its groups now, and names those that it cannot. */
+  async #copyGroups(reading: Reading): Promise<readonly Difference[]> {
+    const { name, groups, state } = this.#mirror;
+    const { reports, store } = this.#dependencies;
+    if (groups === '' || state === 'paused' || reading instanceof ClientError) return [];
+    const coordinators = coordinatorsIn(store);
+    const { problem } = await reports.ask('commit', name, this.#names);
+    const isCovered =
+      coordinators === coordinatorsIn(store) &&
+      store.state.topics.get(offsetsTopicName)?.partitions.every(({ leader }) => leader !== undefined);
+    // Earlier versions neither copy share groups nor report failures.
+    const older = [...store.state.brokers.values()].find(
+      ({ supportedFeatures }) =>
+        !supportedFeatures.some((one) => one.name === metadataFeature && one.maxLevel >= safeguardsFromLevel),
+    );
+    const reason =
+      problem ||
+      (older !== undefined && `broker ${older.brokerId} must be upgraded to verify them`) ||
+      (!isCovered && 'a group coordinator of this cluster is not available');
+    return reason ? [difference('groups', `groups are not copied: ${reason}`, { isTemporary: true })] : [];
+  }
+
+  #verdict(reading: Reading, report: MirrorReport, groups: readonly Difference[]): Verdict {
+    const { store, effectiveSetting } = this.#dependencies;
+    const { name, from, state } = this.#mirror;
+    const source = reading instanceof ClientError ? undefined : reading;
+    const missing: Difference[] = [];
+    if (reading instanceof ClientError) {
+      const text = `the source cluster ${from} cannot be compared: ${reading.message}`;
+      missing.push(difference('source', text, { isTemporary: isTemporary(reading) }));
+    }
+    if (state === 'paused')
+      missing.push(difference('paused', `the mirror is paused; "streambus mirror resume ${name}" lets it catch up`));
+    const found = findMissing(source, {
+      definition: readDefinition(name, store.state.resourceConfigs.mirror.get(name) ?? this.#mirror.settings),
+      metadata: store.state,
+      topics: this.topics,
+      partitions: new Map(report.partitions.map((partition) => [nameOf(partition), partition])),
+      effectiveSetting,
+    });
+    const partitions = report.partitions.map((one) => {
+      const sourceEndOffset = Math.max(one.sourceEndOffset, source?.endOffsets.get(nameOf(one)) ?? -1);
+      const isBehind = one.state === 'complete' && one.endOffset < sourceEndOffset;
+      return { ...one, sourceEndOffset, state: isBehind ? 'copying' : one.state };
+    });
+    return { problem: report.problem, partitions, missing: [...missing, ...found, ...groups] };
+  }
+}
+
+/** The source cluster responds, with an error such as COORDINATOR_LOAD_IN_PROGRESS. */
+function isTemporary({ retriable, kafkaError }: ClientError): boolean {
+  return retriable && kafkaError !== undefined;
+}

@@ -1,0 +1,42 @@
+import { type Partition, PartitionError } from '@streambus/replication';
+import { type NotesStore, PartitionNotes } from '../copying/partition-notes.ts';
+import { nameSome } from '../topics/name-some.ts';
+
+/** The stop asks again afterwards. */
+const acknowledgedWithinMs = 10_000;
+
+/** Whether all in-sync replicas have the records before an offset in time. */
+export async function isAcknowledged(partition: Partition, endOffset: number): Promise<boolean> {
+  try {
+    await partition.whenAcknowledged(endOffset, { timeoutMs: acknowledgedWithinMs });
+    return true;
+  } catch (thrown) {
+    if (thrown instanceof PartitionError) return false;
+    throw thrown;
+  }
+}
+
+/** Ends the open transactions as the source cluster did, and lets producers follow. @returns whether that is replicated */
+export async function finishPartition(store: NotesStore, partition: Partition): Promise<boolean> {
+  const notes = new PartitionNotes(store, partition);
+  const result = partition.copies.finish((firstOffset) => notes.outcomeOf(firstOffset) === 'committed');
+  return result.kind === 'copied' && isAcknowledged(partition, result.endOffset);
+}
+
+/** What the copy lacks, or a stop would abort, before its end offset. */
+export function lossesOf(store: NotesStore, partition: Partition): readonly string[] {
+  const notes = new PartitionNotes(store, partition);
+  const { gap } = notes;
+  const producers = partition.lastStableOffset < partition.logEndOffset ? [...partition.producers] : [];
+  const unknown = producers.flatMap(({ openSinceOffset: offset }) =>
+    offset !== undefined && notes.outcomeOf(offset) === 'unknown' ? [String(offset)] : [],
+  );
+  const losses: string[] = [];
+  if (gap !== undefined)
+    losses.push(
+      `the source cluster deleted records between offsets ${gap.fromOffset} and ${gap.toOffset - 1} before they were copied`,
+    );
+  if (unknown.length > 0)
+    losses.push(`the outcome of the transactions at offsets ${nameSome(unknown)} is unknown, so a stop aborts them`);
+  return losses;
+}

@@ -1,0 +1,32 @@
+/** Negative limits mean that there is none. */
+const limitOf = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
+const isLower = (here: string, there: string): boolean => limitOf(here) < limitOf(there);
+const policiesOf = (value: string): readonly string[] => value.split(',').flatMap((policy) => policy.trim() || []);
+
+/** Whether a value here removes records that the value in the source cluster keeps, by setting. */
+const removesMore: Readonly<Record<string, (here: string, there: string) => boolean>> = {
+  'cleanup.policy': (here, there) => policiesOf(here).some((policy) => !policiesOf(there).includes(policy)),
+  'retention.ms': isLower,
+  'retention.bytes': isLower,
+  'delete.retention.ms': isLower,
+  'min.compaction.lag.ms': isLower,
+};
+
+/** The topic settings that decide which records are removed. */
+export const retentionSettings: readonly string[] = Object.keys(removesMore);
+
+/** The effective settings of a source topic that keep more records than those here do. */
+export function keepingMore(
+  there: ReadonlyMap<string, string>,
+  here: (name: string) => string | undefined,
+): ReadonlyMap<string, string> {
+  const policies = [there.get('cleanup.policy'), here('cleanup.policy')].flatMap((value) => policiesOf(value ?? ''));
+  const applies = (name: string): boolean =>
+    name === 'cleanup.policy' || policies.includes(name.startsWith('retention.') ? 'delete' : 'compact');
+  return new Map(
+    [...there].filter(([name, value]) => {
+      const own = retentionSettings.includes(name) && applies(name) ? here(name) : undefined;
+      return own !== undefined && removesMore[name]?.(own, value);
+    }),
+  );
+}
