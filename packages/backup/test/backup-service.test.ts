@@ -1,135 +1,239 @@
-import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
-import { createManualClock, createRecordingLogger } from '@streambus/runtime/testing';
-import { expect, it, vi } from 'vitest';
-import { parseSegmentKey, segmentsPrefix } from '../src/format/keys.ts';
-import { BackupService } from '../src/index.ts';
+import { ObjectStoreError } from '@streambus/object-store';
+import { delay } from '@streambus/runtime';
+import { describe, expect, it } from 'vitest';
+import { parseSegmentKey, recentPrefix, segmentsPrefix } from '../src/format/keys.ts';
+import { readContents } from '../src/restoring/backup-contents.ts';
 import { SavedState } from '../src/saving/saved-state.ts';
+import { keysIn, maxDelayMs, startBackup, World } from './running-backup.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
-import { metadataOf, topicId } from './simulated-metadata.ts';
+import { topicId } from './simulated-metadata.ts';
 
-const maxDelayMs = 30_000;
 const dayMs = 86_400_000;
-/** The service does so many things again and again, each with a pause of its own. */
-const repeatedWork = 4;
 
-/** A broker that leads one partition, and saves it to a store whose writes a test decides about. */
-function startBackup(put: (store: ObjectStore) => ObjectStore['put'], delayMs = maxDelayMs, leaderEpoch = 0) {
-  const clock = createManualClock();
-  const logger = createRecordingLogger();
-  const memory = createMemoryStore();
-  const isClosed = Promise.withResolvers<never>();
-  isClosed.promise.catch(() => {});
-  let unanswered = 0;
-  const store: ObjectStore = {
-    ...memory,
-    async put(...call) {
-      unanswered++;
-      try {
-        return await Promise.race([put(memory)(...call), isClosed.promise]);
-      } finally {
-        unanswered--;
-      }
-    },
-    async close() {
-      isClosed.reject(new ObjectStoreError('STORE_UNREACHABLE', 'closed'));
-    },
-  };
-  const log = new SimulatedLog(0, leaderEpoch, [], 0);
-  const metadata = metadataOf();
-  const service = new BackupService(
-    { clusterId: 'c', brokerId: 1, maxDelayMs: delayMs, retentionMs: 1e9, maxBytesPerSecond: 1e9 },
-    {
-      ...{ store, clock, logger, metadata: () => metadata, currentMetadata: async () => metadata },
-      ...{ isController: () => false, led: () => [{ topicId, log }] },
-    },
-  );
-  service.start();
-  /** Compression takes real time, in which the clock stands still: until all work pauses or waits for the store. */
-  const rest = async (): Promise<void> => {
-    await clock.settle();
-    expect(clock.pendingTimers + unanswered).toBe(repeatedWork);
-  };
-  const advance = async (durationMs: number, condition: () => void): Promise<void> => {
-    const stepMs = delayMs / 30;
-    for (let restMs = durationMs; restMs > 0; restMs -= stepMs) {
-      await clock.advance(stepMs);
-      await vi.waitFor(rest, { timeout: 60_000, interval: 1 });
-    }
-    condition();
-  };
-  return { service, log, clock, logger, memory, advance };
+/** The position of the partition, as another broker or a restore reads it. */
+async function storedPosition({ mounted, clock }: World) {
+  const others = new SavedState({ clusterId: 'c', brokerId: 2 }, mounted, clock);
+  await others.refresh();
+  return others.positions.get(`${topicId}/0`);
 }
 
 it('a failure is logged when it begins, every ten minutes, and when it is over', async () => {
   let isBusy = false;
-  const { service, log, clock, logger, advance } = startBackup((memory) => async (key, ...rest) => {
-    if (isBusy) throw new ObjectStoreError('STORE_BUSY', `cannot write ${key}: 503 SlowDown`, { retriable: true });
-    return memory.put(key, ...rest);
+  const world = new World();
+  const { service, logger, advance, stop } = startBackup(world, {
+    before(request, key) {
+      if (!isBusy || request !== 'put') return;
+      throw new ObjectStoreError('STORE_BUSY', `cannot write ${key}: 503 SlowDown`, { retriable: true });
+    },
   });
-  log.append('one', 1, clock.wallTimeMs());
-  await advance(maxDelayMs, () => expect(service.status).toMatchObject({ lagMs: 0, savedObjects: 1 }));
+  world.append('one');
+  await advance();
+  expect(service.status).toMatchObject({ lagMs: 0, savedObjects: 1 });
   isBusy = true;
-  log.append('two', 1, clock.wallTimeMs());
+  world.append('two');
   const failures = () => logger.lines.filter(({ message }) => message.includes('cannot save the newest records'));
-  await advance(maxDelayMs, () => expect(failures()).toHaveLength(1));
+  await advance();
+  expect(failures()).toHaveLength(1);
   const since = failures()[0]?.fields['since'];
   expect(service.status.failure).toMatchObject({ what: 'save the newest records', error: { code: 'STORE_BUSY' } });
-  await advance(11 * 60_000, () => expect(failures()).toHaveLength(2));
+  await advance(11 * 60_000);
+  expect(failures()).toHaveLength(2);
   expect(failures()[1]?.fields['since']).toBe(since);
   expect(service.status.lagMs).toBeGreaterThan(11 * 60_000);
   isBusy = false;
-  await advance(2 * maxDelayMs, () => expect(service.status).toMatchObject({ lagMs: 0, failure: undefined }));
+  await advance(2 * maxDelayMs);
+  expect(service.status).toMatchObject({ lagMs: 0, failure: undefined });
   expect(logger.lines.at(-1)?.message).toMatch(/^the backup can .* again$/);
-  await clock.until(service.stop());
+  await stop();
 });
 
 it('a store that does not answer is reported, and does not hold up the end of the broker', async () => {
-  const { service, log, clock, advance } = startBackup((memory) => (key, ...rest) => {
-    return key.includes('/recent/') ? new Promise(() => {}) : memory.put(key, ...rest);
+  const world = new World();
+  const { service, logger, advance, stop } = startBackup(world, {
+    before: (request, key) => (request === 'put' && key.includes('/recent/') ? new Promise(() => {}) : undefined),
   });
-  log.append('one', 1, clock.wallTimeMs());
-  await advance(4 * maxDelayMs, () => expect(service.status.failure?.what).toBe('keep up'));
+  world.append('one');
+  await advance();
+  expect(service.status).toMatchObject({ isStarting: true, failure: undefined });
+  await advance(3 * maxDelayMs);
+  expect(service.status.failure?.what).toBe('keep up');
   expect(service.status.failure?.error.message).toMatch(/^records have waited for more than 60 s: /);
-  await clock.until(service.stop());
+  await stop();
+  expect(logger.lines.at(-1)?.message).toBe('stopping before the backup has confirmed the newest records');
 });
 
 it('a store that was away for a day gets everything, and meanwhile nothing counts as copied', async () => {
   let isAway = false;
-  const { service, log, clock, logger, memory, advance } = startBackup(
-    (store) =>
-      async (key, ...rest) => {
-        if (isAway) throw new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not answer', { retriable: true });
-        return store.put(key, ...rest);
-      },
-    600_000,
-  );
-  log.append('before', 1, clock.wallTimeMs());
-  await advance(600_000, () => expect(service.status.lagMs).toBe(0));
+  const world = new World();
+  const { service, logger, advance, stop } = startBackup(world, {
+    delayMs: 600_000,
+    before(request) {
+      if (!isAway || request !== 'put') return;
+      throw new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not answer', { retriable: true });
+    },
+  });
+  world.append('before');
+  await advance();
+  expect(service.status.lagMs).toBe(0);
   isAway = true;
   for (let hour = 0; hour < 24; hour++) {
-    log.append(`hour ${hour}`, 10, clock.wallTimeMs());
-    await advance(dayMs / 24, () => expect(service.copiedRecords(topicId, 0, 0)?.endOffset).toBe(0));
+    world.append(`hour ${hour}`, 10);
+    await advance(dayMs / 24);
+    expect(service.copiedRecords(topicId, 0, 0)?.endOffset).toBe(0);
   }
   expect(service.status.lagMs).toBeGreaterThanOrEqual(dayMs);
   const { sinceMs = 0 } = service.status.failure ?? {};
-  expect(clock.wallTimeMs() - sinceMs).toBeGreaterThan(dayMs - 600_000);
+  expect(world.clock.wallTimeMs() - sinceMs).toBeGreaterThan(dayMs - 600_000);
   isAway = false;
-  await advance(1_200_000, () => expect(service.status).toMatchObject({ lagMs: 0, failure: undefined }));
+  await advance(1_200_000);
+  expect(service.status).toMatchObject({ lagMs: 0, failure: undefined });
   expect(logger.lines.at(-1)?.message).toMatch(/^the backup can .* again$/);
-  await clock.until(service.stop());
-  const others = new SavedState({ clusterId: 'c', brokerId: 2 }, memory, clock);
-  await others.refresh();
-  const ends = [others.positions.get(`${topicId}/0`)?.endOffset ?? 0];
-  for await (const { objects } of memory.list({ prefix: segmentsPrefix('c') })) {
-    ends.push(...objects.map(({ key }) => parseSegmentKey(key)?.toOffset ?? 0));
-  }
-  expect(Math.max(...ends)).toBe(241);
+  expect((await storedPosition(world))?.endOffset).toBe(241);
+  await stop();
 });
 
 it('records that an earlier leader has left do not count as younger than the last pass', async () => {
-  const { service, log, clock, advance } = startBackup((store) => store.put, maxDelayMs, 1);
-  log.append('one', 1, clock.wallTimeMs());
+  const world = new World();
+  world.log = new SimulatedLog(0, 1, [], 0);
+  const { service, advance, stop } = startBackup(world);
+  world.append('one');
   expect(service.status.lagMs).toBe(60_000);
-  await advance(maxDelayMs, () => expect(service.status).toMatchObject({ lagMs: 0, failure: undefined }));
-  await service.stop();
+  await advance();
+  expect(service.status).toMatchObject({ lagMs: 0, failure: undefined });
+  await stop();
+});
+
+it('everything is saved if each request takes 2 s, also at a stop', async () => {
+  const world = new World();
+  const { service, logger, advance, stop } = startBackup(world, { before: () => delay(world.clock, 2000) });
+  world.append('one');
+  await advance(4 * maxDelayMs + 5000);
+  expect(service.status).toMatchObject({ lagMs: 0, failure: undefined, isStarting: false });
+  expect(logger.lines.filter(({ level }) => level === 'warn')).toEqual([]);
+  world.append('two');
+  await stop();
+  expect((await storedPosition(world))?.endOffset).toBe(2);
+});
+
+describe('without new records, a broker still saves', () => {
+  it('that a partition is empty, and the new start after DeleteRecords', async () => {
+    const world = new World();
+    const { advance, stop } = startBackup(world);
+    await advance();
+    expect((await storedPosition(world))?.completeMs).toBeGreaterThan(0);
+    world.append('one', 10);
+    await advance();
+    world.log.retainFrom(4);
+    await advance();
+    expect(await storedPosition(world)).toMatchObject({ startOffset: 4, endOffset: 10 });
+    await stop();
+  });
+
+  it('the time of a graceful stop', async () => {
+    const world = new World();
+    const { advance, stop } = startBackup(world);
+    world.append('one');
+    await advance();
+    const stoppedMs = world.clock.wallTimeMs();
+    await stop();
+    expect((await storedPosition(world))?.completeMs).toBe(stoppedMs);
+  });
+
+  it.each([
+    ['a minute if a mirror may bring transactions', true, 9],
+    ['five minutes otherwise', false, 2],
+  ])('that it has nothing new, every %s', async (_name, hasMirror, objects) => {
+    const world = new World();
+    const { resourceConfigs } = world.metadata;
+    const mirror = resourceConfigs.mirror.set('east', new Map([['bootstrap', 'east:9092']]));
+    if (hasMirror) world.metadata = { ...world.metadata, resourceConfigs: { ...resourceConfigs, mirror } };
+    const { advance, stop } = startBackup(world);
+    await advance(8.5 * 60_000);
+    expect(await keysIn(world.mounted, recentPrefix('c'))).toHaveLength(objects);
+    await stop();
+  });
+});
+
+describe('a compacted log', () => {
+  const segmentsOf = async ({ mounted }: World) =>
+    (await keysIn(mounted, segmentsPrefix('c'))).map(parseSegmentKey).map((name) => [name?.fromOffset, name?.toOffset]);
+
+  async function savedInSegment(deleteRetentionMs: number) {
+    const world = new World();
+    const compaction = {
+      minCleanableDirtyRatio: 0,
+      minCompactionLagMs: 0,
+      maxCompactionLagMs: 1e12,
+      deleteRetentionMs,
+    };
+    world.log.settings = { ...world.log.settings, compacted: true, compaction };
+    world.append('values', 10);
+    world.log.awaitedCopyOffset = 10;
+    const backup = startBackup(world, { delayMs: 3_600_000 });
+    await backup.advance();
+    return { world, ...backup };
+  }
+
+  it('is saved again from its start if tombstones may have expired while the backup was off', async () => {
+    const { world, stop } = await savedInSegment(1000);
+    await stop();
+    world.append('tombstones', 5);
+    world.log.compactedOffset = 15;
+    await world.clock.advance(60_000);
+    const again = startBackup(world);
+    await again.advance();
+    expect(await segmentsOf(world)).toEqual([
+      [0, 10],
+      [0, 15],
+    ]);
+    expect(await storedPosition(world)).toMatchObject({ endOffset: 15, segmentsEndOffset: 15 });
+    await again.stop();
+  });
+
+  it.each([
+    ['from its start if its tombstones expire before the daily segment', 1000, [0, 15]],
+    ['only from its last segment if they are saved in time', dayMs, [10, 15]],
+  ])('is saved %s', async (_name, deleteRetentionMs, second) => {
+    const { world, advance, stop } = await savedInSegment(deleteRetentionMs);
+    world.append('tombstones', 5);
+    await advance();
+    world.log.compactedOffset = 15;
+    const passes = deleteRetentionMs === dayMs ? 12 : 24;
+    for (let pass = 0; pass < passes; pass++) await world.clock.advance(3_600_000);
+    await advance();
+    expect(await segmentsOf(world)).toEqual([[0, 10], second]);
+    await stop();
+  });
+});
+
+describe('after a clock was days ahead', () => {
+  it('the newest metadata and records are still those that a restore takes', async () => {
+    const world = new World();
+    world.aheadMs = 8 * dayMs;
+    const first = startBackup(world, { isController: true });
+    await first.advance();
+    await first.stop();
+    world.aheadMs = 0;
+    world.metadata = { ...world.metadata, version: (world.metadata.version + 1) as typeof world.metadata.version };
+    world.log = new SimulatedLog(0, 1, [], 0);
+    world.append('one');
+    const second = startBackup(world, { brokerId: 2, isController: true });
+    await second.advance(1000);
+    const { metadata, positions } = await readContents(world.mounted, {});
+    expect(metadata.version).toBe(world.metadata.version);
+    expect(positions.get(`${topicId}/0`)?.segmentsMs).toBeLessThanOrEqual(world.clock.wallTimeMs());
+    await second.stop();
+  });
+
+  it('a running broker removes nothing', async () => {
+    const world = new World();
+    const { logger, advance, stop } = startBackup(world, { delayMs: 3_600_000, isController: true });
+    await advance(2 * 3_600_000);
+    const before = await keysIn(world.mounted);
+    world.aheadMs = 30 * dayMs;
+    await advance(7 * 3_600_000);
+    expect(await keysIn(world.mounted)).toEqual(expect.arrayContaining([...before]));
+    expect(logger.lines.map(({ message }) => message)).toContainEqual(expect.stringContaining('the clock has jumped'));
+    await stop();
+  });
 });

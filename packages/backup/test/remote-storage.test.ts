@@ -73,6 +73,8 @@ function open(bucket: Bucket, changes: Partial<RemoteStorageDependencies> = {}, 
         state: { topics: new Map(), topicNamesById: new Map() },
       } as unknown as RemoteStorageDependencies['metadata'],
       copiedRecords: () => undefined,
+      confirmCopied: async () => true,
+      onMissing: () => {},
       ...changes,
     },
   );

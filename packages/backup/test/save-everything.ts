@@ -22,8 +22,13 @@ export async function saveEverything(
   isLeader: (partition: LedPartition) => boolean,
 ): Promise<void> {
   const shared = {
-    ...{ ...process, pace: new Pace(nodeClock, 1e12), signal: new AbortController().signal },
-    ...{ onSaved: () => {}, hasTransactions: () => false },
+    ...process,
+    options: { ...process.options, settings: {} },
+    pace: new Pace(nodeClock, 1e12),
+    signal: new AbortController().signal,
+    onSaved: () => {},
+    heartbeat: { everyMs: 60_000, isDue: false },
+    coversGaps: true,
     leaders: { atMs: process.clock.wallTimeMs(), isLeader },
   };
   const own = await process.state.take(led);

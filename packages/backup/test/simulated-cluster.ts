@@ -31,9 +31,11 @@ interface Batch {
 export class SimulatedLog implements SavedLog {
   readonly partition: number;
   readonly leaderEpoch: number;
-  readonly settings = { compacted: false } as SavedLog['settings'];
+  settings = { compacted: false } as SavedLog['settings'];
   batches: readonly Batch[];
-  readonly awaitedCopyOffset = 0;
+  awaitedCopyOffset = 0;
+  compactedOffset = 0;
+  remoteStartOffset: number | undefined;
   logStartOffset: number;
 
   constructor(partition: number, epoch: number, batches: readonly Batch[], logStartOffset: number) {
@@ -44,7 +46,7 @@ export class SimulatedLog implements SavedLog {
   }
 
   get earliestOffset(): number {
-    return this.logStartOffset;
+    return this.remoteStartOffset ?? this.logStartOffset;
   }
 
   get logEndOffset(): number {
@@ -282,9 +284,12 @@ export class SimulatedCluster {
 
   async #clean(broker: number): Promise<void> {
     const state = new SavedState({ clusterId, brokerId: broker }, this.#bucket.store, this.#clock);
-    const { topics } = metadataOf();
+    const currentMetadata = async () => metadataOf();
     try {
-      await cleanBackup({ clusterId, retentionMs }, { store: this.#bucket.open(), state, clock: this.#clock, topics });
+      await cleanBackup(
+        { clusterId, retentionMs },
+        { store: this.#bucket.open(), state, clock: this.#clock, currentMetadata },
+      );
     } catch (thrown) {
       if (!(thrown instanceof ObjectStoreError) || this.#bucket.isHealthy) throw thrown;
     }

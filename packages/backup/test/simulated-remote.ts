@@ -19,6 +19,8 @@ import { type Clock, silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk, createSeededRandom, type MemoryDisk, type SeededRandom } from '@streambus/runtime/testing';
 import { cleanBackup } from '../src/cleaning/clean-backup.ts';
+import { partitionPrefix } from '../src/format/keys.ts';
+import { gapsIn, listSegments } from '../src/format/listing.ts';
 import { RemoteStorage } from '../src/index.ts';
 import { SavedState } from '../src/saving/saved-state.ts';
 import { FailingBucket } from './failing-bucket.ts';
@@ -224,6 +226,9 @@ export class SimulatedRemote {
           () => this.#hear(broker),
         ),
         copiedRecords: (topic, partition, epoch) => state.copiedRecords(`${topic}/${partition}`, epoch),
+        confirmCopied: async (topic, partition, range) =>
+          gapsIn(await listSegments(store, partitionPrefix(clusterId, topic, partition)), range).length === 0,
+        onMissing: () => {},
       },
     );
     const { partition } = await openPartition(
@@ -331,8 +336,10 @@ export class SimulatedRemote {
   async #clean({ id }: Broker): Promise<void> {
     const store = this.#bucket.open();
     const state = new SavedState({ clusterId, brokerId: id }, store, this.#clock);
-    const { topics } = metadataOf();
-    await this.#retriable(() => cleanBackup({ clusterId, retentionMs }, { store, state, clock: this.#clock, topics }));
+    const currentMetadata = async () => metadataOf({ startOffset: this.#registry.current.startOffset }, 1);
+    await this.#retriable(() =>
+      cleanBackup({ clusterId, retentionMs }, { store, state, clock: this.#clock, currentMetadata }),
+    );
   }
 
   async #retriable(work: () => Promise<unknown>): Promise<void> {

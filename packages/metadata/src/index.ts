@@ -69,7 +69,7 @@ export {
   effectiveTopicConfigs,
   validateConfigs,
 } from './settings/effective-configs.ts';
-export { hasRemoteStorage } from './settings/remote-storage.ts';
+export { backupIdentitySetting, hasRemoteStorage } from './settings/remote-storage.ts';
 export { type StartupSettings, startupSettings } from './settings/startup-settings.ts';
 export { contentOf, emptyState, stateFromContent } from './state/content.ts';
 export { diffStates, type MetadataDelta, type PartitionDelta } from './state/delta.ts';

@@ -99,7 +99,7 @@ import { openRemoteStorage, type RemoteSource, type RemoteStorageLink } from './
 import { watchProgrammingErrors } from './programming-errors.ts';
 import { readinessOfStart } from './readiness.ts';
 import { servePeers } from './serve-peers.ts';
-import { type BackupSource, startBackup } from './start-backup.ts';
+import { type BackupSource, type StartedBackup, startBackup } from './start-backup.ts';
 import { startBalancer } from './start-balancer.ts';
 import { startCoordinators } from './start-coordinators.ts';
 import { startPartitions } from './start-partitions.ts';
@@ -291,8 +291,9 @@ export class Broker implements RunningBroker {
     );
     replication.servedBy(followerServer);
     this.#startController(quorum);
-    const backup = await this.#startBackup(quorum, services);
+    const { source: backup, prepareStop } = await this.#startBackup(quorum, services);
     this.#addShutdownSteps(session, quorum);
+    this.#closers.add(prepareStop);
     this.#show(quorum, services, { watch, fetchers: replication.followers, followerServer }, backup);
     const own = [
       describeKnownBrokersHandler({ quorum, authorizer: services.authorizer }),
@@ -488,10 +489,10 @@ export class Broker implements RunningBroker {
     await createFirstAdministrator(this.#config, { store, files, random, logger, signal: this.#stopping.signal });
   }
 
-  #startBackup({ node }: Quorum, services: BrokerServices): Promise<BackupSource> {
+  #startBackup({ node }: Quorum, services: BrokerServices): Promise<StartedBackup> {
     const onStarted = (backup: RemoteSource): void => this.#remote?.follow(backup);
     const parts = { ...services, node, files: this.#files, logger: this.#loggers.root, onStarted };
-    return startBackup(parts, this.#closers);
+    return startBackup({ ...parts, signal: this.#stopping.signal }, this.#closers);
   }
 
   #startController({ node, store, transport }: Quorum): void {

@@ -1,7 +1,7 @@
 import type { BackupService, RemoteStorageStatus } from '@streambus/backup';
 import type { MetadataStore } from '@streambus/metadata';
 import { PartitionError, type RemoteRecords } from '@streambus/replication';
-import type { Closers, Disk } from '@streambus/runtime';
+import type { Closers, Disk, Logger } from '@streambus/runtime';
 import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
 
 /** Dependencies of {@link openRemoteStorage}. */
@@ -15,7 +15,7 @@ export interface RemoteStorageParts extends Pick<BrokerPorts, 'clock' | 'compres
 }
 
 /** The backup, which copies the records. */
-export type RemoteSource = Pick<BackupService, 'copiedRecords'>;
+export type RemoteSource = Pick<BackupService, 'confirmCopied' | 'copiedRecords' | 'suspect'>;
 
 /** The old records of topics with `remote.storage.enable`. */
 export interface RemoteStorageLink {
@@ -35,7 +35,8 @@ export async function openRemoteStorage(
 ): Promise<RemoteStorageLink> {
   const { backupLocation: location } = config;
   if (!config.remoteLogStorageSystemEnable || location === undefined) {
-    return { open: (...partition) => closedRecords(store, ...partition), follow: () => {}, status: undefined };
+    const warn = warnOncePerTopic(ports.logger);
+    return { open: (...partition) => closedRecords(store, warn, ...partition), follow: () => {}, status: undefined };
   }
   const [{ RemoteStorage }, { openObjectStore }, { createCompression }] = await Promise.all([
     import('@streambus/backup'),
@@ -54,6 +55,8 @@ export async function openRemoteStorage(
       ...{ ...ports, compression, metadata: store },
       store: openObjectStore(location, { clock, disk: files, random, environment: process.env }),
       copiedRecords: (...partition) => backup?.copiedRecords(...partition),
+      confirmCopied: async (...range) => (await backup?.confirmCopied(...range)) ?? false,
+      onMissing: (...partition) => backup?.suspect(...partition),
     },
   );
   closers.add(() => storage.close());
@@ -68,21 +71,39 @@ export async function openRemoteStorage(
   };
 }
 
+const turnedOff =
+  'are in the remote storage, which is turned off on this broker; set backup.location and remote.log.storage.system.enable=true';
+
+function warnOncePerTopic(logger: Logger): (topic: string) => void {
+  const warned = new Set<string>();
+  return (topic) => {
+    if (!warned.has(topic)) logger.warn({ topic }, `consumers cannot read old records of ${topic}: they ${turnedOff}`);
+    warned.add(topic);
+  };
+}
+
 /** A partition whose old records this broker cannot read. */
-function closedRecords(store: Pick<MetadataStore, 'state'>, topicId: string, partition: number): RemoteRecords {
+function closedRecords(
+  store: Pick<MetadataStore, 'state'>,
+  warn: (topic: string) => void,
+  topicId: string,
+  partition: number,
+): RemoteRecords {
+  const nameOf = (): string => store.state.topicNamesById.get(topicId) ?? topicId;
   const refuse = async (): Promise<never> => {
-    const name = store.state.topicNamesById.get(topicId) ?? topicId;
-    const message = `old records of ${name}-${partition} are in the remote storage, which is turned off on this broker; set remote.log.storage.system.enable=true`;
+    const message = `old records of ${nameOf()}-${partition} ${turnedOff}`;
     throw new PartitionError('PARTITION_STORAGE_FAILED', message, { retriable: true });
   };
   return {
     get startOffset() {
-      const { topics, topicNamesById } = store.state;
-      return topics.get(topicNamesById.get(topicId) ?? '')?.partitions[partition]?.startOffset;
+      const startOffset = store.state.topics.get(nameOf())?.partitions[partition]?.startOffset;
+      if (startOffset !== undefined) warn(nameOf());
+      return startOffset;
     },
     copiedEndOffset: undefined,
     read: refuse,
     findTimestamp: refuse,
+    latestTimestamp: refuse,
     firstRetained: async () => 0,
     moveStart: refuse,
   };

@@ -1,19 +1,27 @@
 import type { MetadataState, Topic } from '@streambus/metadata';
 import { isStoreError, type ListedObject, type ObjectStore } from '@streambus/object-store';
-import type { Clock } from '@streambus/runtime';
+import { type Clock, createTurns } from '@streambus/runtime';
 import {
   beforeTime,
   metadataPrefix,
   parseSegmentKey,
+  partitionPrefix,
   recentPrefix,
   removedKey,
   removedPrefix,
   segmentsPrefix,
   timeOf,
 } from '../format/keys.ts';
+import { firstObject, listSegments } from '../format/listing.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { neededSegments, type StoredSegment } from '../format/needed-segments.ts';
-import { mergePositions, partitionKey, type SavedPosition, type SavedPositions } from '../format/positions.ts';
+import {
+  mergePositions,
+  parsePartitionKey,
+  partitionKey,
+  type SavedPosition,
+  type SavedPositions,
+} from '../format/positions.ts';
 import { readRecentIndex } from '../format/recent-object.ts';
 
 /** Options of {@link cleanBackup}. */
@@ -29,7 +37,8 @@ export interface CleanBackupDependencies {
   /** How far the brokers have saved. */
   readonly state: { refresh(): Promise<void>; readonly positions: SavedPositions };
   readonly clock: Clock;
-  readonly topics: MetadataState['topics'];
+  /** The metadata with all changes until now. Rejects while the cluster has no controller. */
+  readonly currentMetadata: () => Promise<MetadataState>;
 }
 
 /**
@@ -37,7 +46,7 @@ export interface CleanBackupDependencies {
  * the retention of the backup.
  */
 export async function cleanBackup(options: CleanBackupOptions, dependencies: CleanBackupDependencies): Promise<void> {
-  const { store, state, clock, topics } = dependencies;
+  const { store, state, clock, currentMetadata } = dependencies;
   const { clusterId, retentionMs } = options;
   const horizonMs = clock.wallTimeMs() - retentionMs;
   await state.refresh();
@@ -46,14 +55,17 @@ export async function cleanBackup(options: CleanBackupOptions, dependencies: Cle
     brokers.push(...folders);
   }
   const earliest = await readEarliest(store, clusterId, brokers, horizonMs);
+  const { topics } = await currentMetadata();
+  // A partition without a known position may have all its records in recent objects.
+  const isComplete = Array.from(keysOf(topics.values())).every((key) => state.positions.has(key));
   const neededMs = Math.min(
-    horizonMs,
-    ...[{ topics: topics.values(), positions: state.positions }, earliest].map((one) => neededSince(one, horizonMs)),
+    neededSince({ topics: topics.values(), positions: state.positions }, horizonMs),
+    neededSince(earliest, horizonMs),
   );
-  for (const folder of brokers) await removeOlder(store, folder, neededMs);
+  if (isComplete) for (const folder of brokers) await removeOlder(store, folder, neededMs);
   await removeOlder(store, metadataPrefix(clusterId), horizonMs);
-  await removeListed(store, removedPrefix(clusterId), horizonMs);
-  await listUnneeded(clusterId, new Set(keysOf(topics.values())), dependencies);
+  await removeListed(clusterId, horizonMs, dependencies);
+  await listUnneeded(clusterId, dependencies);
 }
 
 type Topics = Iterable<Topic>;
@@ -90,9 +102,8 @@ async function readEarliest(
   return { topics: topics.values(), positions };
 }
 
-async function newestBefore(store: ObjectStore, prefix: string, timeMs: number): Promise<ListedObject | undefined> {
-  const pages = store.list({ prefix, after: beforeTime(prefix, timeMs), pageSize: 1 });
-  return (await pages.next()).value?.objects[0];
+function newestBefore(store: ObjectStore, prefix: string, timeMs: number): Promise<ListedObject | undefined> {
+  return firstObject(store, { prefix, after: beforeTime(prefix, timeMs) });
 }
 
 async function oldestOf(store: ObjectStore, prefix: string): Promise<ListedObject | undefined> {
@@ -118,52 +129,68 @@ async function removeOlder(store: ObjectStore, prefix: string, beforeMs: number)
   }
 }
 
-/** Removes the segments of lists that are old enough. */
-async function removeListed(store: ObjectStore, prefix: string, beforeMs: number): Promise<void> {
+/** Removes the segments of lists that are old enough. A list only proposes: each segment is checked again. */
+async function removeListed(clusterId: string, beforeMs: number, dependencies: CleanBackupDependencies): Promise<void> {
+  const { store } = dependencies;
+  const prefix = removedPrefix(clusterId);
   for await (const { objects } of store.list({ prefix, after: beforeTime(prefix, beforeMs) })) {
     for (const { key } of objects) {
       if ((timeOf(key) ?? beforeMs) >= beforeMs) continue;
-      await store.remove(await readList(store, key));
+      const listed = new Set(await readList(store, key));
+      const names = Array.from(listed).flatMap((segment) => parseSegmentKey(segment) ?? []);
+      for (const own of new Set(names.map((name) => partitionPrefix(clusterId, name.topicId, name.partition)))) {
+        const unneeded = new Set(await findUnneeded(await listSegments(store, own), dependencies));
+        await store.remove([...unneeded].filter((segment) => listed.has(segment)));
+      }
       await store.remove([key]);
     }
   }
 }
 
-/** Lists segments whose records the cluster no longer has, or that newer ones replace. They are removed when no state that can be restored has them. */
-async function listUnneeded(
-  clusterId: string,
-  known: ReadonlySet<string>,
-  { store, state, clock }: CleanBackupDependencies,
-): Promise<void> {
+/** Lists the unneeded segments. They are removed when no state that can be restored has them. */
+async function listUnneeded(clusterId: string, dependencies: CleanBackupDependencies): Promise<void> {
+  const { store, clock } = dependencies;
   const listed = new Set<string>();
   for await (const { objects } of store.list({ prefix: removedPrefix(clusterId) })) {
     for (const { key } of objects) for (const segment of await readList(store, key)) listed.add(segment);
   }
-  const unneeded: string[] = [];
-  let own: { readonly partition: string; readonly segments: StoredSegment[] } | undefined;
-  const end = (): void => {
-    if (own === undefined) return;
-    const startOffset = known.has(own.partition) ? (state.positions.get(own.partition)?.startOffset ?? 0) : undefined;
-    const needed = new Set(startOffset === undefined ? [] : neededSegments(own.segments, startOffset));
-    for (const segment of own.segments) if (!needed.has(segment)) unneeded.push(segment.key);
-  };
-  for await (const { objects } of store.list({ prefix: segmentsPrefix(clusterId) })) {
-    for (const { key, sizeBytes } of objects) {
-      const name = parseSegmentKey(key);
-      if (name === undefined) continue;
-      const partition = partitionKey(name.topicId, name.partition);
-      if (own?.partition !== partition) {
-        end();
-        own = { partition, segments: [] };
-      }
-      own.segments.push({ key, name, sizeBytes });
-    }
-  }
-  end();
+  const unneeded = await findUnneeded(await listSegments(store, segmentsPrefix(clusterId)), dependencies);
   const news = unneeded.filter((key) => !listed.has(key));
   if (news.length === 0) return;
   const content = new TextEncoder().encode(news.join('\n'));
   await store.put(removedKey(clusterId, clock.wallTimeMs()), content, { ifAbsent: true });
+}
+
+/**
+ * The keys of segments whose topic or records the cluster has deleted, or that newer ones replace. The metadata is read after the segments were listed, so a
+ * topic that it lacks was deleted, and is not a new one.
+ */
+async function findUnneeded(
+  segments: readonly StoredSegment[],
+  { state, clock, currentMetadata }: CleanBackupDependencies,
+): Promise<readonly string[]> {
+  const { topics, topicNamesById } = await currentMetadata();
+  const turns = createTurns(clock);
+  const byPartition = new Map<string, StoredSegment[]>();
+  for (const segment of segments) {
+    const key = partitionKey(segment.name.topicId, segment.name.partition);
+    const own = byPartition.get(key) ?? [];
+    byPartition.set(key, own);
+    own.push(segment);
+    if (turns.isOver()) await turns.next();
+  }
+  const unneeded: string[] = [];
+  for (const [key, own] of byPartition) {
+    const { topicId, partition } = parsePartitionKey(key);
+    const topic = topics.get(topicNamesById.get(topicId) ?? '');
+    const savedStart = state.positions.get(key)?.startOffset ?? 0;
+    // Consumers read from the start in the metadata, whatever the positions in the store say.
+    const startOffset = Math.min(savedStart, topic?.partitions[partition]?.startOffset ?? savedStart);
+    const needed = new Set(topic === undefined ? [] : neededSegments(own, startOffset));
+    for (const segment of own) if (!needed.has(segment)) unneeded.push(segment.key);
+    if (turns.isOver()) await turns.next();
+  }
+  return unneeded;
 }
 
 async function readList(store: ObjectStore, key: string): Promise<readonly string[]> {

@@ -7,8 +7,14 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `BACKUP_DAMAGED`: an object is incomplete or was changed.
  * - `BACKUP_UNREADABLE`: an object was written by a newer version.
  * - `BACKUP_TARGET_FULL`: the disk to restore to has too little free space.
+ * - `BACKUP_WRONG_LOCATION`: the location is not, or no longer, the one that holds the cluster's backup.
  */
-export type BackupErrorCode = 'BACKUP_NOT_FOUND' | 'BACKUP_DAMAGED' | 'BACKUP_UNREADABLE' | 'BACKUP_TARGET_FULL';
+export type BackupErrorCode =
+  | 'BACKUP_NOT_FOUND'
+  | 'BACKUP_DAMAGED'
+  | 'BACKUP_UNREADABLE'
+  | 'BACKUP_TARGET_FULL'
+  | 'BACKUP_WRONG_LOCATION';
 
 /** An error of a backup or a restore. */
 export class BackupError extends StreamBusError<BackupErrorCode> {

@@ -2,6 +2,7 @@
  * The objects of a cluster's backup, below its cluster id:
  *
  *     conditions                                    shows that the store respects conditions
+ *     identity                                      marks the location that the cluster's metadata names
  *     metadata/<time>-<version>                     the metadata of the cluster
  *     recent/<broker>/<time>                        the newest records of all partitions that a broker leads
  *     segments/<topic id>/<partition>/<from>-<to>-<epoch>-<time>   records of one partition
@@ -22,10 +23,14 @@ function latestFirst(timeMs: number): string {
 /** The object that shows whether the store respects conditions. */
 export const conditionsKey = (clusterId: string): string => `${clusterId}/conditions`;
 
+export const identityKey = (clusterId: string): string => `${clusterId}/identity`;
+
 export const metadataPrefix = (clusterId: string): string => `${clusterId}/metadata/`;
 export const recentPrefix = (clusterId: string, brokerId?: number | string): string =>
   `${clusterId}/recent/${brokerId === undefined ? '' : `${brokerId}/`}`;
 export const segmentsPrefix = (clusterId: string): string => `${clusterId}/segments/`;
+export const partitionPrefix = (clusterId: string, topicId: string, partition: number): string =>
+  `${segmentsPrefix(clusterId)}${topicId}/${partition}/`;
 export const removedPrefix = (clusterId: string): string => `${clusterId}/removed/`;
 
 export const metadataKey = (clusterId: string, timeMs: number, version: number): string =>

@@ -33,6 +33,10 @@ export interface RecentIndex {
   readonly savedMs: number;
   readonly positions: SavedPositions;
   readonly parts: readonly RecentPart[];
+  /** The longest time between two objects of this broker while it works. Older versions write none. */
+  readonly heartbeatMs?: number | undefined;
+  /** The defaults for topics and offsets that the broker was started with, by the names of broker settings. Older versions write none. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The batches of a part, before it has a place in an object. */
@@ -53,7 +57,7 @@ type PartRow = readonly [string, number, number, number, number, number, number]
 
 /** Encodes an object. */
 export async function encodeRecentObject(
-  { brokerId, savedMs, positions }: Omit<RecentIndex, 'parts'>,
+  { positions, ...head }: Omit<RecentIndex, 'parts'>,
   records: readonly RecordsToSave[],
   clock: Clock,
 ): Promise<Uint8Array> {
@@ -68,7 +72,7 @@ export async function encodeRecentObject(
     position += sizeBytes;
   });
   const rows = await mapInTurns(clock, [...positions], ([key, value]) => JSON.stringify(positionToRow(key, value)));
-  const text = `{"brokerId":${brokerId},"savedMs":${savedMs},"parts":${JSON.stringify(parts)},"positions":[${rows.join()}]}`;
+  const text = `${JSON.stringify({ ...head, parts }).slice(0, -1)},"positions":[${rows.join()}]}`;
   const index = await compress(Buffer.from(text));
   const footer = Buffer.alloc(footerBytes);
   for (const [at, value] of [index.length, crc32(index), version, magic].entries()) footer.writeUInt32BE(value, at * 4);
@@ -116,14 +120,15 @@ async function decodeIndex(key: string, tail: Uint8Array, indexBytes: number): P
   const index = tail.subarray(end - indexBytes, end);
   const checksum = Buffer.from(tail.buffer, tail.byteOffset + end, footerBytes).readUInt32BE(4);
   if (indexBytes > end || crc32(index) !== checksum) throw damaged(key, 'the checksum of its description is wrong');
-  const { brokerId, savedMs, parts, positions } = JSON.parse((await decompress(index)).toString()) as {
-    readonly brokerId: number;
-    readonly savedMs: number;
+  const { parts, positions, ...head } = JSON.parse((await decompress(index)).toString()) as Omit<
+    RecentIndex,
+    'parts' | 'positions'
+  > & {
     readonly parts: readonly PartRow[];
     readonly positions: readonly PositionRow[];
   };
   return {
-    ...{ brokerId, savedMs },
+    ...head,
     positions: new Map<string, SavedPosition>(positions.map(positionOfRow)),
     parts: parts.map(([partition, epoch, fromOffset, toOffset, position, sizeBytes, sum]) => {
       return { partition, epoch, fromOffset, toOffset, position, sizeBytes, checksum: sum };

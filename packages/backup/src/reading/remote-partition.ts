@@ -1,9 +1,13 @@
 import {
+  batchBytes,
   batchHeaderBytes,
+  batchLastOffset,
   batchMaxTimestamp,
   batchPartitionLeaderEpoch,
+  batchRecordCount,
   type Compression,
   createRecordProcessor,
+  type EndedTransaction,
 } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import type {
@@ -15,12 +19,13 @@ import type {
   UndecidedTransaction,
 } from '@streambus/replication';
 import { BackupError } from '../format/backup-error.ts';
-import { parseSegmentKey, segmentsPrefix } from '../format/keys.ts';
+import { partitionPrefix } from '../format/keys.ts';
+import { listSegments, type OffsetRange } from '../format/listing.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
 import { type Piece, pieceIndexAt, piecesOf } from './pieces.ts';
 import { findBatchByTime, readSegment } from './read-segment.ts';
 import type { SegmentCache } from './segment-cache.ts';
-import type { SegmentIndex } from './segment-index.ts';
+import { DamagedSegmentError, endOfBatch, isIntactBatch, type SegmentIndex } from './segment-index.ts';
 
 /** Dependencies of a {@link RemotePartition}. */
 export interface RemotePartitionDependencies {
@@ -29,7 +34,12 @@ export interface RemotePartitionDependencies {
   readonly compression: Compression;
   /** The present leader epoch, as far as this broker knows. */
   readonly leaderEpoch: () => number;
+  /** The listing lacks an offset that the partition has. */
+  readonly onMissing: () => void;
 }
+
+/** Read from the start of a segment to get its first batch. Most batches are smaller. */
+const headBytes = 64 * 1024;
 
 /** The segments of one partition in the backup, as a log. */
 export class RemotePartition {
@@ -41,9 +51,11 @@ export class RemotePartition {
   /** The leader epoch in which they were listed. */
   #validEpoch = -1;
   #listing: Promise<void> | undefined;
+  /** By key, for segments of the last listing that {@link latestTimestamp} has read. */
+  #maxTimestamps = new Map<string, number>();
 
   constructor(clusterId: string, topicId: string, partition: number, dependencies: RemotePartitionDependencies) {
-    this.#prefix = `${segmentsPrefix(clusterId)}${topicId}/${partition}/`;
+    this.#prefix = partitionPrefix(clusterId, topicId, partition);
     this.#dependencies = dependencies;
   }
 
@@ -73,7 +85,7 @@ export class RemotePartition {
         continue;
       }
       const { bytes, nextOffset, index } = found;
-      const range = { fromOffset, toOffset: nextOffset, at };
+      const range = { fromOffset, toOffset: nextOffset, localOffset, at };
       const transactions =
         request.isolation === 'committed' ? await this.#transactionsIn(pieces, index, range) : noTransactions;
       return { chunks: bytes.length === 0 ? [] : [bytes], sizeBytes: bytes.length, nextOffset, ...transactions };
@@ -87,43 +99,108 @@ export class RemotePartition {
     fromOffset: number,
     endOffset: number,
   ): Promise<TimestampedOffset | undefined> {
-    const { cache, compression } = this.#dependencies;
     const pieces = await this.#list(endOffset);
-    let [low, high] = [pieceIndexAt(pieces, fromOffset), pieceIndexAt(pieces, endOffset)];
+    const first = pieceIndexAt(pieces, fromOffset);
+    let [low, high] = [first, pieceIndexAt(pieces, endOffset)];
     // The last segment that begins before the time may have the record, and so may the next ones.
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
       const piece = pieces[middle];
-      if (piece !== undefined && (await this.#firstTimestamp(piece.segment)) < timestampMs) low = middle;
+      if (piece !== undefined && (await this.#beginsBefore(piece.segment, timestampMs))) low = middle;
       else high = middle - 1;
     }
-    for (const piece of pieces.slice(low)) {
-      const from = Math.max(fromOffset, piece.fromOffset);
-      if (from >= endOffset) return undefined;
-      const batch = await cache.use(piece.segment, (segment) => findBatchByTime(segment, timestampMs, from));
-      if (batch === undefined) continue;
-      const search = { timestamp: timestampMs, fromOffset: from };
-      const found = await createRecordProcessor(compression).findTimestamp(batch, search);
-      if (found === undefined) continue;
-      const leaderEpoch = batchPartitionLeaderEpoch(batch);
-      return found.offset < endOffset ? { offset: found.offset, timestampMs: found.timestamp, leaderEpoch } : undefined;
+    // The record may be in a missing segment before the first one that begins too late.
+    const from = low > first ? (pieces[low]?.fromOffset ?? fromOffset) : fromOffset;
+    for (const piece of this.#consecutive(pieces, from, endOffset)) {
+      const found = await this.#findIn(piece, timestampMs);
+      if (found !== undefined) return found;
     }
     return undefined;
   }
 
-  /** The first offset that retention keeps. The time at which a segment was saved counts for its records. */
+  /** Returns the first record with the latest timestamp between two offsets. Objects have no index, so the first call fetches all segments. */
+  async latestTimestamp(fromOffset: number, endOffset: number): Promise<TimestampedOffset | undefined> {
+    let latest: { readonly piece: Piece; readonly timestampMs: number } | undefined;
+    for (const piece of this.#consecutive(await this.#list(endOffset), fromOffset, endOffset)) {
+      const timestampMs = await this.#maxTimestamp(piece);
+      if (timestampMs > (latest?.timestampMs ?? -1)) latest = { piece, timestampMs };
+    }
+    return latest && this.#findIn(latest.piece, latest.timestampMs);
+  }
+
+  /**
+   * The first offset that retention keeps. The time at which a segment was saved counts for its records.
+   *
+   * Only a listed segment that has expired moves the start: whatever lies before it has expired too. An absent one says nothing.
+   *
+   * @throws BackupError if the first offset is in no segment, and no later segment has expired
+   */
   async firstRetained(fromOffset: number, retention: RemoteRetention): Promise<number> {
     const { nowMs, retentionMs = Number.POSITIVE_INFINITY, retentionBytes, endOffset } = retention;
     const pieces = await this.#list(endOffset);
-    const kept = pieces.slice(pieceIndexAt(pieces, fromOffset)).filter((piece) => piece.fromOffset < endOffset);
-    let remainingBytes = kept.reduce((sum, piece) => sum + sizeOf(piece), 0);
-    for (const piece of kept) {
+    const later = pieces.slice(pieceIndexAt(pieces, fromOffset));
+    const remoteBytes = (piece: Piece): number => (piece.fromOffset < endOffset ? sizeOf(piece) : 0);
+    let remainingBytes = later.reduce((sum, piece) => sum + remoteBytes(piece), 0);
+    let startOffset = fromOffset;
+    for (const piece of later) {
+      remainingBytes = Math.max(0, remainingBytes - remoteBytes(piece));
       const isOld = nowMs - piece.segment.name.savedMs > retentionMs;
-      const isMuch = retentionBytes !== undefined && remainingBytes - sizeOf(piece) >= retentionBytes;
-      if (!isOld && !isMuch) return Math.max(fromOffset, piece.fromOffset);
-      remainingBytes -= sizeOf(piece);
+      const isMuch = retentionBytes !== undefined && remainingBytes >= retentionBytes;
+      if (!isOld && !isMuch) break;
+      startOffset = piece.toOffset;
     }
-    return endOffset;
+    const isListed = (later[0]?.fromOffset ?? endOffset) <= fromOffset;
+    if (startOffset === fromOffset && !isListed) throw this.#missing(fromOffset);
+    return Math.min(startOffset, endOffset);
+  }
+
+  /** The pieces of a range, cut to it. @throws BackupError when the iteration reaches a gap */
+  *#consecutive(pieces: readonly Piece[], fromOffset: number, endOffset: number): Generator<Piece> {
+    for (let at = pieceIndexAt(pieces, fromOffset), offset = fromOffset; offset < endOffset; at++) {
+      const piece = pieces[at];
+      if (piece === undefined || piece.fromOffset > offset) throw this.#missing(offset);
+      yield { segment: piece.segment, fromOffset: offset, toOffset: Math.min(piece.toOffset, endOffset) };
+      offset = piece.toOffset;
+    }
+  }
+
+  /** The first record of a piece with a timestamp at or after `timestampMs`. */
+  async #findIn({ segment, fromOffset, toOffset }: Piece, timestampMs: number): Promise<TimestampedOffset | undefined> {
+    const { cache, compression } = this.#dependencies;
+    for (let offset = fromOffset; offset < toOffset; ) {
+      const batch = await cache.use(segment, (cached) => findBatchByTime(cached, timestampMs, offset));
+      if (batch === undefined) break;
+      const found = await createRecordProcessor(compression).findTimestamp(batch, {
+        timestamp: timestampMs,
+        fromOffset,
+      });
+      if (found !== undefined && found.offset < toOffset) {
+        return { offset: found.offset, timestampMs: found.timestamp, leaderEpoch: batchPartitionLeaderEpoch(batch) };
+      }
+      offset = batchLastOffset(batch) + 1;
+    }
+    return undefined;
+  }
+
+  /** -1 without records. */
+  async #maxTimestamp(piece: Piece): Promise<number> {
+    const { key, name } = piece.segment;
+    const known = this.#maxTimestamps.get(key);
+    if (piece.fromOffset === name.fromOffset && piece.toOffset === name.toOffset) {
+      const maxMs =
+        known ?? (await this.#dependencies.cache.use(piece.segment, async ({ index }) => index.maxTimestampMs));
+      this.#maxTimestamps.set(key, maxMs);
+      return maxMs;
+    }
+    // The segment's latest record may lie outside of the piece, so search for the latest time that still has a record.
+    let low = -1;
+    let high = await this.#dependencies.cache.use(piece.segment, async ({ index }) => index.maxTimestampMs);
+    for (let probe = high; low < high; probe = low + Math.ceil((high - low) / 2)) {
+      const found = await this.#findIn(piece, probe);
+      if (found === undefined) high = probe - 1;
+      else low = found.timestampMs;
+    }
+    return low;
   }
 
   /**
@@ -142,13 +219,9 @@ export class RemotePartition {
 
   async #listAll(localOffset: number): Promise<void> {
     const leaderEpoch = this.#dependencies.leaderEpoch();
-    const segments: StoredSegment[] = [];
-    for await (const { objects } of this.#dependencies.store.list({ prefix: this.#prefix })) {
-      for (const { key, sizeBytes } of objects) {
-        const name = parseSegmentKey(key);
-        if (name !== undefined) segments.push({ key, name, sizeBytes });
-      }
-    }
+    const segments = await listSegments(this.#dependencies.store, this.#prefix);
+    const keys = new Set(segments.map(({ key }) => key));
+    this.#maxTimestamps = new Map([...this.#maxTimestamps].filter(([key]) => keys.has(key)));
     this.#pieces = piecesOf(segments);
     this.#validOffset = localOffset;
     this.#validEpoch = leaderEpoch;
@@ -159,42 +232,78 @@ export class RemotePartition {
     this.#validOffset = 0;
   }
 
-  async #firstTimestamp({ key }: StoredSegment): Promise<number> {
-    const { bytes } = await this.#dependencies.store.get(key, { from: 0, to: batchHeaderBytes });
-    return bytes.length < batchHeaderBytes ? -1 : batchMaxTimestamp(bytes);
+  /** False also if the first batch is damaged or empty: the search then starts earlier, and skips nothing. */
+  async #beginsBefore({ key, sizeBytes }: StoredSegment, timestampMs: number): Promise<boolean> {
+    const { store } = this.#dependencies;
+    let { bytes } = await store.get(key, { from: 0, to: headBytes });
+    if (bytes.length < batchHeaderBytes) return false;
+    const firstBytes = batchBytes(bytes);
+    if (firstBytes > bytes.length && firstBytes <= sizeBytes)
+      ({ bytes } = await store.get(key, { from: 0, to: firstBytes }));
+    const batch = bytes.subarray(0, endOfBatch(bytes, 0) ?? 0);
+    return isIntactBatch(batch) && batchRecordCount(batch) > 0 && batchMaxTimestamp(batch) < timestampMs;
   }
 
-  /** The transactions of some records that are aborted, or whose end the store does not have. */
+  /** The transactions of some records that are aborted, or whose marker is at or above `localOffset`. */
   async #transactionsIn(
     pieces: readonly Piece[],
     { ended, open }: SegmentIndex,
-    { fromOffset, toOffset, at }: { readonly fromOffset: number; readonly toOffset: number; readonly at: number },
+    { fromOffset, toOffset, localOffset, at }: OffsetRange & { readonly localOffset: number; readonly at: number },
   ): Promise<Pick<RemoteBatches, 'aborted' | 'undecided'>> {
     const aborted: AbortedTransaction[] = [];
-    const begin = pieces[at]?.segment.name.fromOffset ?? 0;
-    for (const { producerId, firstOffset = begin, markerOffset, isAborted } of ended) {
-      if (!isAborted || markerOffset < fromOffset || firstOffset >= toOffset) continue;
-      aborted.push({ producerId, firstOffset, lastOffset: markerOffset });
-    }
     const undecided = new Map<number, UndecidedTransaction>();
-    for (const [producerId, firstOffset] of open) {
+    // A later leader may have replaced the rest of the segment, with its markers.
+    const pieceEnd = pieces[at]?.toOffset ?? toOffset;
+    for (const { producerId, firstOffset, markerOffset, committed } of ended) {
+      // A marker without records before it here decides none of this segment's records.
+      if (firstOffset === undefined || firstOffset >= toOffset || markerOffset < fromOffset) continue;
+      if (markerOffset >= pieceEnd) undecided.set(producerId, { producerId, firstOffset });
+      else if (!committed) aborted.push({ producerId, firstOffset, lastOffset: markerOffset });
+    }
+    for (const { producerId, firstOffset } of open) {
       if (firstOffset < toOffset) undecided.set(producerId, { producerId, firstOffset });
     }
-    for (let later = at + 1; undecided.size > 0 && later < pieces.length; later++) {
-      const piece = pieces[later];
-      if (piece === undefined || piece.fromOffset >= this.#validOffset) break;
-      const ends = await this.#dependencies.cache.use(piece.segment, async ({ index }) => index.ended);
-      for (const { producerId, markerOffset, isAborted } of ends) {
+    if (undecided.size === 0) return { aborted, undecided: [] };
+    for (const piece of this.#consecutive(pieces, pieceEnd, localOffset)) {
+      const { markers, damage } = await this.#markersOf(piece);
+      for (const { producerId, markerOffset, committed } of markers) {
         const begun = undecided.get(producerId);
         if (begun === undefined) continue;
         undecided.delete(producerId);
-        if (isAborted) aborted.push({ ...begun, lastOffset: markerOffset });
+        if (!committed) aborted.push({ ...begun, lastOffset: markerOffset });
       }
+      if (undecided.size === 0) break;
+      if (damage !== undefined) throw damage;
     }
     return { aborted, undecided: [...undecided.values()] };
   }
 
+  /** The markers of a piece; with `damage`, only its first ones. */
+  async #markersOf({
+    segment,
+    fromOffset,
+    toOffset,
+  }: Piece): Promise<{ readonly markers: readonly EndedTransaction[]; readonly damage?: DamagedSegmentError }> {
+    try {
+      const ended = await this.#dependencies.cache.use(segment, async ({ index }) => index.ended);
+      return { markers: ended.filter(({ markerOffset }) => markerOffset >= fromOffset && markerOffset < toOffset) };
+    } catch (thrown) {
+      // Offsets in a damaged segment cannot tell which markers belong to a part of it.
+      const { name } = segment;
+      const own = this.#pieces[pieceIndexAt(this.#pieces, fromOffset)];
+      const isWhole = fromOffset === name.fromOffset && own?.toOffset === name.toOffset;
+      if (!(thrown instanceof DamagedSegmentError && isWhole)) throw thrown;
+      return {
+        markers: thrown.ended.map((marker) => ({ ...marker, markerOffset: name.toOffset - 1 })),
+        damage: thrown,
+      };
+    }
+  }
+
   #missing(offset: number): BackupError {
+    // The listing may have been incomplete, or the share not mounted.
+    this.forget();
+    this.#dependencies.onMissing();
     const message = `${this.#dependencies.store.location} has no object with offset ${offset} below ${this.#prefix}`;
     return new BackupError('BACKUP_DAMAGED', message);
   }

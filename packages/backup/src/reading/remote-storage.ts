@@ -2,8 +2,17 @@ import type { Compression } from '@streambus/kafka';
 import { leaderEpoch, MetadataError, type MetadataStore, type Partition, type Topic } from '@streambus/metadata';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import { PartitionError, type RemoteBatches, type RemoteRecords } from '@streambus/replication';
-import { type Clock, type Disk, delay, type Logger, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Disk,
+  delay,
+  type Logger,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
+import type { OffsetRange } from '../format/listing.ts';
 import type { CopiedRecords } from '../saving/saved-state.ts';
 import { RemotePartition } from './remote-partition.ts';
 import { SegmentCache } from './segment-cache.ts';
@@ -29,6 +38,10 @@ export interface RemoteStorageDependencies {
   readonly metadata: Pick<MetadataStore, 'changePartition' | 'read' | 'state'>;
   /** What segments of the backup have of a partition that this broker leads; undefined if it does not know. */
   readonly copiedRecords: (topicId: string, partition: number, leaderEpoch: number) => CopiedRecords | undefined;
+  /** Whether the cluster's backup location has segments with all of these offsets now. */
+  readonly confirmCopied: (topicId: string, partition: number, range: OffsetRange) => Promise<boolean>;
+  /** The store lacks records of a partition. */
+  readonly onMissing: (topicId: string, partition: number) => void;
 }
 
 /** Counters of a {@link RemoteStorage}. */
@@ -68,10 +81,12 @@ export class RemoteStorage {
 
   /** The records of a partition. */
   open(topicId: string, partition: number): RemoteRecords {
-    const { metadata, copiedRecords } = this.#dependencies;
+    const { metadata, copiedRecords, confirmCopied, onMissing } = this.#dependencies;
     const find = (): FoundPartition | undefined => findPartition(metadata.state, topicId, partition);
     const segments = new RemotePartition(this.#options.clusterId, topicId, partition, {
-      ...{ ...this.#dependencies, cache: this.#cache },
+      ...this.#dependencies,
+      cache: this.#cache,
+      onMissing: () => onMissing(topicId, partition),
       leaderEpoch: () => find()?.partition.leaderEpoch ?? -1,
     });
     const name = `${topicId}/${partition}`;
@@ -86,12 +101,17 @@ export class RemoteStorage {
       read: (request) => this.#inTime(this.#ask(name, segments, () => segments.read(request, request.localOffset))),
       findTimestamp: (timestampMs, fromOffset, endOffset) =>
         this.#ask(name, segments, () => segments.findTimestamp(timestampMs, fromOffset, endOffset)),
+      latestTimestamp: (fromOffset, endOffset) =>
+        this.#ask(name, segments, () => segments.latestTimestamp(fromOffset, endOffset)),
+      confirmCopied: (fromOffset, toOffset) => confirmCopied(topicId, partition, { fromOffset, toOffset }),
       firstRetained: (retention) => {
         const from = find()?.partition.startOffset ?? retention.endOffset;
         return this.#ask(name, segments, () => segments.firstRetained(from, retention));
       },
       moveStart: (startOffset, epoch) => {
-        const { startOffset: least = 0 } = copiedRecords(topicId, partition, epoch) ?? {};
+        // Until the metadata has a start, only the backup knows what earlier leaders have deleted.
+        const isFirst = find()?.partition.startOffset === undefined;
+        const least = isFirst ? (copiedRecords(topicId, partition, epoch)?.startOffset ?? 0) : 0;
         return this.#moveStart(find, partition, Math.max(startOffset, least), epoch);
       },
     };
@@ -140,7 +160,7 @@ export class RemoteStorage {
     } finally {
       enough.abort();
       // Nobody waits for it any more.
-      answer.catch(() => {});
+      answer.catch(reportIfProgrammingError);
     }
   }
 
@@ -161,6 +181,7 @@ export class RemoteStorage {
       this.#failure = undefined;
       return answer;
     } catch (thrown) {
+      rethrowProgrammingError(thrown);
       throw this.#failed(name, toError(thrown));
     }
   }
@@ -185,6 +206,7 @@ export class RemoteStorage {
 const changedSince: readonly string[] = ['STALE_PARTITION_EPOCH', 'STALE_LEADER_EPOCH', 'UNKNOWN_TOPIC'];
 
 function unchanged({ topic }: FoundPartition, thrown: unknown): PartitionError {
+  rethrowProgrammingError(thrown);
   const cause = toError(thrown);
   const message = `the start of a partition of ${topic.name} cannot be changed in the metadata: ${cause.message}`;
   return new PartitionError('PARTITION_TIMED_OUT', message, { cause, retriable: true, outcome: 'unknown' });

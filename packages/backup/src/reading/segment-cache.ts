@@ -1,7 +1,7 @@
 import type { ObjectStore } from '@streambus/object-store';
-import { type Clock, createLimiter, type Disk, type Limiter } from '@streambus/runtime';
+import { type Clock, createLimiter, type Disk, type Limiter, reportIfProgrammingError } from '@streambus/runtime';
 import type { StoredSegment } from '../format/needed-segments.ts';
-import { indexSegment, type SegmentIndex } from './segment-index.ts';
+import { DamagedSegmentError, indexSegment, type SegmentIndex } from './segment-index.ts';
 
 /** Options of a {@link SegmentCache}. */
 export interface SegmentCacheOptions {
@@ -35,6 +35,8 @@ interface Entry {
 
 /** Segments in memory at once, on their way to the disk. */
 const maxFetches = 2;
+/** A damaged segment is fetched again after this time: the damage may have happened in transit. */
+const damagedForMs = 5_000;
 
 /** Keeps segments of the backup on the disk while they are being read. Those that were read longest ago make room for others. */
 export class SegmentCache {
@@ -44,6 +46,7 @@ export class SegmentCache {
   /** The one that was read last is the last one. */
   readonly #entries = new Map<string, Entry>();
   readonly #fetching = new Map<string, Promise<Entry>>();
+  readonly #damaged = new Map<string, { readonly error: DamagedSegmentError; readonly untilMs: number }>();
   #prepared: Promise<void> | undefined;
   #fileCount = 0;
 
@@ -76,11 +79,15 @@ export class SegmentCache {
   prepare(segment: StoredSegment): void {
     if (this.#entries.has(segment.key) || this.#fetching.size > 0) return;
     // The read that needs it tries again.
-    this.#fetch(segment).catch(() => {});
+    this.#fetch(segment).catch(reportIfProgrammingError);
   }
 
   #fetch(segment: StoredSegment): Promise<Entry> {
     const { key } = segment;
+    const nowMs = this.#dependencies.clock.monotonicMs();
+    for (const [other, { untilMs }] of this.#damaged) if (untilMs <= nowMs) this.#damaged.delete(other);
+    const damaged = this.#damaged.get(key);
+    if (damaged !== undefined) return Promise.reject(damaged.error);
     const running = this.#fetching.get(key);
     if (running !== undefined) return running;
     const fetching = this.#limited(() => this.#load(segment)).finally(() => this.#fetching.delete(key));
@@ -88,7 +95,8 @@ export class SegmentCache {
     return fetching;
   }
 
-  async #load({ key }: StoredSegment): Promise<Entry> {
+  async #load(segment: StoredSegment): Promise<Entry> {
+    const { key } = segment;
     const { store, disk, clock, onFetched } = this.#dependencies;
     this.#prepared ??= this.#prepare().catch((thrown: unknown) => {
       this.#prepared = undefined;
@@ -97,7 +105,11 @@ export class SegmentCache {
     await this.#prepared;
     const { bytes } = await store.get(key);
     onFetched(bytes.length);
-    const index = await indexSegment(key, bytes, clock);
+    const index = await indexSegment(segment, bytes, clock).catch((error: unknown) => {
+      if (error instanceof DamagedSegmentError)
+        this.#damaged.set(key, { error, untilMs: clock.monotonicMs() + damagedForMs });
+      throw error;
+    });
     await this.#makeRoom(bytes.length);
     const path = `${this.#options.folder}/${++this.#fileCount}`;
     const file = await disk.open(path, 'write');

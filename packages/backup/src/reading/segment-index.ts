@@ -1,36 +1,34 @@
 import {
   batchBaseOffset,
   batchCrc,
-  batchIsControl,
-  batchIsTransactional,
   batchLastOffset,
-  batchProducerId,
+  batchMaxTimestamp,
+  batchPartitionLeaderEpoch,
+  batchRecordCount,
   computeBatchCrc,
-  decodeTransactionMarker,
+  type EndedTransaction,
+  encodeTransactionMarker,
   KafkaError,
   nextBatch,
+  type OpenTransaction,
+  stampBatch,
+  TransactionTracker,
 } from '@streambus/kafka';
 import { type Clock, createTurns } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
-
-/** The end of a transaction in a segment. */
-export interface EndedTransaction {
-  readonly producerId: number;
-  /** Of its first record in this segment; undefined if it has none there. */
-  readonly firstOffset: number | undefined;
-  readonly markerOffset: number;
-  readonly isAborted: boolean;
-}
+import type { StoredSegment } from '../format/needed-segments.ts';
 
 /** Where batches are in a segment, and which transactions it has. */
 export interface SegmentIndex {
-  /** The last offset and the position of some batches, in their order. The first one is the first batch. */
+  /** The first offset and the position of some batches, in their order. The first one is the first batch. */
   readonly places: readonly BatchPlace[];
   readonly sizeBytes: number;
+  /** -1 without records. */
+  readonly maxTimestampMs: number;
   /** In the order of the markers. */
   readonly ended: readonly EndedTransaction[];
-  /** Transactions without an end here: the offset of the first record by producer. */
-  readonly open: ReadonlyMap<number, number>;
+  /** Transactions without a marker here. */
+  readonly open: readonly OpenTransaction[];
 }
 
 /** A batch in a segment. */
@@ -39,45 +37,89 @@ export interface BatchPlace {
   readonly position: number;
 }
 
+/** None of the segment's records may be served. */
+export class DamagedSegmentError extends BackupError {
+  /** Its first markers, as far as they are certain. They decide transactions of earlier segments. */
+  readonly ended: readonly EndedTransaction[];
+
+  constructor(key: string, why: string, ended: readonly EndedTransaction[]) {
+    super('BACKUP_DAMAGED', `the object ${key} is damaged: ${why}`);
+    this.ended = ended;
+  }
+}
+
 /** Bytes between two places. */
 const placeEveryBytes = 64 * 1024;
+const magicPosition = 16;
+const markerBytes = encodeTransactionMarker(
+  { producerId: 0, producerEpoch: 0, coordinatorEpoch: 0, committed: true },
+  0,
+).length;
 
-/** Reads the headers of all batches and checks their checksums, in as many turns as necessary. @throws BackupError `BACKUP_DAMAGED` */
-export async function indexSegment(key: string, bytes: Uint8Array, clock: Clock): Promise<SegmentIndex> {
+/**
+ * Checks and indexes all batches, in as many turns as necessary. A batch's CRC covers neither its base offset nor its leader epoch, so those are compared with
+ * the neighbouring batches and the segment's name.
+ *
+ * @throws DamagedSegmentError
+ */
+export async function indexSegment(
+  { key, name, sizeBytes }: StoredSegment,
+  bytes: Uint8Array,
+  clock: Clock,
+): Promise<SegmentIndex> {
   const turns = createTurns(clock, undefined, 1);
   const places: BatchPlace[] = [];
   const ended: EndedTransaction[] = [];
-  const open = new Map<number, number>();
-  for (let at = 0; at < bytes.length; ) {
+  const transactions = new TransactionTracker();
+  let damage = bytes.length === sizeBytes ? undefined : `it has ${bytes.length} bytes instead of ${sizeBytes}`;
+  let endOffset = name.fromOffset;
+  let maxTimestampMs = -1;
+  for (let at = 0, next = 0; at < bytes.length; at = next) {
     if (turns.isOver()) await turns.next();
-    const next = endOfBatch(key, bytes, at);
+    next = endOfBatch(bytes, at) ?? at;
+    if (!isIntactBatch(bytes.subarray(at, next))) {
+      damage ??= `wrong checksum at byte ${at}`;
+      // Later markers count only if the damaged batch was certainly not one.
+      const isFollowed = next > at && isIntactBatch(bytes.subarray(next, endOfBatch(bytes, next) ?? next));
+      if (isFollowed && next - at !== markerBytes) continue;
+      break;
+    }
     const firstOffset = batchBaseOffset(bytes, at);
+    const toOffset = batchLastOffset(bytes, at) + 1;
+    // After DeleteRecords a segment may start inside of its first batch, which then has no gap behind it.
+    const followingOffset = next + magicPosition < bytes.length ? batchBaseOffset(bytes, next) : name.toOffset;
+    const mayOverlap = at === 0 && toOffset > endOffset && toOffset === followingOffset;
+    if (!(firstOffset >= endOffset || mayOverlap) || !(toOffset <= name.toOffset)) {
+      damage ??= `wrong offset ${firstOffset} at byte ${at}`;
+    }
+    endOffset = toOffset;
+    // Consumers would wait for a leader of that epoch.
+    if (batchPartitionLeaderEpoch(bytes, at) > name.epoch) stampBatch(bytes, at, firstOffset, name.epoch);
     if (at - (places.at(-1)?.position ?? Number.NEGATIVE_INFINITY) >= placeEveryBytes) {
       places.push({ firstOffset, position: at });
     }
-    const producerId = batchProducerId(bytes, at);
-    if (batchIsControl(bytes, at)) {
-      const marker = decodeTransactionMarker(bytes.subarray(at, next));
-      if (marker !== undefined) {
-        const markerOffset = batchLastOffset(bytes, at);
-        ended.push({ producerId, firstOffset: open.get(producerId), markerOffset, isAborted: !marker.committed });
-        open.delete(producerId);
-      }
-    } else if (batchIsTransactional(bytes, at) && !open.has(producerId)) open.set(producerId, firstOffset);
-    at = next;
+    if (batchRecordCount(bytes, at) > 0) maxTimestampMs = Math.max(maxTimestampMs, batchMaxTimestamp(bytes, at));
+    const marker = transactions.add(bytes, at);
+    if (marker !== undefined) ended.push(marker);
   }
-  return { places, sizeBytes: bytes.length, ended, open };
+  if (damage !== undefined) throw new DamagedSegmentError(key, damage, ended);
+  return { places, sizeBytes: bytes.length, maxTimestampMs, ended, open: [...transactions.open.values()] };
 }
 
-function endOfBatch(key: string, bytes: Uint8Array, at: number): number {
+/** Undefined if the bytes end before the batch does. */
+export function endOfBatch(bytes: Uint8Array, at: number): number | undefined {
   try {
     const next = nextBatch(bytes, at);
-    const batch = bytes.subarray(at, next);
-    if (next <= bytes.length && computeBatchCrc(batch) === batchCrc(batch)) return next;
+    return next <= bytes.length ? next : undefined;
   } catch (thrown) {
     if (!(thrown instanceof KafkaError)) throw thrown;
+    return undefined;
   }
-  throw new BackupError('BACKUP_DAMAGED', `the object ${key} is damaged: wrong checksum at byte ${at}`);
+}
+
+/** Whether the bytes are one batch with the right CRC. */
+export function isIntactBatch(batch: Uint8Array): boolean {
+  return batch[magicPosition] === 2 && computeBatchCrc(batch) === batchCrc(batch);
 }
 
 /** The position of a batch at or before the one with an offset. */

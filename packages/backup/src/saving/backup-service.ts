@@ -1,39 +1,38 @@
 import { transactionsTopicName } from '@streambus/kafka';
-import type { MetadataState } from '@streambus/metadata';
+import { type MetadataState, metadataLevel, safeguardsFromLevel } from '@streambus/metadata';
 import { type ObjectStore, requireConditions } from '@streambus/object-store';
-import { type Clock, delay, type Logger, SerialQueue, toError } from '@streambus/runtime';
+import { defer, delay, reportIfProgrammingError, SerialQueue, toError } from '@streambus/runtime';
 import { cleanBackup } from '../cleaning/clean-backup.ts';
-import { conditionsKey } from '../format/keys.ts';
+import { CleaningSchedule } from '../cleaning/cleaning-schedule.ts';
+import { conditionsKey, partitionPrefix } from '../format/keys.ts';
+import { gapsIn, listSegments, type OffsetRange } from '../format/listing.ts';
 import { partitionKey } from '../format/positions.ts';
+import { guardStore } from '../location/guarded-store.ts';
+import { BackupLocation, type BackupLocationDependencies } from './backup-location.ts';
 import { type BackupFailure, FailureLog } from './failure-log.ts';
+import { Heartbeat } from './heartbeat.ts';
 import type { ConfirmedLeaders, LedPartition } from './led-partition.ts';
 import { Pace } from './pace.ts';
+import { RemoteAudit } from './remote-audit.ts';
 import { MetadataSaver } from './save-metadata.ts';
-import { saveRecent } from './save-recent.ts';
+import { type SaveRecentOptions, saveRecent } from './save-recent.ts';
 import { saveNextSegment } from './save-segments.ts';
-import { type CopiedRecords, SavedState, type SavedStateOptions } from './saved-state.ts';
+import { type CopiedRecords, SavedState } from './saved-state.ts';
 
 /** Options of a {@link BackupService}. */
-export interface BackupServiceOptions extends SavedStateOptions {
+export interface BackupServiceOptions extends SaveRecentOptions {
   /** How old an acknowledged record can be that is not saved, while the store works. */
   readonly maxDelayMs: number;
   /** How long earlier states can be restored. */
   readonly retentionMs: number;
   readonly maxBytesPerSecond: number;
+  /** How long a shutdown may wait for the store, in total. */
+  readonly stopTimeoutMs: number;
 }
 
 /** Dependencies of a {@link BackupService}. */
-export interface BackupServiceDependencies {
-  /** Closed when the service stops. */
-  readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly metadata: () => MetadataState;
-  /** The metadata with all changes until now. Rejects while the cluster has no controller. */
-  readonly currentMetadata: () => Promise<MetadataState>;
+export interface BackupServiceDependencies extends BackupLocationDependencies {
   readonly isController: () => boolean;
-  /** The partitions that this broker leads. */
-  readonly led: () => Iterable<LedPartition>;
 }
 
 /** The state of a backup, for metrics. */
@@ -43,15 +42,25 @@ export interface BackupStatus {
   readonly savedBytes: number;
   readonly savedObjects: number;
   readonly failure: BackupFailure | undefined;
+  /** The location is not checked yet, so the lack of a failure proves nothing. */
+  readonly isStarting: boolean;
 }
 
-const cleanEveryMs = 6 * 3_600_000;
+/** What this process knows of the location with one identity. */
+interface Session {
+  readonly identity: string;
+  /** Refuses to work while the location lacks the identity. */
+  readonly store: ObjectStore;
+  readonly state: SavedState;
+  readonly metadata: MetadataSaver;
+  readonly audit: RemoteAudit;
+}
+
 /** The controller may have changed. */
 const mayCleanEveryMs = 10 * 60_000;
 const segmentPauseMs = 5_000;
+const auditPauseMs = 5_000;
 const shortestPauseMs = 100;
-/** How long a broker that shuts down waits for the store. */
-const lastPassMs = 2_000;
 /** A file system that does not answer cannot be interrupted. */
 const endMs = 1_000;
 /** Records that wait for longer are reported, also if the store refuses nothing. */
@@ -63,130 +72,231 @@ export class BackupService {
   readonly #dependencies: BackupServiceDependencies;
   readonly #stopping = new AbortController();
   readonly #failures: FailureLog;
+  readonly #location: BackupLocation;
+  readonly #pace: Pace;
+  readonly #heartbeat: Heartbeat;
+  readonly #cleaning: CleaningSchedule;
   readonly #passes = new SerialQueue();
-  #saveNewest: () => Promise<void> = async () => {};
+  /** Resolves when the first pass has ended, with or without success. */
+  readonly #firstPass = defer<void>();
   #running: Promise<unknown> | undefined;
   /** Monotonic time up to which everything is saved. */
   #completeMs: number;
+  /** Monotonic time at which the running pass began. */
+  #passBeganMs: number | undefined;
+  /** Monotonic time at which a shutdown stops waiting for the store. */
+  #deadlineMs: number | undefined;
   #savedBytes = 0;
   #savedObjects = 0;
-  /** Set once the positions of earlier processes are known. */
-  #state: SavedState | undefined;
+  #isAudited = false;
+  /** Set once the location is confirmed, and the positions of earlier processes are known. */
+  #session: Session | undefined;
 
   constructor(options: BackupServiceOptions, dependencies: BackupServiceDependencies) {
+    const { clock } = dependencies;
     this.#options = options;
     this.#dependencies = dependencies;
     this.#failures = new FailureLog(dependencies);
-    this.#completeMs = dependencies.clock.monotonicMs();
+    this.#location = new BackupLocation(options, dependencies);
+    this.#pace = new Pace(clock, options.maxBytesPerSecond);
+    this.#heartbeat = new Heartbeat(options.maxDelayMs / 2, clock, () => mayHaveTransactions(dependencies.metadata()));
+    this.#cleaning = new CleaningSchedule(options.retentionMs, dependencies);
+    this.#completeMs = clock.monotonicMs();
   }
 
   get status(): BackupStatus {
     const unsaved = this.#led().filter((partition) => this.#isUnsaved(partition));
     const ownMs = unsaved.length > 0 ? this.#dependencies.clock.monotonicMs() - this.#completeMs : 0;
-    const lagMs = Math.max(ownMs, this.#inheritedLagMs(unsaved));
-    const { current: failure } = this.#failures;
-    return { lagMs, savedBytes: this.#savedBytes, savedObjects: this.#savedObjects, failure };
+    return {
+      lagMs: Math.max(ownMs, this.#inheritedLagMs(unsaved)),
+      savedBytes: this.#savedBytes,
+      savedObjects: this.#savedObjects,
+      failure: this.#failures.current,
+      isStarting: !this.#isAudited,
+    };
   }
 
   /** What segments have of a partition, as far as this broker knows as the leader in this epoch; otherwise undefined. */
   copiedRecords(topicId: string, partition: number, leaderEpoch: number): CopiedRecords | undefined {
-    return this.#state?.copiedRecords(partitionKey(topicId, partition), leaderEpoch);
+    return this.#session?.state.copiedRecords(partitionKey(topicId, partition), leaderEpoch);
+  }
+
+  /** Whether the location has its identity and segments with all of these offsets now. The status reports why not. */
+  async confirmCopied(topicId: string, partition: number, range: OffsetRange): Promise<boolean> {
+    const session = this.#session;
+    if (session === undefined) return false;
+    try {
+      const segments = await listSegments(session.store, partitionPrefix(this.#options.clusterId, topicId, partition));
+      if (gapsIn(segments, range).length === 0) return true;
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
+    }
+    this.suspect(topicId, partition);
+    return false;
+  }
+
+  /** The store seems to lack records of a partition: finds out which, and reports them. */
+  suspect(topicId: string, partition: number): void {
+    this.#session?.audit.suspect(partitionKey(topicId, partition));
   }
 
   start(): void {
-    this.#running ??= this.#run();
-  }
-
-  /** Saves what is left, if the store answers soon. Otherwise the next leaders do, or this broker when it is back. */
-  async stop(): Promise<void> {
-    if (this.#hasUnsaved()) await this.#waitFor(this.#passes.run(this.#saveNewest), lastPassMs);
-    this.#stopping.abort();
-    await this.#dependencies.store.close();
-    await this.#waitFor(this.#running, endMs);
-  }
-
-  async #waitFor(work: Promise<unknown> | undefined, atMostMs: number): Promise<void> {
-    const enough = new AbortController();
-    const timeout = delay(this.#dependencies.clock, atMostMs, enough.signal).catch(() => {});
-    await Promise.race([timeout, work?.catch(() => {})]);
-    enough.abort();
-  }
-
-  async #run(): Promise<void> {
-    const { store, clock } = this.#dependencies;
-    const { maxDelayMs, clusterId, retentionMs, maxBytesPerSecond } = this.#options;
-    const { signal } = this.#stopping;
-    const state = new SavedState(this.#options, store, clock);
-    const metadata = new MetadataSaver(clusterId, store, clock);
-    const pace = new Pace(clock, maxBytesPerSecond);
-    const onSaved = (bytes: number): void => {
-      this.#savedBytes += bytes;
-      this.#savedObjects++;
-    };
-    const hasTransactions = (): boolean => this.#dependencies.metadata().topics.has(transactionsTopicName);
-    const shared = { options: this.#options, store, state, pace, clock, signal, onSaved, hasTransactions };
-    this.#saveNewest = async (): Promise<void> => {
-      if (this.#state === undefined) {
-        await requireConditions(store, conditionsKey(clusterId));
-        await state.refresh();
-        this.#state = state;
-      }
-      await this.#saveMetadata(metadata, onSaved);
-      const beganMs = clock.monotonicMs();
-      const leaders = await this.#confirmLeaders(state);
-      const led = await state.take(this.#led());
-      if (await saveRecent(led, { ...shared, leaders })) this.#completeMs = beganMs;
-    };
-    const saveSegments = async (): Promise<void> => {
-      // Another partition comes first each time, so that a busy one does not hold up the others.
-      for (let turn = 0; this.#state !== undefined; turn++) {
-        const led = this.#ledAndKnown(state);
-        const first = turn % Math.max(1, led.length);
-        if (!(await saveNextSegment([...led.slice(first), ...led.slice(0, first)], shared))) return;
-      }
-    };
-    let cleanedMs = Number.NEGATIVE_INFINITY;
-    const clean = async (): Promise<void> => {
-      const isDue = clock.monotonicMs() - cleanedMs > cleanEveryMs;
-      if (this.#state === undefined || !isDue || !this.#dependencies.isController()) return;
-      // Only what the store has counts: a restore knows no more.
-      const saved = new SavedState(this.#options, store, clock);
-      const { topics } = this.#dependencies.metadata();
-      await cleanBackup({ clusterId, retentionMs }, { store, state: saved, clock, topics });
-      cleanedMs = clock.monotonicMs();
-    };
-    await Promise.all([
+    const { maxDelayMs } = this.#options;
+    const pass = (): Promise<void> =>
+      this.#passes.run(() => this.#saveNewest(false)).finally(() => this.#firstPass.resolve());
+    this.#running ??= Promise.all([
       // A record waits for the next pass, and then for its end.
-      this.#repeat('save the newest records', maxDelayMs / 2, () => this.#passes.run(this.#saveNewest)),
-      this.#repeat('save segments', segmentPauseMs, saveSegments),
-      this.#repeat('remove old objects', mayCleanEveryMs, clean),
+      this.#repeat('save the newest records', maxDelayMs / 2, pass),
+      this.#repeat('save segments', segmentPauseMs, () => this.#saveSegments()),
+      this.#repeat('find old records', auditPauseMs, () => this.#audit()),
+      this.#repeat('remove old objects', mayCleanEveryMs, () => this.#clean()),
       this.#repeat('keep up', maxDelayMs, async () => this.#requireSpeed()),
     ]);
   }
 
-  /** A slow store refuses nothing. @throws Error if records wait for too long */
+  /**
+   * Call it when a shutdown begins. When all brokers stop together, this is their last chance to confirm their leaderships with a controller, without which a
+   * restore aborts the newest transactions.
+   */
+  async prepareStop(): Promise<void> {
+    const { stopTimeoutMs } = this.#options;
+    this.#deadlineMs ??= this.#dependencies.clock.monotonicMs() + stopTimeoutMs;
+    await this.#waitFor(this.#lastPass(), stopTimeoutMs / 4);
+  }
+
+  /** Saves what is left, if the store answers in time. Otherwise the next leaders do, or this broker when it is back. */
+  async stop(): Promise<void> {
+    const { clock, logger, store } = this.#dependencies;
+    const isPrepared = this.#deadlineMs !== undefined;
+    this.#deadlineMs ??= clock.monotonicMs() + this.#options.stopTimeoutMs;
+    const last = isPrepared && this.#led().length === 0 ? this.#passes.run(async () => true) : this.#lastPass();
+    if ((await this.#waitFor(last, this.#deadlineMs - clock.monotonicMs())) !== true) {
+      logger.warn({ location: store.location }, 'stopping before the backup has confirmed the newest records');
+    }
+    this.#stopping.abort();
+    await store.close();
+    await this.#waitFor(this.#running, endMs);
+  }
+
+  #lastPass(): Promise<boolean> {
+    return this.#passes.run(() => this.#saveNewest(true)).then(() => !this.#led().some((one) => this.#isUnsaved(one)));
+  }
+
+  /** @returns undefined if the work fails or takes longer */
+  async #waitFor<Result>(work: Promise<Result> | undefined, atMostMs: number): Promise<Result | undefined> {
+    const enough = new AbortController();
+    const timeout = delay(this.#dependencies.clock, Math.max(0, atMostMs), enough.signal).catch(() => {});
+    const result = await Promise.race([
+      timeout,
+      work?.catch((thrown: unknown) => void reportIfProgrammingError(thrown)),
+    ]);
+    enough.abort();
+    return result ?? undefined;
+  }
+
+  /** After `backup reset` the location has another identity, and nothing that was known of it holds. */
+  async #open(): Promise<Session> {
+    const identity = await this.#location.identity();
+    if (this.#session?.identity === identity) return this.#session;
+    this.#session = undefined;
+    const { clusterId } = this.#options;
+    const { clock, metadata } = this.#dependencies;
+    const store = guardStore(this.#dependencies.store, () => this.#location.require(identity));
+    await requireConditions(store, conditionsKey(clusterId));
+    const state = new SavedState(this.#options, store, clock);
+    await state.refresh();
+    const topicName = (topicId: string): string => metadata().topicNamesById.get(topicId) ?? topicId;
+    const audit = new RemoteAudit(clusterId, { store, state, clock, topicName });
+    this.#session = { identity, store, state, audit, metadata: new MetadataSaver(clusterId, store, clock) };
+    return this.#session;
+  }
+
+  /** @param isLast - writes an object even without news, to say until when everything is saved */
+  async #saveNewest(isLast: boolean): Promise<void> {
+    const { clock, isController, metadata } = this.#dependencies;
+    const objectsBefore = this.#savedObjects;
+    this.#passBeganMs = clock.monotonicMs();
+    try {
+      const session = await this.#open();
+      const metadataBytes = isController() ? await session.metadata.save(metadata()) : 0;
+      if (metadataBytes > 0) this.#onSaved(metadataBytes);
+      const beganMs = clock.monotonicMs();
+      const leaders = await this.#confirmLeaders(session.state);
+      const led = await session.state.take(this.#led());
+      const heartbeat = { everyMs: this.#heartbeat.everyMs, isDue: isLast || this.#heartbeat.isDue };
+      const { isComplete, written } = await saveRecent(led, { ...this.#saving(session), leaders, heartbeat });
+      if (written !== 'nothing') this.#heartbeat.wrote(beganMs, written === 'records');
+      if (isComplete) this.#completeMs = beganMs;
+      // An idle broker must notice that its share is gone, too.
+      if (this.#savedObjects === objectsBefore) await this.#location.require(session.identity);
+    } finally {
+      this.#passBeganMs = undefined;
+    }
+  }
+
+  async #saveSegments(): Promise<void> {
+    const coversGaps = metadataLevel(this.#dependencies.metadata()) >= safeguardsFromLevel;
+    // Another partition comes first each time, so that a busy one does not hold up the others.
+    for (let turn = 0; this.#session !== undefined; turn++) {
+      const led = this.#ledAndKnown(this.#session.state);
+      const first = turn % Math.max(1, led.length);
+      const dependencies = { ...this.#saving(this.#session), coversGaps };
+      if (!(await saveNextSegment([...led.slice(first), ...led.slice(0, first)], dependencies))) return;
+    }
+  }
+
+  async #audit(): Promise<void> {
+    await this.#firstPass.promise;
+    if (this.#session === undefined) return;
+    await this.#session.audit.run(this.#ledAndKnown(this.#session.state));
+    this.#isAudited = true;
+  }
+
+  async #clean(): Promise<void> {
+    const { clock, isController, currentMetadata } = this.#dependencies;
+    if (!this.#cleaning.isDue() || this.#session === undefined || !isController()) return;
+    const { store } = this.#session;
+    // Only what the store has counts: a restore knows no more.
+    const state = new SavedState(this.#options, store, clock);
+    await cleanBackup(this.#options, { store, state, clock, currentMetadata });
+    this.#cleaning.cleaned();
+  }
+
+  #saving({ store, state }: Session) {
+    const { clock } = this.#dependencies;
+    const { signal } = this.#stopping;
+    return { options: this.#options, store, state, pace: this.#pace, clock, signal, onSaved: this.#onSaved };
+  }
+
+  readonly #onSaved = (bytes: number): void => {
+    this.#savedBytes += bytes;
+    this.#savedObjects++;
+  };
+
+  /** A slow store refuses nothing. @throws Error if records or a pass wait for too long */
   #requireSpeed(): void {
+    const { clock, store } = this.#dependencies;
     const allowedMs = Math.max(lateAfterMs, 2 * this.#options.maxDelayMs);
-    if (this.status.lagMs <= allowedMs) return;
+    const isLate = this.status.lagMs > allowedMs;
+    if (!isLate && clock.monotonicMs() - (this.#passBeganMs ?? Number.POSITIVE_INFINITY) <= allowedMs) return;
     throw new Error(
-      `records have waited for more than ${allowedMs / 1000} s: ${this.#dependencies.store.location} does not answer or is slow, or backup.max.bytes.per.second is too low`,
+      `${isLate ? 'records' : 'requests'} have waited for more than ${allowedMs / 1000} s: ${store.location} does not answer or is slow, or backup.max.bytes.per.second is too low`,
     );
   }
 
   /** Records are saved without a controller too, but then nobody knows whether they are all. */
   async #confirmLeaders(state: SavedState): Promise<ConfirmedLeaders> {
-    const atMs = this.#dependencies.clock.wallTimeMs();
-    const current = await this.#dependencies.currentMetadata().catch(() => undefined);
+    const { clock, currentMetadata } = this.#dependencies;
+    const atMs = clock.wallTimeMs();
+    const reading = currentMetadata().catch((thrown: unknown) => void reportIfProgrammingError(thrown));
+    // A shutdown keeps most of its time for the store.
+    const current = await (this.#deadlineMs === undefined
+      ? reading
+      : this.#waitFor(reading, this.#options.stopTimeoutMs / 3));
     const epochOf = (topicId: string, partition: number): number | undefined =>
       current?.topics.get(current.topicNamesById.get(topicId) ?? '')?.partitions[partition]?.leaderEpoch;
     if (current !== undefined) state.retain(({ topicId }) => current.topicNamesById.has(topicId));
     return { atMs, isLeader: ({ topicId, log }) => epochOf(topicId, log.partition) === log.leaderEpoch };
-  }
-
-  async #saveMetadata(saver: MetadataSaver, onSaved: (bytes: number) => void): Promise<void> {
-    if (!this.#dependencies.isController()) return;
-    const bytes = await saver.save(this.#dependencies.metadata());
-    if (bytes > 0) onSaved(bytes);
   }
 
   /** Does some work again and again, with a pause between two beginnings. */
@@ -199,6 +309,7 @@ export class BackupService {
         await work();
         this.#failures.succeeded(what);
       } catch (thrown) {
+        reportIfProgrammingError(thrown);
         if (!signal.aborted) this.#failures.failed(what, toError(thrown));
       }
       const restMs = everyMs - (clock.monotonicMs() - beganMs);
@@ -219,13 +330,9 @@ export class BackupService {
     return this.#led().filter((partition) => state.positionOf(partition)?.epoch === partition.log.leaderEpoch);
   }
 
-  #hasUnsaved(): boolean {
-    return this.#led().some((partition) => this.#isUnsaved(partition));
-  }
-
   #isUnsaved(partition: LedPartition): boolean {
     const { latestOffset = 0, logStartOffset } = partition.log;
-    return latestOffset > Math.max(logStartOffset, this.#state?.positionOf(partition)?.endOffset ?? 0);
+    return latestOffset > Math.max(logStartOffset, this.#session?.state.positionOf(partition)?.endOffset ?? 0);
   }
 
   /**
@@ -237,8 +344,13 @@ export class BackupService {
     let lagMs = 0;
     for (const partition of unsaved) {
       if (partition.log.leaderEpoch === 0) continue;
-      lagMs = Math.max(lagMs, nowMs - (this.#state?.positionOf(partition)?.completeMs ?? 0));
+      lagMs = Math.max(lagMs, nowMs - (this.#session?.state.positionOf(partition)?.completeMs ?? 0));
     }
     return Math.min(lagMs, lateAfterMs);
   }
+}
+
+/** Mirrors bring transactions without a coordinator in this cluster. */
+function mayHaveTransactions({ topics, resourceConfigs }: MetadataState): boolean {
+  return topics.has(transactionsTopicName) || resourceConfigs.mirror.size > 0;
 }

@@ -4,6 +4,7 @@ import type { Partition } from '@streambus/replication';
 export type SavedLog = Pick<
   Partition,
   | 'awaitedCopyOffset'
+  | 'compactedOffset'
   | 'earliestOffset'
   | 'epochEndOffset'
   | 'epochOf'

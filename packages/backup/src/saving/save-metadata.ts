@@ -1,7 +1,8 @@
 import type { MetadataState } from '@streambus/metadata';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
-import { metadataKey } from '../format/keys.ts';
+import { metadataKey, metadataPrefix, timeOf } from '../format/keys.ts';
+import { firstObject } from '../format/listing.ts';
 import { encodeMetadataObject } from '../format/metadata-object.ts';
 
 /** Saves the metadata of the cluster when it has changed. Call it on the controller. */
@@ -23,8 +24,11 @@ export class MetadataSaver {
     // A topic that it lacks has no record from before this time.
     const nowMs = this.#clock.wallTimeMs();
     const bytes = await encodeMetadataObject(state, this.#clock);
+    // The name must sort as the newest, also if an earlier controller's clock was ahead.
+    const newest = await firstObject(this.#store, { prefix: metadataPrefix(this.#clusterId) });
+    const timeMs = Math.max(nowMs, (timeOf(newest?.key ?? '') ?? 0) + 1);
     try {
-      const key = metadataKey(this.#clusterId, nowMs, state.version);
+      const key = metadataKey(this.#clusterId, timeMs, state.version);
       await this.#store.put(key, bytes, { ifAbsent: true });
     } catch (thrown) {
       // The same version is the same state.

@@ -3,6 +3,7 @@ import type { Clock } from '@streambus/runtime';
 import { recentKey } from '../format/keys.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { encodeRecentObject, type RecordsToSave } from '../format/recent-object.ts';
+import { isAheadOfRecent } from './compacted-logs.ts';
 import { bytesFrom, type ConfirmedLeaders, type LedPartition } from './led-partition.ts';
 import type { Pace } from './pace.ts';
 import { segmentBytes } from './save-segments.ts';
@@ -13,22 +14,28 @@ const objectBytes = 8 * 1024 * 1024;
 /** Records of one partition in one object, so that a busy partition does not delay the others. */
 const partBytes = 2 * 1024 * 1024;
 
-/**
- * With transactions, a broker says this often that it has nothing new: a restore takes the transactions up to the time up to which all brokers have saved
- * everything.
- */
-const heartbeatMs = 60_000;
+export interface SaveRecentOptions extends SavedStateOptions {
+  /** See `RecentIndex.settings`. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+export interface RecentOutcome {
+  /** Whether every record is saved that was acknowledged when the pass began. */
+  readonly isComplete: boolean;
+  readonly written: 'nothing' | 'positions' | 'records';
+}
 
 /** Dependencies of {@link saveRecent}. */
 export interface SaveRecentDependencies {
-  readonly options: SavedStateOptions;
+  readonly options: SaveRecentOptions;
   readonly store: ObjectStore;
   readonly state: SavedState;
   readonly pace: Pace;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly leaders: ConfirmedLeaders;
-  readonly hasTransactions: () => boolean;
+  /** `isDue`: an object is written even without news. */
+  readonly heartbeat: { readonly everyMs: number; readonly isDue: boolean };
   /** Called after each object. */
   readonly onSaved: (bytes: number) => void;
 }
@@ -41,40 +48,44 @@ interface Waiting {
 
 /**
  * Saves the newest records of all partitions that this broker leads. They share objects, since stores bill requests. Partitions with many records wait for
- * `SegmentSaver`.
- *
- * @returns whether every record is saved that was acknowledged when it began
+ * `saveNextSegment`, and so do those that compaction has overtaken.
  */
-export async function saveRecent(led: readonly LedPartition[], dependencies: SaveRecentDependencies): Promise<boolean> {
-  const { state, leaders, signal } = dependencies;
+export async function saveRecent(
+  led: readonly LedPartition[],
+  dependencies: SaveRecentDependencies,
+): Promise<RecentOutcome> {
+  const { state, leaders, heartbeat, signal } = dependencies;
   const { atMs: savedMs, isLeader } = leaders;
   const all = led.map((partition): Waiting => ({ partition, untilOffset: partition.log.latestOffset ?? 0 }));
   const isWaiting = ({ partition, untilOffset }: Waiting): boolean =>
     (state.positionOf(partition)?.endOffset ?? 0) < untilOffset;
-  const isSmall = ({ partition }: Waiting): boolean =>
-    bytesFrom(state.positionOf(partition)?.endOffset ?? 0, partition.log) < segmentBytes;
+  const isForSegments = ({ partition }: Waiting): boolean => {
+    const position = state.positionOf(partition);
+    if (position === undefined || isAheadOfRecent(position, partition.log, savedMs)) return true;
+    return bytesFrom(position.endOffset, partition.log) >= segmentBytes;
+  };
   for (const one of all) {
-    const position = state.positionOf(one.partition);
-    if (position !== undefined && !isWaiting(one) && isLeader(one.partition)) {
-      state.update(new Map([[keyOf(one.partition), { ...position, completeMs: savedMs }]]));
-    }
+    const { partition } = one;
+    if (isWaiting(one) || !isLeader(partition)) continue;
+    state.update(keyOf(partition), partition.log.leaderEpoch, () => ({ completeMs: savedMs }));
   }
-  const isOverdue = dependencies.hasTransactions() && savedMs - state.lastTimeMs > heartbeatMs;
-  let waiting = all.filter((one) => isWaiting(one) && isSmall(one));
-  if (waiting.length === 0 && isOverdue) await saveObject([], dependencies);
+  let waiting = all.filter((one) => isWaiting(one) && !isForSegments(one));
+  const hasNews = heartbeat.isDue || led.some((partition) => state.hasNews(partition));
+  const written = waiting.length > 0 ? 'records' : hasNews ? 'positions' : 'nothing';
+  if (written === 'positions') await saveObject([], dependencies);
   while (waiting.length > 0) {
     signal.throwIfAborted();
     const tried = await saveObject(waiting, dependencies);
     // Those that had no room come first.
     waiting = [...waiting.slice(tried), ...waiting.slice(0, tried)].filter(isWaiting);
   }
-  return !all.some(isWaiting);
+  return { isComplete: !all.some(isWaiting), written };
 }
 
 /** @returns how many partitions were looked at before the object was full */
 async function saveObject(
   waiting: readonly Waiting[],
-  { options, store, state, leaders, pace, clock, signal, onSaved }: SaveRecentDependencies,
+  { options, store, state, leaders, heartbeat, pace, clock, signal, onSaved }: SaveRecentDependencies,
 ): Promise<number> {
   const { atMs: savedMs, isLeader } = leaders;
   const records: RecordsToSave[] = [];
@@ -97,13 +108,33 @@ async function saveObject(
       completeMs: read.toOffset >= untilOffset && isLeader(partition) ? savedMs : position.completeMs,
     });
   }
-  const positions = new Map([...state.positions, ...changes]);
-  const object = await encodeRecentObject({ brokerId: options.brokerId, savedMs, positions }, records, clock);
+  const timeMs = state.nextTimeMs();
+  const positions = new Map(state.positions);
+  for (const [key, saved] of changes) positions.set(key, withRecent(positions.get(key) ?? saved, saved, timeMs));
+  const { brokerId, clusterId, settings } = options;
+  const index = { brokerId, savedMs, heartbeatMs: heartbeat.everyMs, settings, positions };
+  const object = await encodeRecentObject(index, records, clock);
   await pace.take(object.length, signal);
-  await store.put(recentKey(options.clusterId, options.brokerId, state.nextTimeMs()), object, { ifAbsent: true });
-  state.update(changes);
+  await store.put(recentKey(clusterId, brokerId, timeMs), object, { ifAbsent: true });
+  for (const [key, saved] of changes) state.update(key, saved.epoch, (latest) => withRecent(latest, saved, timeMs));
+  state.published(positions);
   onSaved(object.length);
   return tried;
+}
+
+/** Adds what an object with recent records has saved to a position, which a segment may have advanced in the meantime. */
+function withRecent(latest: SavedPosition, saved: SavedPosition, objectMs: number): SavedPosition {
+  const { endOffset, lastEpoch } = saved.endOffset >= latest.endOffset ? saved : latest;
+  const isNeeded = saved.endOffset > latest.segmentsEndOffset;
+  return {
+    ...latest,
+    startOffset: Math.max(latest.startOffset, saved.startOffset),
+    endOffset,
+    lastEpoch,
+    completeMs: saved.completeMs,
+    // It is later than the object if a clock was ahead. The object would then count as unneeded.
+    segmentsMs: isNeeded ? Math.min(latest.segmentsMs, objectMs) : latest.segmentsMs,
+  };
 }
 
 async function readRecords(

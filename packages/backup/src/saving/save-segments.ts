@@ -1,8 +1,10 @@
+import { batchBaseOffset, encodeEmptyBatch } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { segmentKey } from '../format/keys.ts';
 import type { SavedPosition } from '../format/positions.ts';
-import { bytesFrom, type LedPartition } from './led-partition.ts';
+import { deleteRetentionOf, isAheadOfRecent, isAheadOfSegments } from './compacted-logs.ts';
+import { bytesFrom, type LedPartition, type SavedLog } from './led-partition.ts';
 import type { Pace } from './pace.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
 
@@ -13,6 +15,8 @@ const segmentAgeMs = 24 * 3_600_000;
 const readBytes = 2 * 1024 * 1024;
 /** A compacted log is saved anew when its segments have more than this many times its bytes. */
 const compactedFactor = 2;
+const hourMs = 3_600_000;
+const maxOffsetSpan = 2 ** 31 - 1;
 
 /** Dependencies of {@link saveNextSegment}. */
 export interface SaveSegmentDependencies {
@@ -22,6 +26,8 @@ export interface SaveSegmentDependencies {
   readonly pace: Pace;
   readonly clock: Clock;
   readonly signal: AbortSignal;
+  /** Whether offsets without records get empty batches, so that a damaged base offset cannot pass for a gap. Older versions misread them in a search by time. */
+  readonly coversGaps: boolean;
   /** Called after each object. */
   readonly onSaved: (bytes: number) => void;
 }
@@ -32,6 +38,8 @@ interface DueSegment {
   /** The records that are acknowledged now. */
   readonly untilOffset: number;
   readonly nowMs: number;
+  /** The log is being saved again from its start. */
+  readonly isResaving: boolean;
 }
 
 /**
@@ -50,15 +58,25 @@ export async function saveNextSegment(
     const known = state.positionOf(partition);
     const untilOffset = partition.log.latestOffset;
     if (known === undefined || untilOffset === undefined) continue;
-    const position = restartedIfCompacted(known, partition);
+    const { log } = partition;
+    const key = keyOf(partition);
+    // Saving again takes several segments, and must not start over with each.
+    const isResaving =
+      nowMs - (state.resaving.get(key) ?? Number.NEGATIVE_INFINITY) < Math.max(hourMs, deleteRetentionOf(log));
+    const isOvertaken = isAheadOfRecent(known, log, nowMs);
+    const isOutdated = !isResaving && (isOvertaken || isAheadOfSegments(known, log, nowMs));
+    const isRestart = isOutdated || isMostlyOld(known, log);
+    const position = isRestart ? { ...known, segmentsEndOffset: log.logStartOffset, segmentsBytes: 0 } : known;
     if (position.segmentsEndOffset >= untilOffset) {
-      state.update(new Map([[keyOf(partition), { ...known, segmentsMs: nowMs }]]));
+      state.update(key, known.epoch, () => ({ segmentsMs: nowMs }));
       continue;
     }
-    const isLarge = bytesFrom(position.segmentsEndOffset, partition.log) >= segmentBytes;
-    const isAwaited = partition.log.awaitedCopyOffset > position.segmentsEndOffset;
-    if (isLarge || isAwaited || nowMs - known.segmentsMs > segmentAgeMs)
-      due ??= { partition, position, untilOffset, nowMs };
+    const isLarge = bytesFrom((isOutdated ? known : position).segmentsEndOffset, log) >= segmentBytes;
+    const isAwaited = log.awaitedCopyOffset > position.segmentsEndOffset;
+    const isOld = Math.abs(nowMs - known.segmentsMs) > maxAgeOf(known, log);
+    if (isLarge || isAwaited || isOld || isOvertaken || isResaving) {
+      due ??= { partition, position, untilOffset, nowMs, isResaving: isResaving || isRestart || isOvertaken };
+    }
   }
   if (due === undefined) return false;
   await saveSegment(due, dependencies);
@@ -66,43 +84,48 @@ export async function saveNextSegment(
 }
 
 /** Compaction removes most records of such a log, and a backup would keep them all. */
-function restartedIfCompacted(position: SavedPosition, { log }: LedPartition): SavedPosition {
-  const isMostlyOld = position.segmentsBytes > compactedFactor * log.sizeBytes + segmentBytes;
-  if (!log.settings.compacted || !isMostlyOld) return position;
-  return { ...position, segmentsEndOffset: log.logStartOffset, segmentsBytes: 0 };
+function isMostlyOld({ segmentsBytes }: SavedPosition, log: SavedLog): boolean {
+  return log.settings.compacted && segmentsBytes > compactedFactor * log.sizeBytes + segmentBytes;
+}
+
+/** A segment that is saved before its tombstones can expire spares saving the whole log again. */
+function maxAgeOf({ segmentsEndOffset }: SavedPosition, log: SavedLog): number {
+  const halfMs = deleteRetentionOf(log) / 2;
+  return log.compactedOffset > segmentsEndOffset && halfMs >= hourMs ? Math.min(halfMs, segmentAgeMs) : segmentAgeMs;
 }
 
 async function saveSegment(
-  { partition, position, untilOffset, nowMs }: DueSegment,
-  { options, store, state, pace, signal, onSaved }: SaveSegmentDependencies,
+  { partition, position, untilOffset, nowMs, isResaving }: DueSegment,
+  dependencies: SaveSegmentDependencies,
 ): Promise<void> {
+  const { options, store, state, pace, signal, onSaved } = dependencies;
   const { log, topicId } = partition;
+  const key = keyOf(partition);
   const fromOffset = Math.max(position.segmentsEndOffset, log.logStartOffset);
-  const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, signal);
+  const before = state.positionOf(partition);
+  const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, dependencies);
   const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs: nowMs };
   await pace.take(bytes.length, signal);
   await store.put(segmentKey(options.clusterId, name), bytes, { ifAbsent: true });
   onSaved(bytes.length);
-  const latest = state.positionOf(partition);
-  if (latest === undefined || latest.epoch !== position.epoch) return;
-  const endOffset = Math.max(latest.endOffset, toOffset);
-  const saved = {
-    ...latest,
+  // The audit has found an earlier segment missing in the meantime.
+  if (state.positionOf(partition)?.segmentsEndOffset !== before?.segmentsEndOffset) return;
+  if (isResaving && toOffset < untilOffset) state.resaving.set(key, nowMs);
+  else state.resaving.delete(key);
+  state.update(key, position.epoch, (latest) => ({
     startOffset: Math.max(latest.startOffset, log.earliestOffset),
-    endOffset,
-    lastEpoch: endOffset === latest.endOffset ? latest.lastEpoch : log.epochOf(endOffset - 1),
+    ...(toOffset > latest.endOffset && { endOffset: toOffset, lastEpoch: log.epochOf(toOffset - 1) }),
     segmentsEndOffset: toOffset,
     segmentsBytes: position.segmentsBytes + bytes.length,
     ...(toOffset >= untilOffset && { segmentsMs: nowMs }),
-  };
-  state.update(new Map([[keyOf(partition), saved]]));
+  }));
 }
 
 async function readSegment(
   { log }: LedPartition,
   fromOffset: number,
   untilOffset: number,
-  signal: AbortSignal,
+  { signal, coversGaps }: SaveSegmentDependencies,
 ): Promise<{ readonly bytes: Uint8Array; readonly toOffset: number }> {
   // Most segments are small: those of a day, or of the few records that leave the disks.
   const expectedBytes = Math.ceil(bytesFrom(fromOffset, log));
@@ -110,12 +133,17 @@ async function readSegment(
   let [length, offset] = [0, fromOffset];
   while (offset < untilOffset && length < segmentBytes) {
     signal.throwIfAborted();
-    const { chunks, sizeBytes, nextOffset } = await log.read({
+    const read = await log.read({
       fromOffset: offset,
       maxBytes: readBytes,
       minOneBatch: true,
     });
+    const { nextOffset } = read;
     if (nextOffset <= offset) break;
+    // A read skips the empty batches at its start.
+    const firstOffset = read.chunks[0] === undefined ? nextOffset : batchBaseOffset(read.chunks[0]);
+    const chunks = [...(coversGaps ? emptyBatches(log, offset, firstOffset) : []), ...read.chunks];
+    const sizeBytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     if (length + sizeBytes > bytes.length) {
       // The estimate was too low, or a batch is larger than a read.
       const larger = new Uint8Array(length + sizeBytes);
@@ -129,4 +157,11 @@ async function readSegment(
     offset = nextOffset;
   }
   return { bytes: bytes.subarray(0, length), toOffset: offset };
+}
+
+function* emptyBatches(log: SavedLog, fromOffset: number, toOffset: number): Generator<Uint8Array> {
+  for (let firstOffset = fromOffset; firstOffset < toOffset; firstOffset += maxOffsetSpan) {
+    const lastOffset = Math.min(toOffset, firstOffset + maxOffsetSpan) - 1;
+    yield encodeEmptyBatch({ firstOffset, lastOffset, partitionLeaderEpoch: Math.max(0, log.epochOf(firstOffset)) });
+  }
 }

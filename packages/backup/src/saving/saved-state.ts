@@ -1,6 +1,7 @@
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { recentPrefix, timeOf } from '../format/keys.ts';
+import { firstObject } from '../format/listing.ts';
 import {
   mergePositions,
   parsePartitionKey,
@@ -34,7 +35,11 @@ export class SavedState {
   #positions = new Map<string, SavedPosition>();
   /** The newest object of each broker that was read. */
   readonly #read = new Map<string, string>();
+  /** The positions in the last object of this process. */
+  #published: SavedPositions = new Map();
   #lastTimeMs = 0;
+  /** The compacted partitions that are being saved again from their start, each with the wall time of its last segment. */
+  readonly resaving: Map<string, number> = new Map();
 
   constructor(options: SavedStateOptions, store: ObjectStore, clock: Clock) {
     this.#options = options;
@@ -44,11 +49,6 @@ export class SavedState {
 
   get positions(): SavedPositions {
     return this.#positions;
-  }
-
-  /** When the last object was saved; 0 without one. */
-  get lastTimeMs(): number {
-    return this.#lastTimeMs;
   }
 
   /** A time for the name of the next object: after all earlier ones, even if the clock was set back. */
@@ -62,7 +62,7 @@ export class SavedState {
     const { clusterId, brokerId } = this.#options;
     for await (const { folders } of this.#store.list({ prefix: recentPrefix(clusterId), inFolders: true })) {
       for (const folder of folders) {
-        const newest = (await this.#store.list({ prefix: folder, pageSize: 1 }).next()).value?.objects[0];
+        const newest = await firstObject(this.#store, { prefix: folder });
         if (newest === undefined || this.#read.get(folder) === newest.key) continue;
         const { positions } = await readRecentIndex(this.#store, newest);
         mergePositions(this.#positions, positions);
@@ -106,14 +106,42 @@ export class SavedState {
     return { startOffset: position.startOffset, endOffset: position.segmentsEndOffset };
   }
 
-  /** Records were saved. */
-  update(changes: SavedPositions): void {
-    for (const [key, position] of changes) this.#positions.set(key, position);
+  /** Changes some fields of a position, unless another leader epoch has begun. Recent objects and segments are saved at the same time. */
+  update(key: string, epoch: number, change: (latest: SavedPosition) => Partial<SavedPosition>): void {
+    const latest = this.#positions.get(key);
+    if (latest?.epoch === epoch) this.#positions.set(key, { ...latest, ...change(latest) });
+  }
+
+  /** The store lacks segments from an offset on, which the log still has. Makes them due at once. */
+  saveAgainFrom(partition: LedPartition, offset: number): void {
+    this.update(keyOf(partition), partition.log.leaderEpoch, ({ segmentsEndOffset }) => ({
+      segmentsEndOffset: Math.min(segmentsEndOffset, offset),
+      segmentsMs: 0,
+    }));
+  }
+
+  /** An object with these positions was written. */
+  published(positions: SavedPositions): void {
+    this.#published = positions;
+  }
+
+  /** Whether a restore would miss something about a partition that has no new records: that it exists, where it starts, or what its segments have. */
+  hasNews(partition: LedPartition): boolean {
+    const [known, written] = [this.positionOf(partition), this.#published.get(keyOf(partition))];
+    if (known === undefined) return false;
+    if (written === undefined || (written.completeMs === 0 && known.completeMs > 0)) return true;
+    return (['epoch', 'startOffset', 'endOffset', 'segmentsEndOffset'] as const).some(
+      (field) => known[field] !== written[field],
+    );
   }
 
   /** Forgets partitions of deleted topics. */
   retain(isKnown: (partition: { readonly topicId: string; readonly partition: number }) => boolean): void {
-    for (const key of this.#positions.keys()) if (!isKnown(parsePartitionKey(key))) this.#positions.delete(key);
+    for (const key of this.#positions.keys()) {
+      if (isKnown(parsePartitionKey(key))) continue;
+      this.#positions.delete(key);
+      this.resaving.delete(key);
+    }
   }
 }
 

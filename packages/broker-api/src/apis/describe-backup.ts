@@ -13,7 +13,7 @@ export const describeBackup = {
     lagMs: { type: 'int64', versions: '0+' },
     /** What it cannot do, and why. Null: everything works. */
     problem: { type: 'string', versions: '0+', nullable: '0+' },
-    /** The wall time since when there is a problem; -1 without one. */
+    /** The wall time since when there is a problem; -1 without one, and while the broker is still checking the location. */
     sinceMs: { type: 'int64', versions: '0+' },
   },
 } as const;

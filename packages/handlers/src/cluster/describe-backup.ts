@@ -8,6 +8,8 @@ export interface BackupState {
   readonly location: string;
   readonly lagMs: number;
   readonly failure: { readonly what: string; readonly error: Error; readonly sinceMs: number } | undefined;
+  /** The location is not checked yet. */
+  readonly isStarting: boolean;
 }
 
 /** Dependencies of {@link describeBackupHandler}. */
@@ -32,8 +34,9 @@ export function describeBackupHandler({
       }
       const state = backup();
       if (state === undefined) return { ...nothing, errorCode: errorCode('NONE') };
-      const { location, lagMs, failure } = state;
-      const problem = failure === undefined ? null : `cannot ${failure.what}: ${failure.error.message}`;
+      const { location, lagMs, failure, isStarting } = state;
+      const unchecked = isStarting ? 'has not finished checking the location yet' : null;
+      const problem = failure === undefined ? unchecked : `cannot ${failure.what}: ${failure.error.message}`;
       return {
         ...{ errorCode: errorCode('NONE'), location, lagMs: Math.round(lagMs), problem },
         sinceMs: failure?.sinceMs ?? -1,

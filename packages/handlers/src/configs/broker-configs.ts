@@ -1,5 +1,6 @@
 import type { DescribeConfigsRequest } from '@streambus/kafka';
 import {
+  backupIdentitySetting,
   brokerConfigs,
   type ConfigChange,
   MetadataError,
@@ -22,13 +23,15 @@ import {
   refused,
   submitChange,
 } from './config-resource.ts';
+import { requireRemoteDefaults } from './remote-storage.ts';
 
 /** Describes the settings of this broker, or with an empty name those of all brokers. */
 export const describeBrokerConfigs: DescribeResource = ({ config, brokerConfigs: own, store }, resource, request) => {
   const { resourceName: name } = resource;
   if (name !== '' && brokerIdOf(name) !== config.nodeId)
     return refused(resource, 'INVALID_REQUEST', `broker ${name} must be asked itself; this is ${config.nodeId}`);
-  const configs = own.effective(store.state, name === '');
+  // Tools that reconcile settings would delete one that they do not know.
+  const configs = own.effective(store.state, name === '').filter((each) => each.name !== backupIdentitySetting);
   return described(
     resource,
     configs.filter((each) => isWanted(resource, each.name)).map((each) => brokerConfig(each, request)),
@@ -64,7 +67,20 @@ export const alterBrokerConfigs: AlterResource = async (services, { resourceName
   for (const change of changes.changes) requireAllowed(services, change, brokerId === undefined);
   requireRoom(services.store.state, brokerId, changes);
   const addressee = brokerId === undefined ? {} : { brokerId };
-  await submitChange(services, { kind: 'configureBroker', ...addressee, ...changes }, validateOnly);
+  const identity = services.store.state.clusterConfigs.get(backupIdentitySetting);
+  // Replacing all settings of the cluster keeps the one that the brokers maintain.
+  const kept: ConfigChange[] =
+    changes.replace === true && brokerId === undefined && identity !== undefined
+      ? [{ operation: 'set', key: backupIdentitySetting, value: identity }]
+      : [];
+  const command = {
+    kind: 'configureBroker',
+    ...addressee,
+    ...changes,
+    changes: [...kept, ...changes.changes],
+  } as const;
+  requireRemoteDefaults(services, command);
+  await submitChange(services, command, validateOnly);
   if (!validateOnly) warnWithoutEffect(services, changes.changes);
 };
 
@@ -73,6 +89,8 @@ function requireAllowed({ brokerConfigs: own }: ConfigServices, change: ConfigCh
   const { key, operation } = change;
   // Defaults of topic settings are checked with the command, whatever Kafka's rules for them are.
   if (operation === 'delete') return;
+  if (key === backupIdentitySetting)
+    throw invalidRequest(`setting ${key} is maintained by the brokers; it can only be deleted`);
   const isKnownToMetadata = brokerConfigs.has(key);
   if (!isKnownToMetadata && own.isDynamic(key) === false) {
     const reason = whyFixed(key, isForAll);

@@ -2,6 +2,8 @@ import {
   applyCommand,
   type CommandOf,
   type ConfigValues,
+  effectiveTopicConfig,
+  hasRemoteStorage,
   MetadataError,
   metadataLevel,
   remoteStorageFromLevel,
@@ -22,6 +24,21 @@ export function requireRemoteChange(services: Services, command: CommandOf<'conf
   if (before === undefined) return;
   const after = applyCommand(state, command).state.topics.get(command.name)?.configs;
   if (after !== undefined) requireRemoteSettings(services, after, before);
+}
+
+/** Refuses a default of brokers that would make a remote topic compacted. @throws MetadataError `INVALID_CONFIG` */
+export function requireRemoteDefaults({ store }: Pick<Services, 'store'>, command: CommandOf<'configureBroker'>): void {
+  if (!command.changes.some(({ key, operation }) => key === 'log.cleanup.policy' && operation !== 'delete')) return;
+  const after = applyCommand(store.state, command).state;
+  const layers = command.brokerId === undefined ? {} : { brokerId: command.brokerId };
+  for (const { name, configs } of after.topics.values()) {
+    if (!hasRemoteStorage(configs)) continue;
+    const policy = effectiveTopicConfig(after, configs, 'cleanup.policy', layers);
+    if (!Array.isArray(policy) || !policy.includes('compact')) continue;
+    throw refused(
+      `log.cleanup.policy=${policy.join()} would apply to topic ${name}, which has remote.storage.enable=true and cannot be compacted; set cleanup.policy=delete on that topic first`,
+    );
+  }
 }
 
 /**

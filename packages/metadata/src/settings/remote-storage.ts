@@ -4,3 +4,6 @@ import type { ConfigValues } from '../state/state.ts';
 export function hasRemoteStorage(configs: ConfigValues): boolean {
   return configs.get('remote.storage.enable')?.trim().toLowerCase() === 'true';
 }
+
+/** The cluster-wide setting in which brokers record the identity of the backup location. Older versions keep it as an unknown setting. */
+export const backupIdentitySetting = 'streambus.backup.identity';

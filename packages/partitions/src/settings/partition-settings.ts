@@ -50,7 +50,9 @@ export function partitionSettings(
   const policies = get('cleanup.policy');
   assert(Array.isArray(policies), 'cleanup.policy is a list');
   const maxMessageBytes = count('max.message.bytes');
-  const compacted = policies.includes('compact');
+  const isRemote = get('remote.storage.enable') === true;
+  // A remote topic can inherit `compact` from a broker's default. Its objects in the bucket cannot be compacted.
+  const compacted = policies.includes('compact') && !isRemote;
   const maxCompactionLagMs = count('max.compaction.lag.ms');
   const mirroredBy = configs.get('mirror.name');
   return {
@@ -84,7 +86,7 @@ export function partitionSettings(
     retentionMs: limit(count('retention.ms')),
     retentionBytes: limit(count('retention.bytes')),
     producerExpirationMs: config.producerIdExpirationMs,
-    ...(get('remote.storage.enable') === true && {
+    ...(isRemote && {
       local: localRetention(get, config.remoteLogStorageSystemEnable && metadataLevel(state) >= remoteStorageFromLevel),
     }),
     ...(mirroredBy && { mirroredBy }),

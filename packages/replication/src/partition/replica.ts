@@ -333,7 +333,8 @@ export class Replica implements Partition {
   }
 
   latestTimestamp(isolation?: Isolation): Promise<TimestampedOffset | undefined> {
-    return this.#reader.latestTimestamp(this.#endFor(isolation));
+    const endOffset = this.#endFor(isolation);
+    return this.#remote.latestTimestamp(endOffset, () => this.#reader.latestTimestamp(endOffset));
   }
 
   epochEndOffset(leaderEpoch: number): { readonly epoch: number; readonly endOffset: number } | undefined {

@@ -26,6 +26,7 @@ export interface RemoteLogParts {
 
 /** Decided transactions that are remembered: each reader of a segment asks for the same ones. */
 const maxDecided = 1000;
+const markerMoving = 'the end of a transaction is moving to the remote storage';
 
 /** The part of a partition that its replicas have given to the remote storage. */
 export class RemoteLog {
@@ -62,9 +63,10 @@ export class RemoteLog {
 
   /** Reads records that the replicas no longer have. @returns undefined to try again @throws PartitionError */
   async read(request: Omit<RemoteRead, 'localOffset'>): Promise<RemoteBatches | undefined> {
-    const batches = await this.#required().read({ ...request, localOffset: this.#parts.log.startOffset });
+    const localOffset = this.#parts.log.startOffset;
+    const batches = await this.#required().read({ ...request, localOffset });
     if (batches === undefined || batches.undecided.length === 0) return batches;
-    const aborted = [...batches.aborted, ...(await this.#abortedAmong(batches.undecided))];
+    const aborted = [...batches.aborted, ...(await this.#abortedAmong(batches.undecided, localOffset))];
     return { ...batches, aborted: aborted.sort((one, other) => one.lastOffset - other.lastOffset), undecided: [] };
   }
 
@@ -73,6 +75,19 @@ export class RemoteLog {
     const { startOffset } = this;
     const end = Math.min(endOffset, this.#parts.log.startOffset);
     return startOffset < end ? this.#required().findTimestamp(timestampMs, startOffset, end) : undefined;
+  }
+
+  /** Returns the first record with the latest timestamp in the whole partition. @param findLocal - searches the log @throws PartitionError */
+  async latestTimestamp(
+    endOffset: number,
+    findLocal: () => Promise<TimestampedOffset | undefined>,
+  ): Promise<TimestampedOffset | undefined> {
+    // The log comes first: records that leave it in the meantime are then found in the remote storage.
+    const local = await findLocal();
+    const { startOffset } = this;
+    const end = Math.min(endOffset, this.#parts.log.startOffset);
+    const old = startOffset < end ? await this.#required().latestTimestamp?.(startOffset, end) : undefined;
+    return old !== undefined && old.timestampMs >= (local?.timestampMs ?? -1) ? old : local;
   }
 
   /**
@@ -105,28 +120,50 @@ export class RemoteLog {
     const neededOffset = isAnnounced ? 0 : this.#parts.followersStartOffset();
     const belowOffset = copiedOffset >= neededOffset ? copiedOffset : 0;
     if (oldest !== undefined && oldest.endOffset <= belowOffset && !isAnnounced) await this.#moveStart(before);
-    const { retentionMs, retentionBytes } = local;
     const nowMs = clock.wallTimeMs();
+    // This removes nothing. It seals the active segment if that has expired.
     await log.retain({
-      ...{ nowMs, belowOffset },
-      ...(retentionMs !== undefined && { retentionMs }),
-      ...(retentionBytes !== undefined && { retentionBytes }),
+      nowMs,
+      belowOffset: 0,
+      ...(local.retentionMs !== undefined && { retentionMs: local.retentionMs }),
     });
-    const excessive = this.#firstExcessive(local, nowMs);
-    this.#awaitedCopyOffset = excessive === 0 ? 0 : Math.max(excessive, neededOffset);
-    await this.#retainRemote(records, nowMs);
+    const removableOffset = this.#excessiveEnds(local, nowMs).findLast((end) => end <= belowOffset) ?? 0;
+    if (removableOffset > before && (await this.#isCopied(records, removableOffset))) {
+      await log.retain({ nowMs, belowOffset: removableOffset, retentionBytes: 0 });
+    }
+    const [excessive] = this.#excessiveEnds(local, nowMs);
+    this.#awaitedCopyOffset = excessive === undefined ? 0 : Math.max(excessive, neededOffset);
+    await this.#retainRemote(records, nowMs).catch((thrown: unknown) => {
+      // The remote storage reports its own failures, and the caller must learn of removed segments.
+      if (!(thrown instanceof PartitionError && thrown.code === 'PARTITION_STORAGE_FAILED')) throw thrown;
+    });
     return log.startOffset !== before;
   }
 
-  /** The end of the oldest segment if it is still there only because it is not in the remote storage yet. */
-  #firstExcessive({ retentionMs, retentionBytes }: LocalRetention, nowMs: number): number {
-    const { log } = this.#parts;
-    const [oldest] = log.segments;
-    if (oldest === undefined || oldest.sizeBytes === 0) return 0;
-    const latestMs = oldest.maxTimestampMs >= 0 ? oldest.maxTimestampMs : oldest.lastAppendMs;
-    const isOld = retentionMs !== undefined && nowMs - latestMs > retentionMs;
-    const isMuch = retentionBytes !== undefined && log.sizeBytes - oldest.sizeBytes >= retentionBytes;
-    return isOld || isMuch ? oldest.endOffset : 0;
+  /** The range includes the last offset that has left the disk: a storage without it is an outdated copy, and must not get the only copy of more records. */
+  async #isCopied(records: RemoteRecords, toOffset: number): Promise<boolean> {
+    const { startOffset } = this.#parts.log;
+    const fromOffset = Math.max(records.startOffset ?? startOffset, startOffset - 1);
+    return (await records.confirmCopied?.(fromOffset, toOffset)) ?? true;
+  }
+
+  /** The end offsets of the oldest segments that the local retention does not keep. */
+  #excessiveEnds({ retentionMs, retentionBytes }: LocalRetention, nowMs: number): readonly number[] {
+    const { segments, sizeBytes: logBytes } = this.#parts.log;
+    const ends: number[] = [];
+    let remainingBytes = logBytes;
+    for (const segment of segments) {
+      const { sizeBytes, endOffset, maxTimestampMs, lastAppendMs } = segment;
+      remainingBytes -= sizeBytes;
+      // A timestamp in the future must not keep this segment and all later ones. The active segment is only sealed by its timestamps.
+      const limitMs = segment === segments.at(-1) ? maxTimestampMs : lastAppendMs;
+      const latestMs = maxTimestampMs >= 0 ? Math.min(maxTimestampMs, limitMs) : lastAppendMs;
+      const isOld = retentionMs !== undefined && nowMs - latestMs > retentionMs;
+      const isMuch = retentionBytes !== undefined && remainingBytes >= retentionBytes;
+      if (!isOld && !isMuch) break;
+      if (sizeBytes > 0) ends.push(endOffset);
+    }
+    return ends;
   }
 
   async #retainRemote(records: RemoteRecords, nowMs: number): Promise<void> {
@@ -151,23 +188,30 @@ export class RemoteLog {
   }
 
   /** Transactions whose markers are in this log. */
-  async #abortedAmong(undecided: RemoteBatches['undecided']): Promise<readonly AbortedTransaction[]> {
+  async #abortedAmong(
+    undecided: RemoteBatches['undecided'],
+    localOffset: number,
+  ): Promise<readonly AbortedTransaction[]> {
     const keyOf = ({ producerId, firstOffset }: RemoteBatches['undecided'][number]): string =>
       `${producerId}/${firstOffset}`;
-    const unknown = undecided.filter((one) => !this.#decided.has(keyOf(one)));
+    // Other reads may clear the cache while this one waits.
+    const decided = new Map(undecided.map((one) => [keyOf(one), this.#decided.get(keyOf(one))]));
+    const unknown = undecided.filter((one) => decided.get(keyOf(one)) === undefined);
     if (unknown.length > 0) {
       const ids = new Set(unknown.map(({ producerId }) => producerId));
       const markers = await findMarkers(this.#parts.log, ids, this.#parts.lastStableOffset());
+      // The first marker that is left may be that of a later transaction.
+      if (this.#parts.log.startOffset !== localOffset) throw this.#unavailable(markerMoving);
       if (this.#decided.size + unknown.length > maxDecided) this.#decided.clear();
       for (const one of unknown) {
         const marker = markers.get(one.producerId);
-        // Retention has removed it from here since the remote storage was searched.
-        if (marker === undefined) throw this.#unavailable('the end of a transaction is moving to the remote storage');
+        if (marker === undefined) throw this.#unavailable(markerMoving);
+        decided.set(keyOf(one), marker);
         this.#decided.set(keyOf(one), marker);
       }
     }
     return undecided.flatMap((one) => {
-      const lastOffset = this.#decided.get(keyOf(one)) ?? -1;
+      const lastOffset = decided.get(keyOf(one)) ?? -1;
       return lastOffset < 0 ? [] : [{ ...one, lastOffset }];
     });
   }

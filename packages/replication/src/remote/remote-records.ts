@@ -55,6 +55,13 @@ export interface RemoteRecords {
   read(request: RemoteRead): Promise<RemoteBatches | undefined>;
   /** Returns the first record between two offsets with a timestamp at or after `timestampMs`. */
   findTimestamp(timestampMs: number, fromOffset: number, endOffset: number): Promise<TimestampedOffset | undefined>;
+  /** Returns the first record with the latest timestamp between two offsets. Default: only the replicas' records count. */
+  latestTimestamp?(fromOffset: number, endOffset: number): Promise<TimestampedOffset | undefined>;
+  /**
+   * Asks the storage whether it has all offsets of a range now. The leader calls it immediately before it removes them from its disk, and keeps them unless
+   * the result is true. Default: {@link copiedEndOffset} is trusted.
+   */
+  confirmCopied?(fromOffset: number, toOffset: number): Promise<boolean>;
   /** The first offset that the retention of the partition keeps. */
   firstRetained(retention: RemoteRetention): Promise<number>;
   /**

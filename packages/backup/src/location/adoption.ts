@@ -1,0 +1,63 @@
+import type { MetadataState } from '@streambus/metadata';
+import type { ObjectStore } from '@streambus/object-store';
+import { createLimiter } from '@streambus/runtime';
+import { metadataPrefix, partitionPrefix } from '../format/keys.ts';
+import { firstObject, gapsIn, listSegments, type OffsetRange } from '../format/listing.ts';
+import { decodeMetadataObject } from '../format/metadata-object.ts';
+import { partitionKey, type SavedPositions } from '../format/positions.ts';
+
+/** What a location is compared with. */
+export interface Expected {
+  readonly clusterId: string;
+  readonly metadata: MetadataState;
+  /** As the location has them. */
+  readonly positions: SavedPositions;
+  /** The first offset on the leader's disk; undefined if unknown. */
+  readonly localOffset: (topicId: string, partition: number) => number | undefined;
+}
+
+const maxListings = 8;
+
+/** Whether the location has the backup of another cluster with the same id, such as this one before it lost its disks. */
+export async function isForeign(store: ObjectStore, clusterId: string, own: MetadataState): Promise<boolean> {
+  const newest = await firstObject(store, { prefix: metadataPrefix(clusterId) });
+  if (newest === undefined) return false;
+  const saved = await decodeMetadataObject(newest.key, (await store.get(newest.key)).bytes);
+  // Topic ids and incarnations are random, so only the same cluster shares one.
+  const sharesTopic = Array.from(saved.topics.values()).some(({ topicId }) => own.topicNamesById.has(topicId));
+  const sharesBroker = Array.from(saved.brokers.values()).some(
+    ({ brokerId, incarnation }) => own.brokers.get(brokerId)?.incarnation === incarnation,
+  );
+  return !(sharesTopic || sharesBroker || (saved.topics.size === 0 && saved.version <= own.version));
+}
+
+/** Names the records of remote topics that have left the disks and that the location lacks. */
+export async function findLacking(store: ObjectStore, expected: Expected): Promise<readonly string[]> {
+  const { clusterId, metadata, positions, localOffset } = expected;
+  const limited = createLimiter(maxListings);
+  const checks = Array.from(metadata.topics.values()).flatMap(({ name, topicId, partitions }) =>
+    partitions.map(async ({ startOffset: fromOffset }, partition): Promise<readonly string[]> => {
+      if (fromOffset === undefined) return [];
+      // Without a position or a log, at least the first offset is expected.
+      const savedOffset = positions.get(partitionKey(topicId, partition))?.segmentsEndOffset ?? fromOffset + 1;
+      const toOffset = localOffset(topicId, partition) ?? savedOffset;
+      if (toOffset <= fromOffset) return [];
+      const segments = await limited(() => listSegments(store, partitionPrefix(clusterId, topicId, partition)));
+      const gaps = gapsIn(segments, { fromOffset, toOffset });
+      return gaps.map((gap) => describeGap(`${name}-${partition}`, gap));
+    }),
+  );
+  return (await Promise.all(checks)).flat();
+}
+
+export function describeGap(partition: string, { fromOffset, toOffset }: OffsetRange): string {
+  return `offsets ${fromOffset} to ${toOffset - 1} of ${partition}`;
+}
+
+const maxNamed = 5;
+
+/** The first few items, for a message. */
+export function summarize(items: readonly string[]): string {
+  const rest = items.length > maxNamed ? ` and ${items.length - maxNamed} more` : '';
+  return `${items.slice(0, maxNamed).join(', ')}${rest}`;
+}
