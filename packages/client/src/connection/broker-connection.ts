@@ -21,6 +21,7 @@ import { explainDial, explainSilence } from './explain-failure.ts';
 import { watchFirstBytes } from './first-bytes.ts';
 import { logIn } from './log-in.ts';
 import type { ClientPorts } from './ports.ts';
+import { Throttle } from './throttle.ts';
 import { type OfferedVersions, offeredVersions } from './versions.ts';
 
 /** Every broker from Kafka 2.4 on understands it. */
@@ -45,6 +46,7 @@ export class BrokerConnection {
   readonly #client: ProtocolClient;
   readonly #settings: ClientSettings;
   readonly #ports: ClientPorts;
+  readonly #throttle: Throttle;
   #versions: OfferedVersions = offeredVersions([]);
   /** Set while the login is renewed: the broker refuses other requests meanwhile. */
   #login: Promise<void> | undefined;
@@ -54,9 +56,16 @@ export class BrokerConnection {
   /** Whether the broker has answered anything that it answers only after a login. */
   #isTrusted = false;
 
-  private constructor(address: string, client: ProtocolClient, settings: ClientSettings, ports: ClientPorts) {
+  private constructor(address: string, connection: Connection, settings: ClientSettings, ports: ClientPorts) {
     this.address = address;
-    this.#client = client;
+    this.#throttle = new Throttle(ports.clock);
+    this.#client = createProtocolClient(connection, {
+      clientId: settings.clientId,
+      clock: ports.clock,
+      timeoutMs: settings.requestTimeoutMs,
+      throttledUntilMs: () => this.#throttle.untilMs,
+    });
+    void this.#client.closed.then(() => this.#throttle.end());
     this.#settings = settings;
     this.#ports = ports;
   }
@@ -65,15 +74,13 @@ export class BrokerConnection {
   static async open(target: SocketAddress, settings: ClientSettings, ports: ClientPorts): Promise<BrokerConnection> {
     const address = formatAddress(target);
     const { connection, answer } = watchFirstBytes(await dial(target, address, settings, ports));
-    const { clientId, requestTimeoutMs, connectTimeoutMs } = settings;
-    const client = createProtocolClient(connection, { clientId, clock: ports.clock, timeoutMs: requestTimeoutMs });
-    const opened = new BrokerConnection(address, client, settings, ports);
+    const opened = new BrokerConnection(address, connection, settings, ports);
     try {
-      await opened.#learnVersions(connectTimeoutMs);
+      await opened.#learnVersions(settings.connectTimeoutMs);
       if (settings.sasl !== undefined) await opened.#logIn();
       return opened;
     } catch (thrown) {
-      client.close();
+      opened.close();
       throw thrown instanceof ClientError ? thrown : explainSilence(address, answer(), thrown);
     }
   }
@@ -107,6 +114,8 @@ export class BrokerConnection {
    * @throws ClientError `CLIENT_UNSUPPORTED`, `CLIENT_LOGIN`, or `CLIENT_UNREACHABLE` with outcome `unknown` when no response came
    */
   async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits = {}): Promise<ResponseOf<A>> {
+    const throttled = this.#throttle.wait();
+    if (throttled !== undefined) await throttled;
     if (this.#login !== undefined) await this.#login;
     const version = this.versionOf(api, limits.maxVersion);
     if (version === undefined) {
@@ -118,6 +127,7 @@ export class BrokerConnection {
     if (this.#pendingCalls++ === 0) this.#heardMs = clock.monotonicMs();
     try {
       const response = await this.#client.call(api, version, body, limits.timeoutMs);
+      this.#throttle.observe(response);
       this.#isTrusted = true;
       this.#heardMs = clock.monotonicMs();
       return response;
@@ -158,7 +168,9 @@ export class BrokerConnection {
   async #logIn(): Promise<void> {
     const { sasl } = this.#settings;
     if (sasl === undefined) return;
-    const lifetimeMs = await logIn(this.#client, this.address, sasl, this.#ports.random);
+    // A port without SASL may not offer the API; the handshake then explains that.
+    const version = this.versionOf(apis.saslAuthenticate) ?? 0;
+    const lifetimeMs = await logIn(this.#client, this.address, sasl, this.#ports.random, version);
     if (lifetimeMs > 0) this.#renewIn(lifetimeMs * renewAfter);
   }
 

@@ -3,21 +3,29 @@ import { type Random, randomUuid, StreamBusError, toError } from '@streambus/run
 import { ClientError } from '../errors/client-error.ts';
 import type { Login } from '../options/connect-options.ts';
 
-const versions = { handshake: 1, authenticate: 2 } as const;
+/** After version 0 of the handshake, SASL messages are sent without SaslAuthenticate. */
+const handshakeVersion = 1;
 
 /**
  * Logs in on a connection.
  *
+ * @param version - of SaslAuthenticate
  * @returns how long the login is valid, in milliseconds; 0 for as long as the connection lives
  * @throws ClientError `CLIENT_LOGIN`; NetworkError when the connection closes
  */
-export async function logIn(client: ProtocolClient, address: string, login: Login, random: Random): Promise<number> {
+export async function logIn(
+  client: ProtocolClient,
+  address: string,
+  login: Login,
+  random: Random,
+  version: number,
+): Promise<number> {
   const { mechanism } = login;
-  const handshake = await client.call(apis.saslHandshake, versions.handshake, { mechanism });
+  const handshake = await client.call(apis.saslHandshake, handshakeVersion, { mechanism });
   if (handshake.errorCode !== 0) throw refused(address, explainHandshake(handshake, mechanism));
   let lifetimeMs = 0;
   const send = async (authBytes: Uint8Array): Promise<Uint8Array> => {
-    const answer = await client.call(apis.saslAuthenticate, versions.authenticate, { authBytes });
+    const answer = await client.call(apis.saslAuthenticate, version, { authBytes });
     if (answer.errorCode !== 0) throw refused(address, answer.errorMessage ?? `error ${answer.errorCode}`);
     lifetimeMs = answer.sessionLifetimeMs;
     return answer.authBytes;

@@ -14,6 +14,8 @@ export interface ProtocolClientOptions {
   /** The longest time that a response may take; the connection is closed then. Default: any. */
   readonly timeoutMs?: number;
   readonly clock: Clock;
+  /** Until when, on the monotonic clock, the broker reads no requests because of a quota. Timeouts count from then. */
+  throttledUntilMs?(): number;
   /** Takes frames that answer no call, such as responses to bytes of `write`. Default: the connection is closed. */
   onUnexpected?(frame: Uint8Array): void;
 }
@@ -115,9 +117,14 @@ class Client implements ProtocolClient {
 
   #startTimer({ name }: Api, timeoutMs: number | undefined): Timer | undefined {
     if (timeoutMs === undefined) return undefined;
-    return this.#options.clock.setTimer(timeoutMs, () => {
-      this.#close(new NetworkError('NETWORK_TIMEOUT', `the broker did not answer ${name} within ${timeoutMs} ms`));
-    });
+    const { clock, throttledUntilMs } = this.#options;
+    const expire = (): void => {
+      const restMs = (throttledUntilMs?.() ?? Number.NEGATIVE_INFINITY) + timeoutMs - clock.monotonicMs();
+      if (restMs > 0) timer = clock.setTimer(restMs, expire);
+      else this.#close(new NetworkError('NETWORK_TIMEOUT', `the broker did not answer ${name} within ${timeoutMs} ms`));
+    };
+    let timer = clock.setTimer(timeoutMs, expire);
+    return { cancel: () => timer.cancel() };
   }
 
   #receive(chunk: Uint8Array): void {

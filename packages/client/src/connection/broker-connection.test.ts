@@ -1,0 +1,90 @@
+import { apis, decodeRequestHeader, encodeResponse } from '@streambus/kafka';
+import { type Connection, type ConnectionHandlers, silentLogger } from '@streambus/runtime';
+import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
+import { expect, it } from 'vitest';
+import type { ClientSettings } from '../options/connect-options.ts';
+import { BrokerConnection } from './broker-connection.ts';
+
+const requestTimeoutMs = 30_000;
+
+/** Connects to a scripted broker, which leaves heartbeats for the test to respond to. */
+async function connect({ maxAuthenticateVersion = 2, sasl = undefined as ClientSettings['sasl'] } = {}) {
+  const clock = createManualClock();
+  let handlers: ConnectionHandlers | undefined;
+  const reply = (chunks: readonly Uint8Array[]): void => queueMicrotask(() => handlers?.onData(Buffer.concat(chunks)));
+  const apiKeys = [
+    { apiKey: apis.saslAuthenticate.key, minVersion: 0, maxVersion: maxAuthenticateVersion },
+    { apiKey: apis.heartbeat.key, minVersion: 0, maxVersion: 4 },
+  ];
+  const authenticateVersions: number[] = [];
+  const heartbeats: { readonly text: string; respond(throttleTimeMs: number): void }[] = [];
+  const write = (chunks: readonly Uint8Array[]): boolean => {
+    const frame = Buffer.concat(chunks).subarray(4);
+    const { apiKey, apiVersion: version, correlationId: id } = decodeRequestHeader(frame);
+    if (apiKey === apis.apiVersions.key)
+      reply(encodeResponse(apis.apiVersions, version, id, { errorCode: 0, apiKeys }));
+    if (apiKey === apis.saslHandshake.key)
+      reply(encodeResponse(apis.saslHandshake, version, id, { errorCode: 0, mechanisms: ['PLAIN'] }));
+    if (apiKey === apis.saslAuthenticate.key) {
+      authenticateVersions.push(version);
+      const body = { errorCode: 0, errorMessage: null, authBytes: new Uint8Array() };
+      reply(encodeResponse(apis.saslAuthenticate, version, id, body));
+    }
+    if (apiKey === apis.heartbeat.key) {
+      const respond = (throttleTimeMs: number): void =>
+        reply(encodeResponse(apis.heartbeat, version, id, { errorCode: 0, throttleTimeMs }));
+      heartbeats.push({ text: frame.toString(), respond });
+    }
+    return true;
+  };
+  const start = (given: ConnectionHandlers): void => {
+    handlers = given;
+  };
+  const socket = { start, write, destroy: () => {} } as unknown as Connection;
+  const settings = { clientId: 'test', connectTimeoutMs: 1000, requestTimeoutMs, sasl } as ClientSettings;
+  const ports = { clock, random: createSeededRandom(1), logger: silentLogger, dial: async () => socket };
+  const connection = await BrokerConnection.open({ host: '127.0.0.1', port: 1 }, settings, ports);
+  const beat = (groupId: string) => connection.call(apis.heartbeat, { groupId, generationId: 1, memberId: 'm' });
+  return { clock, connection, authenticateVersions, heartbeats, beat };
+}
+
+it.each([0, 1, 2])('authenticates with version %i if that is the broker’s newest', async (maxAuthenticateVersion) => {
+  const sasl = { mechanism: 'PLAIN', username: 'alice', password: 'secret' } as const;
+  const { authenticateVersions } = await connect({ maxAuthenticateVersion, sasl });
+  expect(authenticateVersions).toEqual([maxAuthenticateVersion]);
+});
+
+it('sends nothing while it is throttled, and then the requests in their order', async () => {
+  const { clock, connection, heartbeats, beat } = await connect();
+  const first = beat('first');
+  heartbeats[0]?.respond(5000);
+  await first;
+  const later = Promise.allSettled([beat('second'), beat('third')]);
+  await clock.advance(4999);
+  expect(heartbeats).toHaveLength(1);
+  await clock.advance(1);
+  expect(heartbeats.map(({ text }) => /first|second|third/.exec(text)?.[0])).toEqual(['first', 'second', 'third']);
+  connection.close();
+  await later;
+});
+
+it('counts the timeout of a request that is under way from the end of the throttle', async () => {
+  const { clock, connection, heartbeats, beat } = await connect();
+  const results = Promise.allSettled([beat('first'), beat('second')]);
+  heartbeats[0]?.respond(90_000);
+  await clock.advance(0);
+  await clock.advance(90_000 + requestTimeoutMs - 1);
+  expect(connection.isClosed).toBe(false);
+  await clock.advance(1);
+  expect(await results).toMatchObject([{ status: 'fulfilled' }, { reason: { code: 'CLIENT_UNREACHABLE' } }]);
+});
+
+it('fails throttled requests at once when the connection closes', async () => {
+  const { connection, heartbeats, beat } = await connect();
+  const first = beat('first');
+  heartbeats[0]?.respond(90_000);
+  await first;
+  const second = beat('second');
+  connection.close();
+  await expect(second).rejects.toMatchObject({ code: 'CLIENT_UNREACHABLE' });
+});
