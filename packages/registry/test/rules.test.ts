@@ -135,3 +135,11 @@ describe('requests with mistakes', () => {
     ]);
   });
 });
+
+it('checks compatibility when the compatibility group is named like a property of Object', async () => {
+  const { send, register } = await startTestRegistry();
+  await send('PUT', '/config/orders', { compatibilityGroup: 'constructor' });
+  await register('orders', 'int');
+  const next = { schema: '"string"', metadata: { properties: { team: 'shop' } } };
+  expect(await send('POST', '/subjects/orders/versions', next)).toMatchObject({ status: 409 });
+});

@@ -1,5 +1,4 @@
 import type { ISerializer, MemberAssignment, MemberMetadata } from '../types/cluster.ts';
-import type { Assignment } from '../types/topics.ts';
 
 /** Writes the few types that the messages between members of a group have. */
 class Writer {
@@ -108,9 +107,9 @@ const memberAssignment: ISerializer<MemberAssignment> = {
     if (buffer.length < 2) return null;
     const reader = new Reader(buffer);
     const version = reader.int16();
-    const assignment: Assignment = {};
-    for (const [topic, partitions] of reader.list(() => [reader.text(), reader.list(() => reader.int32())] as const))
-      assignment[topic] = partitions;
+    const assignment = Object.fromEntries(
+      reader.list(() => [reader.text(), reader.list(() => reader.int32())] as const),
+    );
     return { version, assignment, userData: reader.bytes() };
   },
 };

@@ -14,7 +14,11 @@ const roundRobin: PartitionAssigner = ({ cluster }) => ({
   version,
   async assign({ members, topics }) {
     const readers = members
-      .map((member) => ({ id: member.memberId, topics: topicsOf(member), assignment: {} as Assignment }))
+      .map((member) => ({
+        id: member.memberId,
+        topics: topicsOf(member),
+        assignment: Object.create(null) as Assignment,
+      }))
       .sort((one, other) => (one.id < other.id ? -1 : 1));
     let turn = 0;
     for (const topic of topics) {

@@ -10,10 +10,10 @@ import { formerMembers, requireFormerKey, requireFormerSettings } from './legacy
 export const storesTextFromLevel = 2;
 
 /** Defaults of lists to which members can be appended. */
-const listDefaults: Readonly<Record<string, string>> = {
-  'cleanup.policy': 'delete',
-  'log.cleanup.policy': 'delete',
-};
+const listDefaults: ReadonlyMap<string, string> = new Map([
+  ['cleanup.policy', 'delete'],
+  ['log.cleanup.policy', 'delete'],
+]);
 
 /** Settings sorted by name, so that equal settings are encoded to equal bytes. */
 export function sortedConfigs(entries: Iterable<readonly [string, string]>): ConfigValues {
@@ -64,7 +64,7 @@ function applyChange(configs: Map<string, string>, change: ConfigChange): void {
       return;
     case 'append':
     case 'subtract': {
-      const present = formerMembers(configs.get(key) ?? listDefaults[key] ?? '');
+      const present = formerMembers(configs.get(key) ?? listDefaults.get(key) ?? '');
       const named = formerMembers(change.value);
       const members =
         operation === 'append'

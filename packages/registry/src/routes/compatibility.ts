@@ -25,7 +25,7 @@ export async function checkVersions(
 ): Promise<CompatibilityReport> {
   const { compatibilityLevel: level, compatibilityGroup: group } = configInScope(services.reader.state, subject);
   const groupOf = ({ metadata }: SchemaContent): string | undefined =>
-    group === undefined ? undefined : metadata?.properties?.[group];
+    group !== undefined && Object.hasOwn(metadata?.properties ?? {}, group) ? metadata?.properties?.[group] : undefined;
   const comparable = versions.filter(({ schema, isDeleted }) => !isDeleted && groupOf(schema) === groupOf(content));
   const compared = level.endsWith('_TRANSITIVE') ? comparable : comparable.slice(-1);
   if (level === 'NONE' || compared.length === 0) return { reasons: [] };

@@ -27,7 +27,7 @@ function typeOf(type: Field['type'], writer: TypeWriter): string {
     const names = type.values.map(({ name }) => literal(name));
     return writer.declare(type, type.name, 'type', () => ` = ${unionOf([...names, 'number'])};`);
   }
-  const known = wellKnown[type.fullName];
+  const known = Object.hasOwn(wellKnown, type.fullName) ? wellKnown[type.fullName] : undefined;
   if (known !== undefined) return known;
   const [value] = type.fields;
   if (/^google\.protobuf\.\w+Value$/.test(type.fullName) && value !== undefined) return typeOf(value.type, writer);

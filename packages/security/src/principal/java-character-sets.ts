@@ -134,7 +134,7 @@ function characterOf(code: number, reader: PatternReader): string {
 function propertySet(property: string, reader: PatternReader): string {
   const name = property.slice(1);
   const not = property.startsWith('P');
-  const named = namedSets[name];
+  const named = Object.hasOwn(namedSets, name) ? namedSets[name] : undefined;
   if (named !== undefined) return `[${not ? '^' : ''}${named}]`;
   const plain = name.replace(/^Is(?=[A-Z][a-z]?$)/, '');
   const script = /^Is([A-Z][a-z]+)$/.exec(name)?.[1];

@@ -44,7 +44,18 @@ it.for(answers)('%s finds in %j what Java finds', ([pattern, text, groups]) => {
   expect(compileJavaPattern(pattern)(text)?.slice(1)).toEqual(groups);
 });
 
-it.for(['(', ')', 'a**', '*a', '{', '[a', '[b-a]', String.raw`\y`, '(?<n', String.raw`\p{Nothing}`, 'a{2', '(?y)a'])(
-  '%s is refused, as by Java',
-  (pattern) => expect(() => compileJavaPattern(pattern)).toThrow(SyntaxError),
-);
+it.for([
+  '(',
+  ')',
+  'a**',
+  '*a',
+  '{',
+  '[a',
+  '[b-a]',
+  String.raw`\y`,
+  '(?<n',
+  String.raw`\p{Nothing}`,
+  String.raw`\p{constructor}`,
+  'a{2',
+  '(?y)a',
+])('%s is refused, as by Java', (pattern) => expect(() => compileJavaPattern(pattern)).toThrow(SyntaxError));
