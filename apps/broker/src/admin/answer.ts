@@ -6,7 +6,7 @@ import type { AdminEnvironment } from './http-server.ts';
 export type AdminContext = Context<AdminEnvironment>;
 
 /** Responds with JSON. */
-export function answer(context: AdminContext, status: 200 | 401 | 403 | 404 | 500 | 503, body: object): Response {
+export function answer(context: AdminContext, status: 200 | 401 | 403 | 404 | 405 | 500 | 503, body: object): Response {
   const text = textForOutside(JSON.stringify(body));
   return context.body(text, status, {
     'content-type': 'application/json; charset=utf-8',

@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import { getRequestListener, type HttpBindings } from '@hono/node-server';
 import type { Hono } from 'hono';
 import { answerSlowly } from './answer-slowly.ts';
+import { useOriginForm } from './origin-form.ts';
 
 /** What routes get with a request. */
 export interface AdminEnvironment {
@@ -46,6 +47,7 @@ export function createHttpServer(app: AdminApp): HttpServer {
     unanswered.add(answered);
     void answered.then(() => unanswered.delete(answered));
     answerSlowly(request, response);
+    useOriginForm(request);
     dropUnusableHost(request);
     void listener(request, response);
   });

@@ -56,15 +56,26 @@ export function buildRoutes(content: AdminContent, clock: Clock, logger: Logger)
   app.get('/health/ready', (context) => answerReady(context, content.readiness()));
   app.get('/health/cluster', (context) => answerCluster(context, content.readiness()));
   app.get('/metrics', metricsHandler(content.families, clock, logger));
-  app.notFound((context) => {
-    const { method, url } = context.env.incoming;
-    return answer(context, 404, { error: `no route for ${method} ${url}`, paths: adminPaths });
-  });
+  app.notFound((context) => answerWithoutRoute(app, context));
   app.onError((err, context) => {
     logger.error({ err, path: context.req.path }, 'cannot answer an HTTP request');
     return answer(context, 500, { error: 'internal error: the log of the broker has the reason' });
   });
   return app;
+}
+
+/** Responds with 405 if the path has routes for other methods, and otherwise with 404. */
+export function answerWithoutRoute(app: AdminApp, context: AdminContext): Response {
+  const { method = '', url } = context.env.incoming;
+  const allowed = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE'].filter((each) => {
+    const [matches] = app.router.match(each === 'HEAD' ? 'GET' : each, context.req.path);
+    // Middleware matches every method.
+    return matches.some(([[, route]]) => route.method !== 'ALL');
+  });
+  const body = { error: `no route for ${method} ${url}`, paths: adminPaths };
+  if (allowed.length === 0 || allowed.includes(method)) return answer(context, 404, body);
+  context.header('allow', allowed.join(', '));
+  return answer(context, 405, body);
 }
 
 function answerReady(context: AdminContext, checks: readonly ReadinessCheck[]): Response {

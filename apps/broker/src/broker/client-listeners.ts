@@ -1,7 +1,7 @@
 import { kafkaListener } from '@streambus/cluster';
 import type { BrokerEndpoint } from '@streambus/metadata';
 import type { Closers, SocketAddress } from '@streambus/runtime';
-import type { ConnectionOptions, KafkaServer, LoginService, ServeHttp } from '@streambus/server';
+import type { ConnectionOptions, HttpClient, KafkaServer, LoginService, ServeHttp } from '@streambus/server';
 import { type BrokerConfig, type ClientListener, clientListenersOf } from '@streambus/settings';
 import { type ListenerTlsPorts, openListenerTls } from '../tls/listener-tls.ts';
 
@@ -15,6 +15,8 @@ export interface ClientListeners {
   readonly endpoints: readonly BrokerEndpoint[];
 }
 
+type ServeListenerHttp = (client: HttpClient, isEncrypted: boolean) => ReturnType<ServeHttp>;
+
 /**
  * Binds the ports of all listeners for clients.
  *
@@ -24,14 +26,14 @@ export interface ClientListeners {
 export async function bindClientListeners(
   config: BrokerConfig,
   server: KafkaServer,
-  { login, serveHttp }: { readonly login: LoginService; readonly serveHttp: ServeHttp | undefined },
+  { login, serveHttp }: { readonly login: LoginService; readonly serveHttp: ServeListenerHttp | undefined },
   ports: ListenerTlsPorts,
   closers: Closers,
 ): Promise<ClientListeners> {
   const listen = async (listener: ClientListener): Promise<BoundListener> =>
     bind(listener, server, {
       login: listener.protocol.startsWith('SASL_') ? login : undefined,
-      serveHttp,
+      serveHttp: serveHttp && ((client) => serveHttp(client, listener.protocol.endsWith('SSL'))),
       secure: await openListenerTls(config, listener, ports, closers),
     });
   const [first, ...others] = clientListenersOf(config);

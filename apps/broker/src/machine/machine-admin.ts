@@ -6,7 +6,7 @@ import { Hono } from 'hono';
 import { type CheckAdminLogin, requireLogin } from '../admin/admin-access.ts';
 import { type AdminContext, answer } from '../admin/answer.ts';
 import type { AdminApp } from '../admin/http-server.ts';
-import { adminPaths, type ReadinessCheck } from '../admin/routes.ts';
+import { adminPaths, answerWithoutRoute, type ReadinessCheck } from '../admin/routes.ts';
 import { askProcess, type ProcessAnswer } from './ask-process.ts';
 import { forwardConsole } from './forward-console.ts';
 import type { Machine } from './machine.ts';
@@ -81,10 +81,7 @@ export function buildMachineRoutes(
     }
     return RESPONSE_ALREADY_SENT;
   });
-  app.notFound((context) => {
-    const { method, url } = context.env.incoming;
-    return answer(context, 404, { error: `no route for ${method} ${url}`, paths: adminPaths });
-  });
+  app.notFound((context) => answerWithoutRoute(app, context));
   return app;
 }
 

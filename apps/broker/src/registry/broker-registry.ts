@@ -4,7 +4,7 @@ import type { ConnectRegistry, ConsoleRegistry } from '@streambus/console';
 import { type Compression, schemasTopicName } from '@streambus/kafka';
 import type { RecordSchema, RegistryRequest } from '@streambus/registry';
 import { assert, type Clock, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
-import type { HttpClient, ServeHttp } from '@streambus/server';
+import type { HttpClient } from '@streambus/server';
 import type { RegistryHttp } from './registry-http.ts';
 import type { RunningRegistry } from './running-registry.ts';
 import type { RegistryServices } from './schema-topic.ts';
@@ -30,13 +30,13 @@ export class BrokerRegistry {
   }
 
   /** Serves clients that speak HTTP on a listener for Kafka clients. */
-  readonly serveHttp: ServeHttp = (client) => {
+  readonly serveHttp = (client: HttpClient, isEncrypted: boolean): (() => void) => {
     let finish: (() => void) | undefined;
     let isFinishing = false;
     this.#http ??= this.#openHttp();
     this.#http.then(
       (http) => {
-        finish = http.serve(client);
+        finish = http.serve(client, isEncrypted);
         if (isFinishing) finish();
       },
       (thrown) => {
@@ -120,13 +120,22 @@ export class BrokerRegistry {
   async #openHttp(): Promise<RegistryHttp> {
     const registry = await this.#load();
     await nextTurn(this.#parts.clock);
-    const [{ RegistryHttp: Http }, { createRegistryLogin }] = await Promise.all([
+    const [{ RegistryHttp: Http }, { createRegistryLogin }, { isKnownHost }] = await Promise.all([
       import('./registry-http.ts'),
       import('./registry-login.ts'),
+      import('./known-host.ts'),
     ]);
     const { clock, logger } = this.#parts;
     const login = createRegistryLogin({ clock, logger });
-    return new Http({ clock, logger, login, answer: (request, client) => registry.answer(request, client) });
+    const services = this.#parts.services();
+    assert(services !== undefined, 'the registry has started');
+    return new Http({
+      clock,
+      logger,
+      login,
+      isKnownHost: (host) => isKnownHost(services, host),
+      answer: (request, client) => registry.answer(request, client),
+    });
   }
 
   #fail({ connection }: HttpClient, thrown: unknown): void {

@@ -5,6 +5,7 @@ import type { AccessClient } from '@streambus/security';
 import type { HttpClient } from '@streambus/server';
 import { answerSlowly } from '../admin/answer-slowly.ts';
 import { ConnectionStream } from '../admin/connection-stream.ts';
+import { useOriginForm } from '../admin/origin-form.ts';
 import type { RegistryLogin } from './registry-login.ts';
 
 /** Dependencies of {@link RegistryHttp}. */
@@ -12,6 +13,8 @@ export interface RegistryHttpParts {
   readonly login: RegistryLogin;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** Whether a Host header names this cluster. */
+  isKnownHost(host: string): boolean;
   answer(request: RegistryRequest, client: AccessClient): Promise<RegistryResponse>;
 }
 
@@ -23,6 +26,7 @@ const mediaType = 'application/vnd.schemaregistry.v1+json';
 /** A connection with its requests in progress. */
 interface Served {
   readonly client: HttpClient;
+  readonly isEncrypted: boolean;
   open: number;
   isFinishing: boolean;
 }
@@ -42,9 +46,9 @@ export class RegistryHttp {
   }
 
   /** Serves the requests of a connection. @returns ends it after the requests in progress */
-  serve(client: HttpClient): () => void {
+  serve(client: HttpClient, isEncrypted: boolean): () => void {
     const stream = new ConnectionStream(client.connection, this.#parts.clock);
-    const served = { client, open: 0, isFinishing: false };
+    const served = { client, isEncrypted, open: 0, isFinishing: false };
     this.#served.set(stream, served);
     this.#server.emit('connection', stream);
     return () => {
@@ -57,6 +61,7 @@ export class RegistryHttp {
     const served = this.#served.get(request.socket);
     if (served === undefined) return;
     answerSlowly(request, response);
+    useOriginForm(request);
     served.open += 1;
     const closed = new AbortController();
     response.once('close', () => {
@@ -65,15 +70,15 @@ export class RegistryHttp {
       if (served.isFinishing && served.open === 0) served.client.connection.end();
     });
     try {
-      const answer = await this.#answer(served.client, request, closed.signal);
-      const body = Buffer.from(request.method === 'HEAD' ? '' : answer.body);
+      const answer = await this.#answer(served, request, closed.signal);
+      const body = Buffer.from(answer.body);
       response.writeHead(answer.status, {
         ...answer.headers,
         'content-length': body.length,
         // The rest of a body that was refused is not read.
         ...((served.isFinishing || !request.complete) && { connection: 'close' }),
       });
-      response.end(body);
+      response.end(request.method === 'HEAD' ? undefined : body);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       if (!closed.signal.aborted) {
@@ -86,9 +91,20 @@ export class RegistryHttp {
     }
   }
 
-  async #answer(client: HttpClient, request: IncomingMessage, signal: AbortSignal): Promise<RegistryResponse> {
+  async #answer(
+    { client, isEncrypted }: Served,
+    request: IncomingMessage,
+    signal: AbortSignal,
+  ): Promise<RegistryResponse> {
     const { headers, method = 'GET', url = '/' } = request;
     if (isFromPage(request)) return refuse(403, 'pages in a browser may not use the schema registry');
+    const { host = '' } = headers;
+    // A page has neither a password nor a certificate of the broker for its own name.
+    if (client.login === undefined && !isEncrypted && !this.#parts.isKnownHost(host))
+      return refuse(
+        403,
+        `the host ${host} is not an advertised name of a broker; add it to schema.registry.allowed.hosts`,
+      );
     const principal = await this.#parts.login.check(client, headers.authorization, signal);
     if (principal === undefined) {
       const refusal = refuse(401, 'Unauthorized');

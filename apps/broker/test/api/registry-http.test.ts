@@ -1,5 +1,5 @@
 import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { request as httpRequest } from 'node:http';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -80,6 +80,41 @@ describe('the schema registry on the listener for Kafka clients', () => {
       request.write(Buffer.alloc(9 * 1024 * 1024, ' '));
     });
     expect(status).toBe(413);
+  });
+});
+
+describe('the HTTP of the registry', () => {
+  const test = useBroker({ config: { 'schema.registry.allowed.hosts': 'schemas.example' } });
+
+  const send = (method: string, path: string, host = 'localhost'): Promise<IncomingMessage> =>
+    new Promise((resolve, reject) => {
+      const options = { ...test.broker.kafkaAddress, method, path, headers: { host }, agent: false };
+      httpRequest(options, (response) => resolve(response.resume()))
+        .on('error', reject)
+        .end();
+    });
+
+  it.for([
+    ['page.example', 403],
+    ['127.0.0.1.page.example:9092', 403],
+    ['localhost.page.example', 403],
+    ['Schemas.example.:9092', 200],
+    ['kafka:9092', 200],
+    ['kafka.default.svc.cluster.local', 200],
+    ['10.0.0.1:9092', 200],
+    ['[::ffff:10.0.0.1]:9092', 200],
+  ] as const)('responds to the host %s with %i', async ([host, status]) => {
+    expect((await send('GET', '/subjects', host)).statusCode).toBe(status);
+  });
+
+  it('serves HEAD with the length of GET, and lists the methods of a path with 405', async () => {
+    expect(await send('HEAD', '/subjects')).toMatchObject({ statusCode: 200, headers: { 'content-length': '2' } });
+    expect(await send('DELETE', '/subjects')).toMatchObject({ statusCode: 405, headers: { allow: 'GET, HEAD' } });
+  });
+
+  it('takes path and host from a target in absolute form', async () => {
+    expect((await send('GET', 'http://localhost/subjects?deleted=true', 'page.example')).statusCode).toBe(200);
+    expect((await send('GET', 'http://page.example/subjects')).statusCode).toBe(403);
   });
 });
 

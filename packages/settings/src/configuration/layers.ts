@@ -47,7 +47,8 @@ export function environmentLayer(environment: Readonly<Record<string, string | u
  * @throws ConfigError for text without a `=`
  */
 export function assignmentsLayer(assignments: readonly string[]): ConfigLayer {
-  const values: Record<string, string> = {};
+  // Without a prototype, so that the key __proto__ is reported as unknown.
+  const values: Record<string, string> = Object.create(null);
   for (const assignment of assignments) {
     const equals = assignment.indexOf('=');
     if (equals <= 0) {

@@ -358,3 +358,24 @@ it("takes the names of Kafka's classes with their packages, from every source", 
   const { config } = resolveConfig([{ kind: 'set', values: { 'replica.selector.class': selector } }]);
   expect(config.replicaSelectorClass).toBe('RackAwareReplicaSelector');
 });
+
+it.each([
+  's3://bucket?endpoint=http://user:hunter2@127.0.0.1',
+  's3://bucket?endpoint=http%3A%2F%2Fuser%3Ahunter2%40127.0.0.1',
+  's3://user:hunter2/x@bucket/main',
+])('refuses the backup location %s without showing its secret', (location) => {
+  const resolve = () => resolveConfig([assignmentsLayer([`backup.location=${location}`])]);
+  expect(resolve).toThrow('without credentials');
+  expect(resolve).not.toThrow('hunter2');
+});
+
+it.each(['s3://bucket/team@site?endpoint=http://127.0.0.1:9000', 'file:/mnt/a@b'])(
+  'accepts the backup location %s',
+  (location) => {
+    expect(resolveConfig([assignmentsLayer([`backup.location=${location}`])]).config.backupLocation).toBe(location);
+  },
+);
+
+it('reports --set __proto__ as an unknown key', () => {
+  expect(() => resolveConfig([assignmentsLayer(['__proto__=1'])])).toThrow('__proto__');
+});

@@ -217,12 +217,17 @@ function unknownKey(layer: ConfigLayer, name: string): ConfigProblem {
 function badValue(choice: Choice, name: ConfigEntry['key'], key: ConfigKey, value: unknown): ConfigProblem {
   const { allowed, isSecret, problemOf } = factsOfKey(key);
   const problem = problemOf?.(value);
-  const shown = isSecret ? hiddenText : (JSON.stringify(value) ?? String(value));
+  const shown = isSecret ? hiddenText : withoutUserInfo(JSON.stringify(value) ?? String(value));
   const from = describeSource(choice, name);
   return {
     code: 'CONFIG_BAD_VALUE',
     message: `${name} is ${shown} (${from})${problem === undefined ? '' : `: ${problem}`}; allowed: ${allowed}`,
   };
+}
+
+/** Hides the `user:password@` of a URL. */
+function withoutUserInfo(text: string): string {
+  return text.replace(/:\/\/.*(?:@|%40)/s, `://${hiddenText}@`);
 }
 
 /** Conflicts name the settings of StreamBus: says which ones of the file they are. */

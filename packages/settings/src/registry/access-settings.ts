@@ -64,6 +64,15 @@ export const accessSettings = {
     documentation:
       'Whether the listeners for Kafka clients also serve the schema registry, over HTTP. Its address is that of the listener, its logins are those of Kafka clients.',
   },
+  'schema.registry.allowed.hosts': {
+    section: 'Listeners',
+    type: 'text',
+    format: 'hosts',
+    none: { word: 'none', meaning: 'no further names' },
+    default: 'none',
+    documentation:
+      'Further host names under which the schema registry is served on PLAINTEXT listeners, such as that of a load balancer. Advertised names, IP addresses and names without a public domain always work. Other names are refused, as a protection against DNS rebinding.',
+  },
   'admin.login': {
     section: 'Listeners',
     type: 'choice',

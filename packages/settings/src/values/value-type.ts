@@ -100,6 +100,7 @@ type TextFormat =
   | 'pem'
   | 'url'
   | 'location'
+  | 'hosts'
   | 'claim';
 
 /** What {@link isTagList} allows. */
@@ -138,9 +139,15 @@ const textFormats = {
     placeholder: 'URL',
   },
   location: {
-    pattern: /^(?:file:[^\0]*\/|s3:\/\/[^/?\s]+)[^\s\0]*$/,
-    allowed: 's3://BUCKET/PREFIX or file:/FOLDER',
+    // Credentials in it would be logged, and shown by DescribeConfigs.
+    pattern: /^(?!s3:\/\/(?:[^/]*|[^/]*:.*|.*\?.*)(?:@|%40))(?:file:[^\0]*\/|s3:\/\/[^/?\s]+)[^\s\0]*$/,
+    allowed: 's3://BUCKET/PREFIX or file:/FOLDER, without credentials',
     placeholder: 'LOCATION',
+  },
+  hosts: {
+    pattern: /^(?!none$)(?:\*|[\w.-]+(?:,[\w.-]+)*)$/,
+    allowed: 'a comma-separated list of host names, or * for all',
+    placeholder: 'HOST,...',
   },
   claim: { pattern: /^(?!none$)[\x21-\x7e]{1,1000}$/, allowed: 'a text without spaces', placeholder: 'TEXT' },
   user: { pattern: /^(?!none$)[^\p{Cc}]{1,249}$/u, allowed: '1 to 249 characters', placeholder: 'NAME' },
