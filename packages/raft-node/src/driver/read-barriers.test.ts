@@ -43,19 +43,32 @@ describe('read barriers', () => {
     expect(await reader).toBe(9);
   });
 
-  it('are asked again under a fresh context, and a late answer to the first is ignored', async () => {
+  it('are asked again under a fresh context, and a late answer serves only the readers of its request', async () => {
+    const { reads, asked, answer } = rig();
+    const early = reads.wait(undefined);
+    reads.ask();
+    const late = reads.wait(undefined);
+    for (let tick = 0; tick < 3; tick++) reads.onTick();
+    expect(new Set(asked.map(String)).size).toBe(3);
+    answer(0, 3);
+    reads.release(logIndex(10));
+    expect([await early, await isPending(late)]).toEqual([10, true]);
+    answer(1, 50);
+    reads.release(logIndex(100));
+    expect(await late).toBe(100);
+    for (let tick = 0; tick < 30; tick++) reads.onTick();
+    expect(asked.length).toBe(3);
+  });
+
+  it('are asked again at each retry interval for as long as there is no answer', async () => {
     const { reads, asked, answer } = rig();
     const reader = reads.wait(undefined);
     reads.ask();
-    for (let tick = 0; tick < 3; tick++) reads.onTick();
-    expect(asked.length).toBe(2);
-    expect(asked[1]).not.toEqual(asked[0]);
-    answer(0, 3);
-    reads.release(logIndex(100));
-    expect(await isPending(reader)).toBe(true);
-    answer(1, 50);
-    reads.release(logIndex(100));
-    expect(await reader).toBe(100);
+    for (let tick = 0; tick < 300; tick++) reads.onTick();
+    expect(asked.length).toBe(101);
+    answer(98, 7);
+    reads.release(logIndex(7));
+    expect(await reader).toBe(7);
   });
 
   it('are asked again at once when the leader changes', () => {

@@ -4,11 +4,16 @@ import { RaftNodeError } from '../errors/errors.ts';
 
 type Reader = Deferred<LogIndex>;
 
+/** An unanswered request is forgotten after this many retry intervals. */
+const keptRetries = 10;
+
 /** One ReadIndex request, shared by all readers of one turn. */
 interface Round {
   readonly key: string;
   readonly readers: Set<Reader>;
   ticks: number;
+  /** Whether it repeats a request or was repeated, so that its readers wait in other rounds too. */
+  sharesReaders: boolean;
 }
 
 /** Readers that have their read index and wait until it is applied. */
@@ -30,13 +35,15 @@ export interface ReadBarrierParts {
 
 /**
  * Implements `readBarrier`. A request without an answer is repeated with a new context, never with the same one: a late answer to the first request
- * would give an index that is too old for readers of the second.
+ * would give an index that is too old for readers who joined the second. It still serves its own readers, so that reads complete on a network that is
+ * slower than the retries.
  */
 export class ReadBarriers {
   readonly #parts: ReadBarrierParts;
   #arrived = new Set<Reader>();
   readonly #rounds = new Map<string, Round>();
   #confirmed: Confirmed[] = [];
+  #isRepeating = false;
   #nextRound = 1;
   #count = 0;
 
@@ -74,7 +81,8 @@ export class ReadBarriers {
     const readers = this.#arrived;
     this.#arrived = new Set();
     const context = this.#freshContext();
-    const round: Round = { key: keyOf(context), readers, ticks: 0 };
+    const round: Round = { key: keyOf(context), readers, ticks: 0, sharesReaders: this.#isRepeating };
+    this.#isRepeating = false;
     this.#rounds.set(round.key, round);
     this.#parts.ask(context);
   }
@@ -87,6 +95,7 @@ export class ReadBarriers {
       if (round === undefined) continue;
       this.#rounds.delete(key);
       this.#confirmed.push({ index, readers: round.readers });
+      if (round.sharesReaders) for (const reader of round.readers) this.#stopAsking(reader);
     }
   }
 
@@ -103,16 +112,19 @@ export class ReadBarriers {
 
   /** Repeats requests that are overdue. */
   onTick(): void {
-    for (const round of [...this.#rounds.values()]) {
+    const { retryTicks } = this.#parts;
+    for (const round of this.#rounds.values()) {
       round.ticks++;
-      if (round.ticks >= this.#parts.retryTicks) this.#askAgain(round);
+      if (round.ticks === retryTicks) this.#askAgain(round);
+      if (round.readers.size === 0 || round.ticks >= keptRetries * retryTicks) this.#rounds.delete(round.key);
     }
     this.ask();
   }
 
   /** Repeats all requests with the next {@link ask}, because there may be no answer: the leader or the membership has changed. */
   repeat(): void {
-    for (const round of [...this.#rounds.values()]) this.#askAgain(round);
+    for (const round of this.#rounds.values()) this.#askAgain(round);
+    this.#rounds.clear();
   }
 
   /** Rejects all readers. */
@@ -125,13 +137,18 @@ export class ReadBarriers {
   }
 
   #askAgain(round: Round): void {
-    this.#rounds.delete(round.key);
+    round.sharesReaders = true;
+    this.#isRepeating = true;
     for (const reader of round.readers) this.#arrived.add(reader);
   }
 
-  #drop(reader: Reader): void {
+  #stopAsking(reader: Reader): void {
     this.#arrived.delete(reader);
     for (const { readers } of this.#rounds.values()) readers.delete(reader);
+  }
+
+  #drop(reader: Reader): void {
+    this.#stopAsking(reader);
     for (const { readers } of this.#confirmed) readers.delete(reader);
   }
 
