@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { runProgram } from '@streambus/cli';
 import { createNodeDisk, nodeClock } from '@streambus/runtime/node';
+import { forwardProgrammingErrors } from '@streambus/runtime/testing';
 import { version } from '../src/broker/version.ts';
 import { brokerCommands } from '../src/cli/broker-commands.ts';
 
@@ -74,6 +75,7 @@ export function startCli(args: readonly string[], options: CliOptions = {}): Cli
       for (const listener of listeners) listener();
     });
   }
+  child.stderr.on('data', forwardProgrammingErrors(`streambus ${args[0]}`));
   // A process that ends before it has read all of its input is for the test to judge.
   child.stdin.on('error', () => {});
   if (options.input !== undefined) child.stdin.end(options.input);

@@ -11,7 +11,7 @@ import {
 import { describe, expect, it } from 'vitest';
 import { createTopic, errorName, fetchFrom, fresh, given, produceBytes, useBroker } from './test-broker.ts';
 
-const test = useBroker();
+const test = useBroker({}, { noTailCache: true });
 const compression = createCompression();
 
 async function batchOf(type: CompressionType, records: readonly RecordInput[]): Promise<Uint8Array> {

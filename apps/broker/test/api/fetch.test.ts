@@ -16,7 +16,7 @@ import {
   zeroId,
 } from './test-broker.ts';
 
-const test = useBroker();
+const test = useBroker({}, { idsFromZero: true, noTailCache: true });
 
 interface Asked {
   readonly topic: string;

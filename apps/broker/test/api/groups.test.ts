@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type ProtocolClient, servedVersions } from './protocol-client.ts';
 import { errorName, fresh, given, useBroker } from './test-broker.ts';
 
-const test = useBroker();
+const test = useBroker({}, { idsFromZero: true, tinySegments: true });
 
 interface Joining {
   readonly groupId: string;
@@ -63,7 +63,7 @@ describe('FindCoordinator', () => {
   it.each(servedVersions(apis.findCoordinator, 0, 3))('v%i finds the coordinator of one group', async (version) => {
     const { host, port } = test.broker.kafkaAddress;
     const answer = await test.client.call(apis.findCoordinator, version, { key: fresh('group') });
-    expect(answer).toMatchObject({ errorCode: 0, nodeId: 1, host, port });
+    expect(answer).toMatchObject({ errorCode: 0, nodeId: 0, host, port });
   });
 
   it.each(servedVersions(apis.findCoordinator, 4))('v%i finds those of several', async (version) => {
@@ -71,7 +71,7 @@ describe('FindCoordinator', () => {
     const { host, port } = test.broker.kafkaAddress;
     const { coordinators } = await test.client.call(apis.findCoordinator, version, { coordinatorKeys });
     expect(coordinators).toEqual(
-      coordinatorKeys.map((key) => ({ key, nodeId: 1, host, port, errorCode: 0, errorMessage: null })),
+      coordinatorKeys.map((key) => ({ key, nodeId: 0, host, port, errorCode: 0, errorMessage: null })),
     );
     expect((await test.client.call(apis.findCoordinator, version, { coordinatorKeys: [] })).coordinators).toEqual([]);
   });
@@ -207,7 +207,7 @@ describe('a group with one member', () => {
 
   it('a developer does not wait for the rebalance delay', async () => {
     const key = 'group.initial.rebalance.delay.ms';
-    const resources = [{ resourceType: 4, resourceName: '1', configurationKeys: [key] }];
+    const resources = [{ resourceType: 4, resourceName: '0', configurationKeys: [key] }];
     const { results } = await test.client.call(apis.describeConfigs, 4, { resources });
     expect(results[0]?.configs).toMatchObject([{ name: key, value: '0' }]);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { servedVersions } from './protocol-client.ts';
 import { createTopic, errorName, fresh, given, produce, produceBytes, useBroker } from './test-broker.ts';
 
-const test = useBroker();
+const test = useBroker({}, { noTailCache: true, tinySegments: true });
 
 async function listOne(
   topic: string,

@@ -10,7 +10,7 @@ import { useCluster } from './test-cluster.ts';
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 
 describe('the schema registry of three brokers', () => {
-  const cluster = useCluster(3);
+  const cluster = useCluster(3, {}, { noTailCache: true, tinySegments: true, linkDelayMs: 5 });
 
   const ask = async (id: number, method: string, path: string, body?: object): Promise<unknown> => {
     const response = await fetch(`${cluster.broker(id).registryUrl}${path}`, {

@@ -4,7 +4,10 @@ import { patience } from '../patience.ts';
 import type { ProtocolClient } from './protocol-client.ts';
 import { createTopic, errorName, fetchFrom, fresh, given, produce, produceValues, useBroker } from './test-broker.ts';
 
-const test = useBroker({ config: { errorsDeadletterqueueAutoCreateTopicsEnable: true } });
+const test = useBroker(
+  { config: { errorsDeadletterqueueAutoCreateTopicsEnable: true } },
+  { idsFromZero: true, noTailCache: true },
+);
 
 const types = { accept: 1, release: 2, reject: 3 } as const;
 

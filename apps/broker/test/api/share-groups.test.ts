@@ -187,7 +187,7 @@ describe('share groups in a cluster of three brokers', () => {
 });
 
 describe('share groups whose brokers leave', () => {
-  const { ids, broker, client, leadersOf } = useCluster(3);
+  const { ids, broker, client, leadersOf } = useCluster(3, {}, { idsFromZero: true, linkDelayMs: 5 });
 
   it('continue with what their members have not accepted', async () => {
     const topicId = await createTopic(client(1), 'jobs', 1, {}, 3);

@@ -12,6 +12,7 @@ import {
 import { type RunningBroker, type StartBrokerOptions, startBroker } from 'streambus';
 import { afterAll, beforeAll } from 'vitest';
 import { connectClient, type ProtocolClient } from './protocol-client.ts';
+import { type Variation, varied } from './variations.ts';
 
 /** A broker in memory and a client of it, shared by the tests of one file. */
 export interface TestBroker {
@@ -22,7 +23,7 @@ export interface TestBroker {
 }
 
 /** Starts a broker before the tests of a file and closes it behind them. */
-export function useBroker(options: StartBrokerOptions = {}): TestBroker {
+export function useBroker(options: StartBrokerOptions = {}, variation: Variation = {}): TestBroker {
   let broker: RunningBroker | undefined;
   const clients: ProtocolClient[] = [];
   const connect = async (): Promise<ProtocolClient> => {
@@ -31,7 +32,9 @@ export function useBroker(options: StartBrokerOptions = {}): TestBroker {
     return client;
   };
   beforeAll(async () => {
-    broker = await startBroker({ ...options, config: { offsetsTopicNumPartitions: 3, ...options.config } });
+    broker = await startBroker(
+      varied({ ...options, config: { offsetsTopicNumPartitions: 3, ...options.config } }, variation),
+    );
     await connect();
   });
   afterAll(async () => {

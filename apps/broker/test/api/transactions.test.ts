@@ -5,7 +5,11 @@ import type { ProtocolClient } from './protocol-client.ts';
 import { createTopic, errorName, type FetchedPartition, fresh, given, recordsIn } from './test-broker.ts';
 import { useCluster } from './test-cluster.ts';
 
-const { ids, client, leadersOf } = useCluster(3);
+const { ids, client, leadersOf } = useCluster(
+  3,
+  {},
+  { idsFromZero: true, noTailCache: true, tinySegments: true, linkDelayMs: 5 },
+);
 
 interface Producer {
   readonly transactionalId: string;

@@ -4,7 +4,7 @@ import { patience } from '../patience.ts';
 import { createTopic, errorName, given } from './test-broker.ts';
 import { useCluster } from './test-cluster.ts';
 
-const { client, startNext } = useCluster(3, {}, 2);
+const { client, startNext } = useCluster(3, {}, { presentCount: 2 });
 
 /** How many copies each partition of the offsets topic has, and how many are in sync. */
 async function copies(): Promise<{ readonly replicas: number[]; readonly inSync: number[] }> {

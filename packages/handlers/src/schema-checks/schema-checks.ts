@@ -60,10 +60,10 @@ export class SchemaChecks {
       if (first === undefined) return undefined;
       return { kind: 'refused', code: 'INVALID_RECORD', message: first.message, recordErrors: misfits };
     } catch (thrown) {
-      reportIfProgrammingError(thrown);
-      // The client tries again.
       const message = `the schemas of ${topic} cannot be checked now: ${toError(thrown).message}`;
-      return { kind: 'refused', code: 'KAFKA_STORAGE_ERROR', message };
+      // The client tries again after a storage error.
+      const code = reportIfProgrammingError(thrown) ? 'UNKNOWN_SERVER_ERROR' : 'KAFKA_STORAGE_ERROR';
+      return { kind: 'refused', code, message };
     }
   }
 

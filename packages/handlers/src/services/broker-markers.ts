@@ -79,13 +79,13 @@ export class BrokerMarkers {
           answer.resolve(errors.get(partitionKey(partition)) ?? 'NETWORK_EXCEPTION');
       }
     } catch (thrown) {
-      reportIfProgrammingError(thrown);
+      const error = reportIfProgrammingError(thrown) ? 'UNKNOWN_SERVER_ERROR' : 'NETWORK_EXCEPTION';
       const broker = this.#broker;
       this.#logger.debug(
         { err: toError(thrown), broker },
         'cannot write the markers of transactions on another broker',
       );
-      for (const { answer } of items) answer.resolve('NETWORK_EXCEPTION');
+      for (const { answer } of items) answer.resolve(error);
     }
   }
 }

@@ -94,9 +94,9 @@ export class CoordinatorQuestions {
       const errors = errorsOf(response);
       for (const { question, answer } of asked) answer.resolve(refusalsOf(question, errors));
     } catch (thrown) {
-      reportIfProgrammingError(thrown);
+      const error = reportIfProgrammingError(thrown) ? 'UNKNOWN_SERVER_ERROR' : 'NETWORK_EXCEPTION';
       logger.debug({ err: toError(thrown), broker }, 'cannot verify transactions: their coordinator does not respond');
-      for (const { question, answer } of asked) answer.resolve(refuseAll(question, 'NETWORK_EXCEPTION'));
+      for (const { question, answer } of asked) answer.resolve(refuseAll(question, error));
     }
   }
 }

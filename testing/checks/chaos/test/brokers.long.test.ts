@@ -14,13 +14,13 @@ const cuttable = noNamespaces === undefined;
 const kind = cuttable ? 'mixed' : 'kill';
 
 it.for([
-  { isSecured: false, with: 'without TLS' },
-  { isSecured: true, with: 'with TLS and logins' },
+  { isSecured: false, isVaried: true, with: 'with ids from 0, tiny segments and no tail cache' },
+  { isSecured: true, isVaried: false, with: 'with TLS and logins' },
 ])(
   `three brokers $with under a nemesis that is ${kind}: Kafka clients see nothing that they must not`,
   { timeout },
-  async ({ isSecured }, { annotate }) => {
-    const createSubject = (folder: string) => new KafkaSubject({ folder, seed: 1, cuttable, isSecured });
+  async ({ isSecured, isVaried }, { annotate }) => {
+    const createSubject = (folder: string) => new KafkaSubject({ folder, seed: 1, cuttable, isSecured, isVaried });
     const report = await runChaos({ kind, seed: 1, durationMs: 20_000, createSubject });
     await annotate(describeReport(report));
     expect(report.findings, describeReport(report)).toEqual([]);

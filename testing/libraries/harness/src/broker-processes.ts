@@ -1,4 +1,5 @@
-import { freePort } from '@streambus/runtime/node';
+import { createNodeNetwork, freePort, nodeClock } from '@streambus/runtime/node';
+import { startSlowLink } from '@streambus/runtime/testing';
 import { type BrokerProcess, startBrokerProcess } from './broker-process.ts';
 
 /** How several brokers are started as one cluster. */
@@ -7,6 +8,10 @@ export interface BrokerProcessesOptions {
   readonly dataDir: string;
   /** Default 3. */
   readonly count?: number;
+  /** The lowest node id. Default 1. */
+  readonly firstId?: number;
+  /** Delay between brokers, in each direction. Default: none. */
+  readonly linkDelayMs?: number;
   /** `key=value` for each of them, as `--set` takes them. */
   readonly settings?: readonly string[];
   /** The same, for the broker of this id, which clients reach at this port. */
@@ -23,7 +28,7 @@ export interface BrokerProcessesOptions {
   readonly onStderr?: (id: number, text: string) => void;
 }
 
-/** Broker processes that are one cluster, with nothing between them but the machine's own network. */
+/** Broker processes that are one cluster. */
 export interface BrokerProcesses extends AsyncDisposable {
   readonly ids: readonly number[];
   /** host:port of all, with commas between. */
@@ -36,17 +41,23 @@ export interface BrokerProcesses extends AsyncDisposable {
   start(id: number): Promise<void>;
 }
 
-/** Starts brokers 1, 2, 3 …; resolves when clients can produce to each of them. */
+/** Settings with which every fetch reads files, and partitions have many segments. */
+export const fileHeavySettings: readonly string[] = ['tail.cache.bytes=0', 'log.segment.bytes=16384'];
+
+/** Starts the brokers of a cluster; resolves when clients can produce to each of them. */
 export async function startBrokerProcesses(options: BrokerProcessesOptions): Promise<BrokerProcesses> {
   const { dataDir, count = 3, settings = [], ownSettings = () => [], nodeOptions = () => [] } = options;
   const common = {
     ...(options.readyTimeoutMs !== undefined && { readyTimeoutMs: options.readyTimeoutMs }),
     ...(options.environment !== undefined && { environment: options.environment }),
   };
-  const ids = Array.from({ length: count }, (_, index) => index + 1);
+  const { firstId = 1, linkDelayMs = 0 } = options;
+  const ids = Array.from({ length: count }, (_, index) => firstId + index);
   const ports = new Map<number, { readonly kafka: number; readonly peer: number }>();
   for (const id of ids) ports.set(id, { kafka: await freePort(), peer: await freePort() });
   const peers = Array.from(ports, ([id, { peer }]) => `${id}@127.0.0.1:${peer}`).join(',');
+  const links = new Map<number, PeerLink>();
+  if (linkDelayMs > 0) for (const [id, { peer }] of ports) links.set(id, await startPeerLink(peer, linkDelayMs));
   const brokers = new Map<number, BrokerProcess>();
   const start = async (id: number): Promise<void> => {
     const binary = typeof options.binary === 'function' ? options.binary(id) : options.binary;
@@ -54,7 +65,13 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
     const broker = await startBrokerProcess({
       dataDir: `${dataDir}/broker-${id}`,
       kafkaPort,
-      settings: [`node.id=${id}`, `peers=${peers}`, ...settings, ...ownSettings(id, kafkaPort)],
+      settings: [
+        `node.id=${id}`,
+        `peers=${peers}`,
+        ...(links.get(id)?.settings ?? []),
+        ...settings,
+        ...ownSettings(id, kafkaPort),
+      ],
       nodeOptions: nodeOptions(id),
       onStderr: (text) => options.onStderr?.(id, text),
       ...common,
@@ -64,6 +81,7 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
   };
   const end = async (): Promise<void> => {
     await Promise.all([...brokers.values()].map((broker) => broker.kill()));
+    for (const { link } of links.values()) await link[Symbol.asyncDispose]();
   };
   try {
     await Promise.all(ids.map(start));
@@ -83,4 +101,20 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
     start,
     [Symbol.asyncDispose]: end,
   };
+}
+
+interface PeerLink {
+  readonly link: AsyncDisposable;
+  /** With these a broker listens behind the link. */
+  readonly settings: readonly string[];
+}
+
+async function startPeerLink(port: number, delayMs: number): Promise<PeerLink> {
+  const host = '127.0.0.1';
+  const target = { host, port: await freePort() };
+  const link = await startSlowLink(
+    { listen: { host, port }, target, delayMs },
+    { network: createNodeNetwork(), clock: nodeClock },
+  );
+  return { link, settings: [`peer.listen=${host}:${target.port}`, `peer.advertise=${host}:${port}`] };
 }

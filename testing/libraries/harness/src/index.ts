@@ -1,11 +1,22 @@
 /** Real processes for tests and benchmarks. */
 export { freePort } from '@streambus/runtime/node';
 export { type BrokerProcess, type BrokerProcessOptions, startBrokerProcess } from './broker-process.ts';
-export { type BrokerProcesses, type BrokerProcessesOptions, startBrokerProcesses } from './broker-processes.ts';
+export {
+  type BrokerProcesses,
+  type BrokerProcessesOptions,
+  fileHeavySettings,
+  startBrokerProcesses,
+} from './broker-processes.ts';
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { type LineProcess, startLineProcess } from './line-process.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
 export { hasProgram, type ProgramOptions, type ProgramResult, runProgram } from './program.ts';
 export { type Api, answerCalls, type Remote, type RemoteOptions, startRemote } from './remote-process.ts';
-export { type BrokerReady, type SpawnBrokerOptions, type SpawnedBroker, spawnBroker } from './spawn-broker.ts';
+export {
+  type BrokerReady,
+  ownBinary,
+  type SpawnBrokerOptions,
+  type SpawnedBroker,
+  spawnBroker,
+} from './spawn-broker.ts';
 export { makeTemporaryFolder, type TemporaryFolder } from './temporary-folder.ts';

@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { forwardProgrammingErrors } from './programming-errors.ts';
+import { forwardProgrammingErrors } from '@streambus/runtime/testing';
 
-const ownBinary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
+/** The `streambus` command that is built here. */
+export const ownBinary: string = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const bundle = fileURLToPath(new URL('../../../../apps/broker/dist/bundle/main.cjs', import.meta.url));
 /** Spares every process from the sources but the first to compile them. */
 const compileCache = join(tmpdir(), 'streambus-compile-cache');

@@ -29,8 +29,8 @@ interface SubjectChoice {
 }
 
 const subjects: Readonly<Record<string, (options: SubjectChoice) => Subject>> = {
-  kafka: (options) => new KafkaSubject(options),
-  bank: (options) => new BankSubject({ ...options, cutsClients: true }),
+  kafka: (options) => new KafkaSubject({ ...options, isVaried: options.seed % 2 === 0 }),
+  bank: (options) => new BankSubject({ ...options, cutsClients: true, isVaried: options.seed % 2 === 0 }),
   'bank-group': (options) => new BankSubject({ ...options, cutsClients: true, areMembers: true }),
   'key-value': (options) => new KeyValueSubject(options),
 };

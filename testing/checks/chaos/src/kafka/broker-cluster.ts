@@ -1,6 +1,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Peer } from '@streambus/transport';
+import { fileHeavySettings } from '@streambus-testing/harness';
 import { ProcessCluster } from '../processes/process-cluster.ts';
 import { BrokerNode } from './broker-node.ts';
 import { ClusterSecurity } from './cluster-security.ts';
@@ -20,6 +21,8 @@ export interface BrokerClusterOptions {
   readonly preload?: URL;
   /** Whether brokers and clients use TLS and logins. Default false. */
   readonly isSecured?: boolean;
+  /** Whether node ids begin at 0, segments are tiny and there is no tail cache. Default false. */
+  readonly isVaried?: boolean;
   /** Settings beside the defaults, as `--set` takes them. */
   readonly settings?: readonly string[];
 }
@@ -66,14 +69,15 @@ export class BrokerCluster implements AsyncDisposable {
   }
 
   async #start(broker: BrokerNode, node: number, peers: readonly Peer[]): Promise<void> {
-    const { preload, settings = [] } = this.#options;
+    const { preload, isVaried = false } = this.#options;
+    const settings = [...(isVaried ? fileHeavySettings : []), ...(this.#options.settings ?? [])];
     const namespace = this.victims.namespaceOf(node);
-    const addresses = peers.map(({ id, address }) => `${id}@${address.host}:${address.port}`);
+    const addresses = peers.map(({ id, address }) => `${this.#idOf(id)}@${address.host}:${address.port}`);
     const folder = this.#folderOf(node);
     await broker.start({
       args: [
         'start',
-        ...['--node-id', String(node), '--peers', addresses.join(','), '--data-dir', join(folder, 'data')],
+        ...['--node-id', String(this.#idOf(node)), '--peers', addresses.join(','), '--data-dir', join(folder, 'data')],
         ...['--admin-listen', 'none', ...this.#listenerOf(node)],
         // For readers that name a rack; for all others nothing is different.
         ...['--broker-rack', rackOf(node), '--replica-selector-class', 'RackAwareReplicaSelector'],
@@ -85,9 +89,15 @@ export class BrokerCluster implements AsyncDisposable {
     });
   }
 
+  #idOf(node: number): number {
+    return this.#options.isVaried === true ? node - 1 : node;
+  }
+
   #listenerOf(node: number): readonly string[] {
     if (this.#security === undefined) return ['--kafka-listen', this.#addressOf(node), '--listen-insecure'];
-    return this.#security.settingsFor(node, this.#hostOf(node), kafkaPort).flatMap((setting) => ['--set', setting]);
+    return this.#security
+      .settingsFor(this.#idOf(node), this.#hostOf(node), kafkaPort)
+      .flatMap((setting) => ['--set', setting]);
   }
 
   #addressOf(node: number): string {

@@ -1,4 +1,5 @@
-import { InvariantError, programmingErrorMessage, reportIfProgrammingError } from '@streambus/runtime';
+import { InvariantError } from '../base/assert.ts';
+import { programmingErrorMessage, reportIfProgrammingError } from '../base/programming-errors.ts';
 
 /** A process that ends by an uncaught error writes this itself, because its log may not be flushed. */
 const crashMessage = ' by a bug of ';
