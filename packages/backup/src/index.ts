@@ -13,8 +13,9 @@ export {
   type RemoteStorageStatus,
 } from './reading/remote-storage.ts';
 export type { BackupSelection } from './restoring/backup-contents.ts';
+export type { MissingRecords } from './restoring/describe-losses.ts';
 export { type RestoreReport, type RestoreTarget, restoreCluster } from './restoring/restore-cluster.ts';
-export type { MissingRecords, RestoreProgress } from './restoring/restore-records.ts';
+export type { RestoreProgress } from './restoring/restore-records.ts';
 export {
   BackupService,
   type BackupServiceDependencies,

@@ -1,97 +1,96 @@
-import { batchBaseOffset, batchCrc, computeBatchCrc, nextBatch } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
-import { type Clock, createLimiter, createTurns, toError } from '@streambus/runtime';
-import { parsePartitionKey } from '../format/positions.ts';
-import { decodeRecentObject, partBytes } from '../format/recent-object.ts';
+import { type Clock, createLimiter } from '@streambus/runtime';
+import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { type BackupSelection, readContents } from '../restoring/backup-contents.ts';
+import type { IntactRun } from '../restoring/check-batches.ts';
+import type { DamagedObject } from '../restoring/damaged-object.ts';
+import { describeLosses, type Losses, type MissingRecords } from '../restoring/describe-losses.ts';
+import { ObjectReader } from '../restoring/object-reader.ts';
+import { findUnsaved, neededRecent, type SavedPartition, savedPartitions } from '../restoring/saved-partitions.ts';
 
 /** The result of {@link verifyBackup}. */
-export interface Verification {
+export interface Verification extends Losses {
   readonly clusterId: string;
+  /** When the newest object was saved. */
   readonly savedMs: number;
+  /** Every partition was saved until this wall time; 0 if one never was. */
+  readonly completeMs: number;
   readonly objects: number;
   readonly sizeBytes: number;
-  /** Each names an object or a partition, and what is wrong. */
+  readonly damaged: readonly DamagedObject[];
+  /** The verdict: empty if the backup is intact and complete. Each names an object or a partition, and what is wrong. */
   readonly problems: readonly string[];
 }
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
+type Range = Pick<IntactRun, 'fromOffset' | 'toOffset'>;
 
 const maxReads = 8;
 
-/** Reads all objects of a state, checks their checksums, and that no offset is missing. @throws BackupError, ObjectStoreError */
+/**
+ * Reads all objects of a state, and checks that they are intact and that every partition of the metadata is saved without gaps.
+ *
+ * @throws BackupError, ObjectStoreError
+ */
 export async function verifyBackup(
   selection: BackupSelection,
   { store, clock }: { readonly store: ObjectStore; readonly clock: Clock },
 ): Promise<Verification> {
-  const { clusterId, savedMs, metadata, positions, segments, recent } = await readContents(store, selection);
-  const ranges = new Map<string, Range[]>();
-  const problems: string[] = [];
-  let [objects, sizeBytes] = [0, 0];
-  const note = (partition: string, range: Range): void => {
-    const own = ranges.get(partition) ?? [];
-    ranges.set(partition, own);
-    own.push(range);
+  const contents = await readContents(store, selection);
+  const { clusterId, savedMs, recent, metadataObjects } = contents;
+  const partitions = savedPartitions(contents);
+  const reader = new ObjectReader(store, clock, contents);
+  // Other objects belong to earlier states, and the cleanup will remove them: they must not hide a gap.
+  const needed = new Set([...partitions.flatMap(({ segments }) => segments), ...neededRecent(contents, partitions)]);
+  const ranges = new Map(partitions.map(({ key }): [string, Range[]] => [key, []]));
+  const note = (partition: string, runs: readonly IntactRun[]): void => {
+    for (const { fromOffset, toOffset } of runs) ranges.get(partition)?.push({ fromOffset, toOffset });
   };
   const limited = createLimiter(maxReads);
-  const check = (key: string, work: (bytes: Uint8Array) => Promise<void>): Promise<void> =>
-    limited(async () => {
-      try {
-        const { bytes } = await store.get(key);
-        await work(bytes);
-        objects++;
-        sizeBytes += bytes.length;
-      } catch (thrown) {
-        problems.push(toError(thrown).message);
-      }
-    });
-  const ofSegments = Array.from(segments).flatMap(([partition, own]) =>
-    own.map(({ key, name }) =>
-      check(key, async (bytes) => {
-        await checkBatches(key, bytes, clock);
-        note(partition, { from: name.fromOffset, to: name.toOffset });
+  const ofSegments = Array.from(contents.segments).flatMap(([partition, own]) =>
+    own.map((segment) =>
+      limited(async () => {
+        const runs = await reader.segment(segment);
+        if (needed.has(segment)) note(partition, runs);
       }),
     ),
   );
-  const ofRecent = recent.map(({ key }) =>
-    check(key, async (bytes) => {
-      for (const part of (await decodeRecentObject(key, bytes)).parts) {
-        await checkBatches(key, partBytes(key, bytes, part), clock);
-        note(part.partition, { from: part.fromOffset, to: part.toOffset });
+  const ofRecent = recent.map((object) =>
+    limited(async () => {
+      const opened = await reader.recent(object.key);
+      if (opened === undefined) return;
+      for (const part of opened.index.parts) {
+        const runs = await reader.part(opened, part);
+        if (needed.has(object)) note(part.partition, runs);
       }
     }),
   );
-  await Promise.all([...ofSegments, ...ofRecent]);
-  for (const [key, { startOffset, endOffset }] of positions) {
-    const { topicId, partition } = parsePartitionKey(key);
-    const topic = metadata.topicNamesById.get(topicId);
-    if (topic === undefined) continue;
-    for (const { from, to } of missingIn(ranges.get(key) ?? [], { from: startOffset, to: endOffset })) {
-      problems.push(`${topic}-${partition} lacks the offsets ${from} to ${to - 1}`);
-    }
-  }
-  return { clusterId, savedMs, objects, sizeBytes, problems };
+  const ofMetadata = metadataObjects.map(({ key }) =>
+    limited(async () => {
+      await reader.decoded(key, (bytes) => decodeMetadataObject(key, bytes));
+    }),
+  );
+  await Promise.all([...ofSegments, ...ofRecent, ...ofMetadata]);
+  const missing = partitions.flatMap((partition) => missingIn(partition, ranges.get(partition.key) ?? []));
+  const { completeMs, unsaved } = findUnsaved(contents, partitions);
+  const { damaged } = reader;
+  const problems = [
+    ...damaged.map(({ message }) => message),
+    ...contents.problems,
+    ...describeLosses({ missing, unsaved }),
+  ];
+  const all = [...[...contents.segments.values()].flat(), ...recent, ...metadataObjects];
+  const sizeBytes = all.reduce((sum, object) => sum + object.sizeBytes, 0);
+  return { clusterId, savedMs, completeMs, objects: all.length, sizeBytes, missing, unsaved, damaged, problems };
 }
 
-async function checkBatches(key: string, bytes: Uint8Array, clock: Clock): Promise<void> {
-  const turns = createTurns(clock);
-  for (let at = 0; at < bytes.length; at = nextBatch(bytes, at)) {
-    if (computeBatchCrc(bytes, at) !== batchCrc(bytes, at)) {
-      throw new Error(`the object ${key} is damaged: wrong checksum at offset ${batchBaseOffset(bytes, at)}`);
-    }
-    if (turns.isOver()) await turns.next();
+function missingIn({ topic, partition, startOffset, position }: SavedPartition, ranges: readonly Range[]) {
+  const missing: MissingRecords[] = [];
+  // Segments may go beyond the position, which is saved later.
+  const end = { fromOffset: position?.endOffset ?? 0, toOffset: position?.endOffset ?? 0 };
+  let offset = startOffset;
+  for (const { fromOffset, toOffset } of [...ranges, end].sort((one, other) => one.fromOffset - other.fromOffset)) {
+    if (fromOffset > offset) missing.push({ topic, partition, fromOffset: offset, toOffset: fromOffset });
+    offset = Math.max(offset, toOffset);
   }
-}
-
-function missingIn(ranges: readonly Range[], whole: Range): readonly Range[] {
-  const missing: Range[] = [];
-  let end = whole.from;
-  for (const { from, to } of ranges.toSorted((one, other) => one.from - other.from)) {
-    if (from > end && end < whole.to) missing.push({ from: end, to: Math.min(from, whole.to) });
-    end = Math.max(end, to);
-  }
-  return end < whole.to ? [...missing, { from: end, to: whole.to }] : missing;
+  return missing;
 }

@@ -1,12 +1,21 @@
 import { delaysTopicName, isInternalTopic } from '@streambus/kafka';
-import { contentOf, emptySortedMap, type MetadataState, stateFromContent } from '@streambus/metadata';
+import { contentOf, emptySortedMap, idForOutside, type MetadataState, stateFromContent } from '@streambus/metadata';
 import type { ListedObject, ObjectStore } from '@streambus/object-store';
 import { BackupError } from '../format/backup-error.ts';
-import { metadataPrefix, parseSegmentKey, recentPrefix, segmentsPrefix, timeOf } from '../format/keys.ts';
-import { decodeMetadataObject } from '../format/metadata-object.ts';
+import { metadataPrefix, recentPrefix, segmentsPrefix, timeOf } from '../format/keys.ts';
+import { firstObject, listSegments } from '../format/listing.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
-import { mergePositions, partitionKey, type SavedPosition, type SavedPositions } from '../format/positions.ts';
-import { readRecentIndex } from '../format/recent-object.ts';
+import {
+  mergePositions,
+  parsePartitionKey,
+  partitionKey,
+  type SavedPosition,
+  type SavedPositions,
+} from '../format/positions.ts';
+import { type RecentIndex, readRecentIndex } from '../format/recent-object.ts';
+import { type DamagedObject, isDamage } from './damaged-object.ts';
+import { isoTime, nameSome } from './describe-losses.ts';
+import { type FoundMetadata, findMetadata, type MetadataObject } from './find-metadata.ts';
 
 /** Which state of which cluster is meant. */
 export interface BackupSelection {
@@ -36,33 +45,109 @@ export interface BackupContents {
   readonly segments: ReadonlyMap<string, readonly StoredSegment[]>;
   /** Oldest first. */
   readonly recent: readonly RecentObject[];
+  /** Newest first. */
+  readonly metadataObjects: readonly MetadataObject[];
+  /** The newest intact index of each broker. */
+  readonly brokers: readonly RecentIndex[];
+  /** How much the wall times of different objects may disagree. */
+  readonly clockSkewMs: number;
+  /** Those that were found while looking for the state. */
+  readonly damaged: readonly DamagedObject[];
+  /** Losses whose extent is unknown, as sentences. */
+  readonly problems: readonly string[];
 }
+
+/** Clocks of brokers may differ by this. */
+const maxClockSkewMs = 2_000;
 
 /** Finds what belongs to a state. Reads no records. @throws BackupError `BACKUP_NOT_FOUND`; ObjectStoreError */
 export async function readContents(store: ObjectStore, selection: BackupSelection): Promise<BackupContents> {
   const clusterId = await findCluster(store, selection.clusterId);
   const { untilMs = Number.MAX_SAFE_INTEGER } = selection;
-  const newest = await findMetadata(store, clusterId, untilMs);
-  const whole = await decodeMetadataObject(newest.key, (await store.get(newest.key)).bytes);
-  const metadata = selectTopics(whole, selection);
+  const found = await findMetadata(store, clusterId, untilMs);
+  const metadata = selectTopics(found.state, selection);
   const recent = await listRecent(store, clusterId, untilMs);
+  const { brokers, damaged, problems } = await readNewestIndexes(store, recent);
   const positions = new Map<string, SavedPosition>();
-  // The newest object of each broker has the positions of all partitions that it has led.
-  const latest = new Map(recent.map((object) => [object.key.slice(0, object.key.lastIndexOf('/')), object]));
-  for (const object of latest.values()) mergePositions(positions, (await readRecentIndex(store, object)).positions);
+  for (const index of brokers) mergePositions(positions, index.positions);
+  const brokerIds = new Set([...found.state.brokers.keys(), ...brokers.map(({ brokerId }) => brokerId)]);
+  const clockSkewMs = brokerIds.size > 1 ? maxClockSkewMs : 1;
+  const unknown = findUnknownPartitions(found, positions, clockSkewMs, selection.topic);
   const segments = new Map<string, StoredSegment[]>();
-  for await (const { objects } of store.list({ prefix: segmentsPrefix(clusterId) })) {
-    for (const { key, sizeBytes } of objects) {
-      const name = parseSegmentKey(key);
-      if (name === undefined || name.savedMs > untilMs || !metadata.topicNamesById.has(name.topicId)) continue;
-      const partition = partitionKey(name.topicId, name.partition);
-      const own = segments.get(partition) ?? [];
-      segments.set(partition, own);
-      own.push({ key, name, sizeBytes });
-    }
+  for (const segment of await listSegments(store, segmentsPrefix(clusterId))) {
+    const { name } = segment;
+    if (name.savedMs > untilMs || !metadata.topicNamesById.has(name.topicId)) continue;
+    const partition = partitionKey(name.topicId, name.partition);
+    const own = segments.get(partition) ?? [];
+    segments.set(partition, own);
+    own.push(segment);
   }
-  const savedMs = Math.max(newest.timeMs, recent.at(-1)?.timeMs ?? 0);
-  return { clusterId, savedMs, metadata, positions, segments, recent };
+  return {
+    clusterId,
+    savedMs: Math.max(found.timeMs, recent.at(-1)?.timeMs ?? 0),
+    metadata,
+    positions,
+    segments,
+    recent,
+    metadataObjects: found.objects,
+    brokers,
+    clockSkewMs,
+    damaged: [...found.damaged, ...damaged],
+    problems: [...found.problems, ...problems, ...unknown],
+  };
+}
+
+/** The newest object of a broker has the positions of all partitions that it has led. If it is damaged, the one before it counts. */
+async function readNewestIndexes(store: ObjectStore, recent: readonly RecentObject[]) {
+  const [brokers, damaged, problems]: [RecentIndex[], DamagedObject[], string[]] = [[], [], []];
+  for (const [broker, objects] of Map.groupBy(recent, ({ key }) => key.split('/').at(-2))) {
+    let intact: RecentObject | undefined;
+    let wasUnreadable = false;
+    for (const object of objects.toReversed()) {
+      try {
+        if (object.sizeBytes === 0) throw new BackupError('BACKUP_DAMAGED', `the object ${object.key} is empty`);
+        brokers.push(await readRecentIndex(store, object));
+        intact = object;
+        break;
+      } catch (thrown) {
+        if (!isDamage(thrown)) throw thrown;
+        // One unknown format number may be a flipped bit. Two in a row were written by a newer version.
+        if (wasUnreadable && thrown.code === 'BACKUP_UNREADABLE') throw thrown;
+        wasUnreadable = thrown.code === 'BACKUP_UNREADABLE';
+        damaged.push({ key: object.key, message: thrown.message });
+      }
+    }
+    if (intact === objects.at(-1)) continue;
+    const since = intact === undefined ? '' : ` after ${isoTime(intact.timeMs)}`;
+    problems.push(
+      `the newest object of broker ${idForOutside(Number(broker))} is damaged: records that it saved${since} may be missing`,
+    );
+  }
+  return { brokers, damaged, problems };
+}
+
+/** A partition that had a leader after the metadata was saved, and that the metadata lacks, was created later. Deleted ones had theirs before. */
+function findUnknownPartitions(
+  { state, timeMs }: FoundMetadata,
+  positions: SavedPositions,
+  clockSkewMs: number,
+  wantedTopic: string | undefined,
+): readonly string[] {
+  const names: string[] = [];
+  for (const [key, { startOffset, endOffset, completeMs }] of positions) {
+    if (endOffset <= startOffset || completeMs <= timeMs + clockSkewMs) continue;
+    const { topicId, partition } = parsePartitionKey(key);
+    const topic = state.topics.get(state.topicNamesById.get(topicId) ?? '');
+    if (topic?.partitions[partition] !== undefined) continue;
+    if (wantedTopic !== undefined && topic?.name !== wantedTopic) continue;
+    names.push(
+      topic === undefined ? `partition ${partition} of the topic with id ${topicId}` : `${topic.name}-${partition}`,
+    );
+  }
+  if (names.length === 0) return [];
+  return [
+    `the metadata of ${isoTime(timeMs)} lacks partitions that were created later, so their records cannot be restored: ${nameSome(names)}`,
+  ];
 }
 
 /** The metadata with one topic and the internal ones. */
@@ -84,8 +169,8 @@ export async function listClusters(store: ObjectStore): Promise<readonly string[
   const found: string[] = [];
   for await (const { folders } of store.list({ inFolders: true })) {
     for (const folder of folders) {
-      const metadata = (await store.list({ prefix: metadataPrefix(folder.slice(0, -1)), pageSize: 1 }).next()).value;
-      if (metadata?.objects.length === 1) found.push(folder.slice(0, -1));
+      const clusterId = folder.slice(0, -1);
+      if (await firstObject(store, { prefix: metadataPrefix(clusterId) })) found.push(clusterId);
     }
   }
   return found;
@@ -99,18 +184,6 @@ async function findCluster(store: ObjectStore, wanted: string | undefined): Prom
   if (wanted === undefined && found.length === 1) return first;
   const problem = wanted === undefined ? 'has backups of several clusters' : `has no backup of the cluster ${wanted}`;
   const message = `${store.location} ${problem}; choose one with --cluster: ${found.join(', ')}. "streambus backup status --from" shows until when each is saved`;
-  throw new BackupError('BACKUP_NOT_FOUND', message);
-}
-
-async function findMetadata(store: ObjectStore, clusterId: string, untilMs: number): Promise<RecentObject> {
-  let oldestMs = 0;
-  for await (const { objects } of store.list({ prefix: metadataPrefix(clusterId) })) {
-    for (const object of objects) {
-      oldestMs = timeOf(object.key) ?? oldestMs;
-      if (oldestMs <= untilMs) return { ...object, timeMs: oldestMs };
-    }
-  }
-  const message = `the backup in ${store.location} begins at ${new Date(oldestMs).toISOString()}, after ${new Date(untilMs).toISOString()}`;
   throw new BackupError('BACKUP_NOT_FOUND', message);
 }
 

@@ -1,14 +1,12 @@
 import type { MetadataState } from '@streambus/metadata';
-import type { ObjectStore } from '@streambus/object-store';
-import { metadataPrefix, timeOf } from '../format/keys.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { partitionKey } from '../format/positions.ts';
 import type { BackupContents } from './backup-contents.ts';
+import type { ObjectReader } from './object-reader.ts';
+import { staleAfterMs } from './saved-partitions.ts';
 
 /** A partition that was not saved for longer than this, compared with the others, does not hold up the transactions of the others. */
 const behindAfterMs = 10 * 60_000;
-/** Clocks of brokers may differ by this. */
-const clockSkewMs = 2_000;
 
 interface UnknownPartition {
   readonly topic: string;
@@ -17,7 +15,7 @@ interface UnknownPartition {
 }
 
 /** The wall time up to which all partitions were saved; those that could not be saved for long do not count. */
-export async function commonTime(store: ObjectStore, contents: BackupContents): Promise<number> {
+export async function commonTime(reader: ObjectReader, contents: BackupContents): Promise<number> {
   const times: number[] = [];
   const unknown: UnknownPartition[] = [];
   for (const { name: topic, topicId, partitions } of contents.metadata.topics.values()) {
@@ -28,32 +26,30 @@ export async function commonTime(store: ObjectStore, contents: BackupContents): 
     }
   }
   const newestMs = times.reduce((newest, time) => Math.max(newest, time), 0) || contents.savedMs;
-  const sinceMs = newestMs - behindAfterMs;
-  times.push(...(await creationTimes(store, contents, unknown, sinceMs)));
+  const sinceMs = newestMs - Math.max(behindAfterMs, staleAfterMs(contents));
+  times.push(...(await creationTimes(reader, contents, unknown, sinceMs)));
   return (
-    times.filter((time) => time > sinceMs).reduce((oldest, time) => Math.min(oldest, time), newestMs) - clockSkewMs
+    times.filter((time) => time > sinceMs).reduce((oldest, time) => Math.min(oldest, time), newestMs) -
+    contents.clockSkewMs
   );
 }
 
 /** A partition that was never saved has no records from before its creation: the last time at which the metadata lacked it. */
 async function creationTimes(
-  store: ObjectStore,
-  { clusterId, savedMs }: BackupContents,
+  reader: ObjectReader,
+  { metadataObjects }: BackupContents,
   unknown: readonly UnknownPartition[],
   sinceMs: number,
 ): Promise<readonly number[]> {
   const times: number[] = [];
   let left = unknown;
-  for await (const { objects } of store.list({ prefix: metadataPrefix(clusterId) })) {
-    for (const { key } of objects) {
-      const timeMs = timeOf(key) ?? Number.POSITIVE_INFINITY;
-      if (timeMs > savedMs) continue;
-      if (left.length === 0 || timeMs < sinceMs) return times;
-      const state = await decodeMetadataObject(key, (await store.get(key)).bytes);
-      const older = left.filter((partition) => hasPartition(state, partition));
-      if (older.length < left.length) times.push(timeMs);
-      left = older;
-    }
+  for (const { key, timeMs } of metadataObjects) {
+    if (left.length === 0 || timeMs < sinceMs) break;
+    const state = await reader.decoded(key, (bytes) => decodeMetadataObject(key, bytes));
+    if (state === undefined) continue;
+    const older = left.filter((partition) => hasPartition(state, partition));
+    if (older.length < left.length) times.push(timeMs);
+    left = older;
   }
   return times;
 }

@@ -5,9 +5,15 @@ import type { Random } from '@streambus/runtime';
 import { abortMarkers } from './abort-markers.ts';
 import { type BackupSelection, readContents } from './backup-contents.ts';
 import { commonTime } from './common-time.ts';
-import { finishRecords, type MissingRecords, type RestoreDependencies, restoreRecords } from './restore-records.ts';
+import type { DamagedObject } from './damaged-object.ts';
+import { type AbortedTransaction, describeAborted, describeLosses, type Losses } from './describe-losses.ts';
+import { ObjectReader } from './object-reader.ts';
+import { finishRecords, type RestoreDependencies, type RestoredPartition, restoreRecords } from './restore-records.ts';
 import { type RestoredBroker, restoredMetadata } from './restored-metadata.ts';
+import { findUnsaved } from './saved-partitions.ts';
+import { type RestoredSettings, restoredSettings } from './saved-settings.ts';
 import { settleCluster } from './settle-cluster.ts';
+import type { FoundMarker } from './transaction-tail.ts';
 
 /** Where a cluster is restored. */
 export interface RestoreTarget extends RestoredBroker {
@@ -19,19 +25,25 @@ export interface RestoreTarget extends RestoredBroker {
 }
 
 /** The result of {@link restoreCluster}. */
-export interface RestoreReport {
+export interface RestoreReport extends Losses {
   /** The cluster that was saved. */
   readonly clusterId: string;
   /** Wall time of the state. */
   readonly savedMs: number;
+  /** Every partition was saved until this wall time; 0 if one never was. */
+  readonly completeMs: number;
   /** Wall time until which all transactions are there, with all their records. Later ones are absent. */
   readonly transactionsMs: number;
   readonly topics: number;
   readonly partitions: number;
   /** The number of replicas that each topic had, without internal ones. */
   readonly replicas: Readonly<Record<string, number>>;
-  /** What the backup should have and lacks. */
-  readonly missing: readonly MissingRecords[];
+  readonly abortedTransactions: readonly AbortedTransaction[];
+  /** Not a problem if other objects had their records. */
+  readonly damaged: readonly DamagedObject[];
+  readonly settings: RestoredSettings;
+  /** The verdict: empty if the restored cluster is complete. Each names a loss. */
+  readonly problems: readonly string[];
 }
 
 /** The marker of a transaction may come this much later than its decision. */
@@ -45,11 +57,12 @@ export async function restoreCluster(
 ): Promise<RestoreReport> {
   const contents = await readContents(dependencies.store, selection);
   const { metadata, savedMs, clusterId } = contents;
-  const completeMs = await commonTime(dependencies.store, contents);
-  const wanted = { folder: target.topicsFolder, transactionsSinceMs: completeMs - lateMarkersMs };
-  const restored = await restoreRecords(contents, wanted, dependencies);
+  const reader = new ObjectReader(dependencies.store, dependencies.clock, contents);
+  const transactionsMs = await commonTime(reader, contents);
+  const wanted = { folder: target.topicsFolder, transactionsSinceMs: transactionsMs - lateMarkersMs };
+  const restored = await restoreRecords(contents, wanted, dependencies, reader);
   const missing = await finishRecords(contents, restored);
-  const aborted = await settleCluster(restored.values(), metadata, completeMs, dependencies);
+  const aborted = await settleCluster(restored.values(), metadata, transactionsMs, dependencies);
   const epochs = new Map<string, number>();
   let lastProducerId = -1;
   for (const [key, { log }] of restored) {
@@ -57,8 +70,16 @@ export async function restoreCluster(
     lastProducerId = Math.max(lastProducerId, log.lastProducerId);
   }
   for (const { log } of restored.values()) await log.close();
-  for (const [{ log }, offsets] of aborted) await abortMarkers(dependencies.disk, log.folder, offsets);
+  for (const [{ log }, markers] of aborted) {
+    await abortMarkers(
+      dependencies.disk,
+      log.folder,
+      markers.map(({ markerOffset }) => markerOffset),
+    );
+  }
+  const settings = restoredSettings(contents);
   const state = restoredMetadata(metadata, target, {
+    clusterConfigs: settings.clusterWide,
     epochOf: (topicId, partition) => epochs.get(`${topicId}/${partition}`) ?? -1,
     nextProducerId: lastProducerId + 1,
   });
@@ -67,14 +88,43 @@ export async function restoreCluster(
     { clusterId: newClusterId, nodeId, folder, state: encodeMetadataStatePieces(state) },
     dependencies,
   );
-  const partitions = Array.from(metadata.topics.values(), (topic) => topic.partitions.length);
   const replicas = Array.from(
     metadata.topics.values(),
     (topic) => [topic.name, topic.partitions[0]?.replicas.length ?? 1] as const,
   );
+  const partitions = [...restored.values()];
+  const { completeMs, unsaved } = findUnsaved(contents, partitions);
+  const abortedTransactions = partitions.flatMap((partition) => abortedIn(partition, aborted.get(partition) ?? []));
   return {
+    clusterId,
+    savedMs,
+    completeMs,
+    transactionsMs,
+    topics: metadata.topics.size,
+    partitions: partitions.length,
     replicas: Object.fromEntries(replicas.filter(([name]) => !isInternalTopic(name))),
-    ...{ clusterId, savedMs, transactionsMs: completeMs, missing, topics: metadata.topics.size },
-    partitions: partitions.reduce((sum, count) => sum + count, 0),
+    missing,
+    unsaved,
+    abortedTransactions,
+    damaged: reader.damaged,
+    settings,
+    problems: [
+      ...contents.problems,
+      ...describeLosses({ missing, unsaved }),
+      ...describeAborted(abortedTransactions, transactionsMs),
+    ],
   };
+}
+
+function abortedIn(
+  { topic, partition, log }: RestoredPartition,
+  markers: readonly FoundMarker[],
+): AbortedTransaction[] {
+  return [
+    ...log.interrupted.map((transaction) => ({ topic, partition, ...transaction, reason: 'damaged' as const })),
+    ...markers.map(({ producerId, firstOffset, markerOffset, isDoubtful }): AbortedTransaction => {
+      const offsets = { fromOffset: firstOffset ?? markerOffset, toOffset: markerOffset };
+      return { topic, partition, producerId, ...offsets, reason: isDoubtful ? 'damaged' : 'late' };
+    }),
+  ];
 }

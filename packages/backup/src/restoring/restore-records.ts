@@ -3,11 +3,14 @@ import { createLogResources } from '@streambus/log';
 import type { ObjectStore } from '@streambus/object-store';
 import { type Clock, createLimiter, type Disk, type Logger } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
-import { neededSegments } from '../format/needed-segments.ts';
-import { partitionKey } from '../format/positions.ts';
-import { decodeRecentObject, partBytes } from '../format/recent-object.ts';
+import type { RecentPart } from '../format/recent-object.ts';
 import type { BackupContents, RecentObject } from './backup-contents.ts';
-import { RestoredLog } from './restored-log.ts';
+import type { IntactRun } from './check-batches.ts';
+import type { MissingRecords } from './describe-losses.ts';
+import { ObjectReader, type OpenedRecent } from './object-reader.ts';
+import { RestoredLog, type SavedRecords } from './restored-log.ts';
+import { neededRecent, type SavedPartition, savedPartitions } from './saved-partitions.ts';
+import { mayBeCompacted } from './saved-settings.ts';
 
 /** Dependencies of {@link restoreRecords}. */
 export interface RestoreDependencies {
@@ -18,6 +21,8 @@ export interface RestoreDependencies {
   readonly compression: Compression;
   readonly findLostDeliveries: FindLostDeliveries;
   readonly onProgress?: (progress: RestoreProgress) => void;
+  /** Ends the restore after the objects that are being read. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** A batch that the queue of delayed records has sent to a partition. */
@@ -42,19 +47,8 @@ export interface RestoreProgress {
 }
 
 /** A restored partition. */
-export interface RestoredPartition {
-  readonly topic: string;
-  readonly topicId: string;
-  readonly partition: number;
+export interface RestoredPartition extends SavedPartition {
   readonly log: RestoredLog;
-}
-
-/** Offsets whose records the backup should have and lacks. */
-export interface MissingRecords {
-  readonly topic: string;
-  readonly partition: number;
-  readonly fromOffset: number;
-  readonly toOffset: number;
 }
 
 /** Objects that are read at once. */
@@ -63,67 +57,54 @@ const maxOpenFiles = 512;
 const defaultSegmentBytes = 2 ** 30;
 
 /**
- * Reads the records of a state into logs, each in `FOLDER/TOPIC/TOPIC ID/PARTITION`.
+ * Reads the intact records of a state into logs, each in `FOLDER/TOPIC/TOPIC ID/PARTITION`.
  *
  * @param transactionsSinceMs - see `RestoredLogOptions`
+ * @param reader - collects the damaged objects
  */
 export async function restoreRecords(
   contents: BackupContents,
   { folder, transactionsSinceMs }: { readonly folder: string; readonly transactionsSinceMs: number },
   dependencies: Omit<RestoreDependencies, 'findLostDeliveries'>,
+  reader: ObjectReader = new ObjectReader(dependencies.store, dependencies.clock, contents),
 ): Promise<ReadonlyMap<string, RestoredPartition>> {
-  const { store, disk, clock, logger, compression } = dependencies;
-  const { metadata, positions } = contents;
+  const { disk, clock, logger, compression, signal } = dependencies;
   const resources = createLogResources({ disk }, { maxOpenFiles });
-  const restored = new Map<string, RestoredPartition>();
-  for (const { name: topic, topicId, partitions, configs } of metadata.topics.values()) {
+  const partitions = savedPartitions(contents).map((saved): RestoredPartition => {
+    const { topic, topicId, partition, configs, startOffset } = saved;
     const segmentBytes = Number(configs.get('segment.bytes') ?? defaultSegmentBytes);
-    for (let partition = 0; partition < partitions.length; partition++) {
-      const key = partitionKey(topicId, partition);
-      const position = positions.get(key);
-      if (position === undefined) continue;
-      const options = {
-        folder: `${folder}/${topic}/${topicId}/${partition}`,
-        segmentBytes,
-        startOffset: position.startOffset,
-        transactionsSinceMs,
-      };
-      const log = new RestoredLog(options, { disk, clock, logger, resources, compression });
-      restored.set(key, { topic, topicId, partition, log });
-    }
-  }
-  const segments = new Map(
-    Array.from(restored.keys(), (key) => {
-      return [key, neededSegments(contents.segments.get(key) ?? [], positions.get(key)?.startOffset ?? 0)] as const;
-    }),
-  );
-  const segmentsBytes = Array.from(segments.values()).reduce((sum, own) => sum + sizeOf(own), 0);
+    const options = {
+      folder: `${folder}/${topic}/${topicId}/${partition}`,
+      segmentBytes,
+      startOffset,
+      transactionsSinceMs,
+    };
+    return { ...saved, log: new RestoredLog(options, { disk, clock, logger, resources, compression }) };
+  });
+  const segmentsBytes = partitions.reduce((sum, { segments }) => sum + sizeOf(segments), 0);
   const freeBytes = await disk.freeBytes(folder);
   if (segmentsBytes > freeBytes) {
     const message = `${folder} has ${toGiB(freeBytes)} GiB of free space, and the records need at least ${toGiB(segmentsBytes)}`;
     throw new BackupError('BACKUP_TARGET_FULL', message);
   }
-  const recent = neededRecent(contents, restored);
-  const totalBytes = segmentsBytes + sizeOf(recent);
-  let readBytes = 0;
-  const onRead = (bytes: Uint8Array): void => {
-    readBytes += bytes.length;
+  const recent = neededRecent(contents, partitions);
+  let [readBytes, totalBytes] = [0, segmentsBytes + sizeOf(recent)];
+  const onRead = (sizeBytes: number): void => {
+    signal?.throwIfAborted();
+    readBytes += sizeBytes;
     dependencies.onProgress?.({ readBytes, totalBytes });
   };
-  const limited = createLimiter(maxReads);
-  await Promise.all(
-    Array.from(restored, ([key, { log }]) =>
-      limited(async () => {
-        for (const { key: object, name } of segments.get(key) ?? []) {
-          const { bytes } = await store.get(object);
-          await log.add({ key: object, bytes, ...name, startOffset: 0, isSegment: true });
-          onRead(bytes);
-        }
-      }),
-    ),
+  await restoreSegments(partitions, { reader, onRead });
+  // Older recent objects may still have what a damaged segment lost. In a compacted topic they would bring deleted keys back.
+  const repairable = partitions.filter(
+    ({ log, configs, position }) =>
+      (log.hasGap || log.endOffset < (position?.segmentsEndOffset ?? 0)) && !mayBeCompacted(contents, configs),
   );
-  await restoreRecent(recent, restored, { store, onRead });
-  return restored;
+  const older = repairable.length === 0 ? [] : contents.recent.slice(0, contents.recent.length - recent.length);
+  totalBytes += sizeOf(older);
+  await restoreRecent(older, repairable, { reader, onRead });
+  await restoreRecent(recent, partitions, { reader, onRead });
+  return new Map(partitions.map((partition) => [partition.key, partition]));
 }
 
 const sizeOf = (objects: readonly { readonly sizeBytes: number }[]): number =>
@@ -131,39 +112,83 @@ const sizeOf = (objects: readonly { readonly sizeBytes: number }[]): number =>
 
 const toGiB = (bytes: number): string => (bytes / 2 ** 30).toFixed(1);
 
-/** The objects with records that are not in the segments of all partitions. */
-function neededRecent(
-  { positions, recent }: BackupContents,
-  restored: ReadonlyMap<string, RestoredPartition>,
-): readonly RecentObject[] {
-  let neededMs = Number.POSITIVE_INFINITY;
-  for (const key of restored.keys()) neededMs = Math.min(neededMs, positions.get(key)?.segmentsMs ?? 0);
-  return recent.filter(({ timeMs }) => timeMs >= neededMs);
+interface Reading {
+  readonly reader: ObjectReader;
+  readonly onRead: (sizeBytes: number) => void;
+}
+
+async function restoreSegments(partitions: readonly RestoredPartition[], { reader, onRead }: Reading): Promise<void> {
+  const limited = createLimiter(maxReads);
+  const failures: unknown[] = [];
+  const restore = async ({ log, segments }: RestoredPartition): Promise<void> => {
+    for (const segment of segments) {
+      if (failures.length > 0) return;
+      const origin = { epoch: segment.name.epoch, startOffset: 0, isSegment: true };
+      await addRuns(log, await reader.segment(segment), origin, segment.key, () => reader.segment(segment));
+      onRead(segment.sizeBytes);
+    }
+  };
+  // After a failure the caller removes the files, so all writing has to end first.
+  await Promise.all(partitions.map((one) => limited(() => restore(one)).catch((thrown) => failures.push(thrown))));
+  if (failures.length > 0) throw failures[0];
 }
 
 /** Adds the objects with records of many partitions, in the order of time. */
 async function restoreRecent(
-  needed: readonly RecentObject[],
-  restored: ReadonlyMap<string, RestoredPartition>,
-  { store, onRead }: { readonly store: ObjectStore; readonly onRead: (bytes: Uint8Array) => void },
+  objects: readonly RecentObject[],
+  partitions: readonly RestoredPartition[],
+  { reader, onRead }: Reading,
 ): Promise<void> {
-  const reads = needed.slice(0, maxReads).map(({ key }) => store.get(key));
-  for (const [at, { key }] of needed.entries()) {
-    const read = reads.shift();
-    const next = needed[at + maxReads];
-    if (next !== undefined) reads.push(store.get(next.key));
-    if (read === undefined) break;
-    const { bytes } = await read;
-    const index = await decodeRecentObject(key, bytes);
-    for (const part of index.parts) {
-      const { fromOffset, toOffset, epoch } = part;
-      const { startOffset = 0 } = index.positions.get(part.partition) ?? {};
-      const own = { startOffset, fromOffset, toOffset, epoch };
-      const records = { key, bytes: partBytes(key, bytes, part), ...own, isSegment: false };
-      await restored.get(part.partition)?.log.add(records);
+  const logs = new Map(partitions.map(({ key, log }) => [key, log]));
+  const readAhead = ({ key }: RecentObject): Promise<OpenedRecent | undefined> => {
+    const read = reader.recent(key);
+    // It is awaited only when its turn has come.
+    read.catch(() => {});
+    return read;
+  };
+  const rereader = (key: string, part: RecentPart) => async (): Promise<readonly IntactRun[]> => {
+    const opened = await reader.recent(key);
+    return opened === undefined ? [] : reader.part(opened, part);
+  };
+  const reads = objects.slice(0, maxReads).map(readAhead);
+  for (const [at, { key, sizeBytes }] of objects.entries()) {
+    const next = objects[at + maxReads];
+    if (next !== undefined) reads.push(readAhead(next));
+    const opened = await reads.shift();
+    onRead(sizeBytes);
+    if (opened === undefined) continue;
+    for (const part of opened.index.parts) {
+      const log = logs.get(part.partition);
+      if (log === undefined) continue;
+      const { startOffset = 0 } = opened.index.positions.get(part.partition) ?? {};
+      const origin = { epoch: part.epoch, startOffset, isSegment: false };
+      await addRuns(log, await reader.part(opened, part), origin, key, rereader(key, part));
     }
-    onRead(bytes);
   }
+}
+
+async function addRuns(
+  log: RestoredLog,
+  runs: readonly IntactRun[],
+  origin: Pick<SavedRecords, 'epoch' | 'isSegment' | 'startOffset'>,
+  key: string,
+  reread: () => Promise<readonly IntactRun[]>,
+): Promise<void> {
+  for (const run of runs) await log.add({ ...run, ...origin, reload: reloader(key, run, reread) });
+}
+
+/** The function keeps no reference to the bytes of the run. */
+function reloader(
+  key: string,
+  { fromOffset, toOffset }: IntactRun,
+  reread: () => Promise<readonly IntactRun[]>,
+): SavedRecords['reload'] {
+  return async () => {
+    if (fromOffset === toOffset) return new Uint8Array(0);
+    const run = (await reread()).find((one) => one.fromOffset === fromOffset && one.toOffset === toOffset);
+    if (run !== undefined) return run.bytes;
+    throw new BackupError('BACKUP_DAMAGED', `the object ${key} changed during the restore; run it again`);
+  };
 }
 
 /** Ends the logs. @returns what the backup should have and lacks */
@@ -181,7 +206,12 @@ export async function finishRecords(
       // New records get new offsets all the same.
       await log.fillTo(endOffset);
     }
-    for (const [fromOffset, toOffset] of ranges) missing.push({ topic, partition, fromOffset, toOffset });
+    const own: MissingRecords[] = [];
+    for (const [from, toOffset] of ranges) {
+      const fromOffset = own.at(-1)?.toOffset === from ? (own.pop()?.fromOffset ?? from) : from;
+      own.push({ topic, partition, fromOffset, toOffset });
+    }
+    missing.push(...own);
   }
   return missing;
 }

@@ -20,7 +20,15 @@ it('takes saved segments that are larger than what a log lets wait', async () =>
     encodeRecordBatch([{ value }], { baseOffset, partitionLeaderEpoch: 0 }),
   );
   const bytes = Buffer.concat(batches);
-  const records = { key: 'segment', bytes, fromOffset: 0, toOffset: 40, startOffset: 0, epoch: 0, isSegment: true };
+  const records = {
+    bytes,
+    reload: async () => bytes,
+    fromOffset: 0,
+    toOffset: 40,
+    startOffset: 0,
+    epoch: 0,
+    isSegment: true,
+  };
   await clock.until(log.add(records));
   const restored = await log.open();
   expect(restored.endOffset).toBe(40);

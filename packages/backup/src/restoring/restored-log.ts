@@ -1,29 +1,25 @@
 import {
   batchBaseOffset,
-  batchCrc,
   batchLastOffset,
   batchMaxTimestamp,
   batchPartitionLeaderEpoch,
   batchProducerId,
   type Compression,
-  computeBatchCrc,
   encodeEmptyBatch,
+  encodeTransactionMarker,
   nextBatch,
   stampBatch,
 } from '@streambus/kafka';
 import { type AppendFrame, framesIn, type Log, type LogDependencies, openLog } from '@streambus/log';
 import { recordBatchFormat } from '@streambus/replication';
-import { BackupError } from '../format/backup-error.ts';
+import type { IntactRun } from './check-batches.ts';
 import { splitBatch } from './split-batch.ts';
 import { TransactionTail } from './transaction-tail.ts';
 
 /** Consecutive batches of a backup. */
-export interface SavedRecords {
-  /** The object, for messages. */
-  readonly key: string;
-  readonly bytes: Uint8Array;
-  readonly fromOffset: number;
-  readonly toOffset: number;
+export interface SavedRecords extends IntactRun {
+  /** Reads the bytes again. Everything after a gap has to wait, which may be more than fits in memory. */
+  readonly reload: () => Promise<Uint8Array>;
   /** The first offset that the partition had when they were saved; 0 if unknown. */
   readonly startOffset: number;
   /** The leader epoch of the broker that saved them. */
@@ -42,6 +38,15 @@ export interface RestoredLogOptions {
   readonly transactionsSinceMs: number;
 }
 
+/** A transaction that was open where records are missing. */
+export interface InterruptedTransaction {
+  readonly producerId: number;
+  readonly fromOffset: number;
+  readonly toOffset: number;
+}
+
+type WaitingRecords = Omit<SavedRecords, 'bytes'>;
+
 const maxOffsetSpan = 2 ** 31 - 1;
 /** Batches that are not written yet. */
 const maxQueuedBytes = 8 * 1024 * 1024;
@@ -59,7 +64,8 @@ export class RestoredLog {
   lastProducerId = -1;
   readonly transactions: TransactionTail;
   /** Records that follow others which have not come yet. */
-  readonly #waiting: SavedRecords[] = [];
+  readonly #waiting: WaitingRecords[] = [];
+  readonly interrupted: InterruptedTransaction[] = [];
 
   constructor(options: RestoredLogOptions, dependencies: LogDependencies & { readonly compression: Compression }) {
     this.#options = options;
@@ -77,6 +83,11 @@ export class RestoredLog {
     return this.#epoch;
   }
 
+  /** Whether records wait for earlier ones. */
+  get hasGap(): boolean {
+    return this.#waiting.length > 0;
+  }
+
   get folder(): string {
     return this.#options.folder;
   }
@@ -91,14 +102,14 @@ export class RestoredLog {
     return this.#log;
   }
 
-  /** Adds records. They may repeat earlier ones, and may come before those that they follow. @throws BackupError `BACKUP_DAMAGED` */
-  async add(records: SavedRecords): Promise<void> {
+  /** Adds records. They may repeat earlier ones, and may come before those that they follow. */
+  async add({ bytes, ...records }: SavedRecords): Promise<void> {
     if (records.toOffset <= this.#options.startOffset || this.#isObsolete(records)) return;
     if (records.fromOffset > this.endOffset) {
-      this.#waiting.push({ ...records, bytes: records.bytes.slice() });
+      this.#waiting.push(records);
       return;
     }
-    await this.#append(records);
+    await this.#append(records, bytes);
     for (let next = this.#nextWaiting(); next !== undefined; next = this.#nextWaiting()) await this.#append(next);
   }
 
@@ -112,6 +123,7 @@ export class RestoredLog {
 
   /** Covers offsets whose records are missing. */
   async fillTo(endOffset: number): Promise<void> {
+    await this.#abortOpen(endOffset);
     await this.#fill(endOffset, Math.max(0, this.lastBatchEpoch));
   }
 
@@ -123,7 +135,10 @@ export class RestoredLog {
       if (this.#isObsolete(records)) continue;
       // Records that were deleted before are not missing.
       const neededOffset = Math.max(this.endOffset, records.startOffset);
-      if (records.fromOffset > neededOffset) missing.push([neededOffset, records.fromOffset]);
+      if (records.fromOffset > neededOffset) {
+        missing.push([neededOffset, records.fromOffset]);
+        if (records.markerFreeFrom !== this.endOffset) await this.#abortOpen(records.fromOffset);
+      }
       await this.#append(records);
     }
     const { startOffset } = this.#options;
@@ -137,30 +152,42 @@ export class RestoredLog {
     await this.#log?.close();
   }
 
+  /**
+   * Aborts the open transactions at the start of a gap. If their abort markers are in it, the next commit of their producers would expose aborted
+   * records. Those for which the gap has no offset left stay open, and their next marker has to be turned into an abort.
+   */
+  async #abortOpen(gapEndOffset: number): Promise<void> {
+    for (const { producerId, producerEpoch, firstOffset } of [...this.transactions.open.values()]) {
+      if (this.endOffset >= gapEndOffset) {
+        this.transactions.doubtful.add(producerId);
+        continue;
+      }
+      this.interrupted.push({ producerId, fromOffset: firstOffset, toOffset: this.endOffset });
+      const marker = { producerId, producerEpoch, coordinatorEpoch: 0, committed: false };
+      await this.appendBatch(encodeTransactionMarker(marker, 0));
+    }
+  }
+
   /** The broker did not know yet that another one leads, which has saved the same records if they are valid. */
-  #isObsolete({ epoch, isSegment }: SavedRecords): boolean {
+  #isObsolete({ epoch, isSegment }: WaitingRecords): boolean {
     return epoch < this.#epoch && !isSegment;
   }
 
-  #nextWaiting(): SavedRecords | undefined {
+  #nextWaiting(): WaitingRecords | undefined {
     const at = this.#waiting.findIndex(({ fromOffset }) => fromOffset <= this.endOffset);
     return at < 0 ? undefined : this.#waiting.splice(at, 1)[0];
   }
 
-  async #append(records: SavedRecords): Promise<void> {
-    const { key, bytes, fromOffset, toOffset, epoch } = records;
+  async #append(records: WaitingRecords, loaded?: Uint8Array): Promise<void> {
+    const { fromOffset, toOffset, epoch } = records;
     if (this.#isObsolete(records) || (toOffset <= this.endOffset && epoch <= this.#epoch)) return;
+    const bytes = loaded ?? (await records.reload());
     // An earlier leader may have saved records that were lost in an unclean election.
     if (epoch > this.#epoch && fromOffset < this.endOffset) {
       await this.#truncate(bytes.length === 0 ? fromOffset : Math.min(fromOffset, batchBaseOffset(bytes)));
     }
     for (let at = 0; at < bytes.length; at = nextBatch(bytes, at)) {
-      const batch = bytes.subarray(at, nextBatch(bytes, at));
-      if (computeBatchCrc(batch) !== batchCrc(batch)) {
-        const offset = batchBaseOffset(batch);
-        throw new BackupError('BACKUP_DAMAGED', `the object ${key} is damaged: wrong checksum at offset ${offset}`);
-      }
-      await this.#appendBatch(batch);
+      await this.#appendBatch(bytes.subarray(at, nextBatch(bytes, at)));
     }
     // Compaction leaves offsets without records.
     if (toOffset > this.endOffset) await this.#fill(toOffset, epoch);

@@ -29,6 +29,8 @@ export interface RestoredBounds {
   readonly epochOf: (topicId: string, partition: number) => number;
   /** A higher one than any producer has. */
   readonly nextProducerId: number;
+  /** Cluster-wide settings to add. */
+  readonly clusterConfigs: Readonly<Record<string, string>>;
 }
 
 /**
@@ -38,7 +40,7 @@ export interface RestoredBounds {
 export function restoredMetadata(
   saved: MetadataState,
   { brokerId, incarnation }: RestoredBroker,
-  { epochOf, nextProducerId }: RestoredBounds,
+  { epochOf, nextProducerId, clusterConfigs }: RestoredBounds,
 ): MetadataState {
   const broker: Broker = {
     ...{ brokerId, incarnation },
@@ -65,8 +67,15 @@ export function restoredMetadata(
   return stateFromContent({
     ...contentOf(saved),
     brokers: [broker],
+    clusterConfigs: new Map(
+      [...new Map([...saved.clusterConfigs, ...Object.entries(clusterConfigs)])].sort(([one], [other]) =>
+        one < other ? -1 : 1,
+      ),
+    ),
     topics: Array.from(saved.topics.values(), (topic) => ({
       ...topic,
+      // It describes the open transactions of a mirrored log at one instant, which is not that of the restored log.
+      configs: new Map([...topic.configs].filter(([key]) => key !== 'streambus.mirror.transactions')),
       partitions: topic.partitions.map((partition, index) => restorePartition(topic.topicId, partition, index)),
     })),
     nextProducerId: Math.max(saved.nextProducerId, nextProducerId),

@@ -21,6 +21,7 @@ import { partitionKey } from '../format/positions.ts';
 import { coordinatorBatches } from './coordinator-batches.ts';
 import type { RestoreDependencies, RestoredPartition } from './restore-records.ts';
 import { type Decision, settleTransactions } from './settle-transactions.ts';
+import type { FoundMarker } from './transaction-tail.ts';
 
 const lastEpoch = 2 ** 15 - 2;
 /** A delivery may reach its partition this much later than it was stored. */
@@ -28,39 +29,46 @@ const slowDeliveryMs = 30_000;
 
 /**
  * Brings the partitions of a restored cluster to one position in time: transactions are whole or absent, none is open, and groups do not skip records.
+ * A partition whose mirror continues stays an exact prefix of its source, with its open transactions.
  *
  * @param completeMs - `commonTime`
- * @returns for each partition the offsets of markers that say "committed" and have to say "aborted"
+ * @returns for each partition the markers that say "committed" and have to say "aborted"
  */
 export async function settleCluster(
   restored: Iterable<RestoredPartition>,
-  { topics, topicNamesById }: Pick<MetadataState, 'topicNamesById' | 'topics'>,
+  { topicNamesById, resourceConfigs }: MetadataState,
   completeMs: number,
   { compression, findLostDeliveries }: Pick<RestoreDependencies, 'compression' | 'findLostDeliveries'>,
-): Promise<ReadonlyMap<RestoredPartition, readonly number[]>> {
+): Promise<ReadonlyMap<RestoredPartition, readonly FoundMarker[]>> {
   const partitions = [...restored];
   const decisions = await settleCoordinators(partitions, completeMs, compression);
+  const mirrorOf = ({ configs }: RestoredPartition): string => configs.get('mirror.name') ?? '';
   const settled = settleTransactions(
-    partitions.map((partition) => ({ ...partition, tail: partition.log.transactions, own: partition })),
+    partitions.map((partition) => ({
+      ...partition,
+      tail: partition.log.transactions,
+      isMirrored: mirrorOf(partition) !== '',
+      own: partition,
+    })),
     decisions,
     completeMs,
   );
-  const aborted = new Map<RestoredPartition, readonly number[]>();
+  const aborted = new Map<RestoredPartition, readonly FoundMarker[]>();
   for (const settlement of settled) {
     const { own } = settlement.partition;
     if (settlement.aborted.length > 0) aborted.set(own, settlement.aborted);
+    if (resourceConfigs.mirror.has(mirrorOf(own))) continue;
     for (const marker of settlement.markers) await own.log.appendBatch(encodeTransactionMarker(marker, completeMs));
   }
   const ends = new Map(partitions.map(({ topic, partition, log }) => [`${topic}/${partition}`, log.endOffset]));
-  // A partition without any saved record begins at 0.
-  const endOf = (topic: string, index: number): number | undefined =>
-    ends.get(`${topic}/${index}`) ?? (topics.get(topic)?.partitions[index] === undefined ? undefined : 0);
+  const endOf = (topic: string, index: number): number | undefined => ends.get(`${topic}/${index}`);
   const endById = (topicId: string, index: number): number | undefined =>
     endOf(topicNamesById.get(topicId) ?? '', index);
   for (const partition of partitions) {
     const { topic, log } = partition;
     if ((topic !== offsetsTopicName && topic !== shareStateTopicName) || log.isEmpty) continue;
-    const batches = coordinatorBatches(await log.open(), compression, new Set(aborted.get(partition)));
+    const abortedOffsets = new Set(aborted.get(partition)?.map(({ markerOffset }) => markerOffset));
+    const batches = coordinatorBatches(await log.open(), compression, abortedOffsets);
     const records = topic === offsetsTopicName ? committedBeyond(batches, endOf) : sharedBeyond(batches, endById);
     await appendRecords(partition, await records, completeMs);
   }

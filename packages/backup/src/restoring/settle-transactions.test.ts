@@ -33,7 +33,10 @@ const settle = (tails: readonly TransactionTail[], decision: Decision | undefine
     tails.map((own, partition) => ({ topic: 't', partition, tail: own })),
     new Map(decision && [[7, decision]]),
     completeMs,
-  ).map(({ aborted, markers }) => [aborted, markers.map(({ committed, producerEpoch }) => [committed, producerEpoch])]);
+  ).map(({ aborted, markers }) => [
+    aborted.map(({ markerOffset }) => markerOffset),
+    markers.map(({ committed, producerEpoch }) => [committed, producerEpoch]),
+  ]);
 
 describe('a transaction that was decided before all partitions were saved', () => {
   it('is committed also where its marker is missing or late', () => {

@@ -7,6 +7,8 @@ export interface SettledPartition {
   readonly topic: string;
   readonly partition: number;
   readonly tail: TransactionTail;
+  /** Its transactions are decided by the source cluster of a mirror, so its markers count whatever their time. */
+  readonly isMirrored?: boolean;
 }
 
 /** The last decision about a transactional id that counts. */
@@ -18,8 +20,8 @@ export interface Decision {
 /** What has to change in a partition. */
 export interface Settlement<Partition> {
   readonly partition: Partition;
-  /** Offsets of markers that say "committed" and have to say "aborted". */
-  readonly aborted: readonly number[];
+  /** Markers that say "committed" and have to say "aborted". */
+  readonly aborted: readonly FoundMarker[];
   /** Ends of open transactions, to append. */
   readonly markers: readonly TransactionMarker[];
 }
@@ -38,18 +40,21 @@ export function settleTransactions<Partition extends SettledPartition>(
   completeMs: number,
 ): readonly Settlement<Partition>[] {
   return Array.from(partitions, (partition) => {
-    const { markers, open } = partition.tail;
+    const { markers, open, doubtful } = partition.tail;
+    const { isMirrored = false } = partition;
     const last = new Map<number, FoundMarker>();
-    const aborted: number[] = [];
+    const aborted: FoundMarker[] = [];
     for (const marker of markers) {
       const decision = decisions.get(marker.producerId);
-      const isKept = belongsTo(decision, marker, last.get(marker.producerId), completeMs);
+      const isKept = isMirrored || belongsTo(decision, marker, last.get(marker.producerId), completeMs);
       if (isKept) last.set(marker.producerId, marker);
-      else if (marker.committed) aborted.push(marker.offset);
+      if ((!isKept || marker.isDoubtful) && marker.committed && marker.firstOffset !== undefined) aborted.push(marker);
     }
     const ends = Array.from(open, ([producerId, { producerEpoch }]): TransactionMarker => {
       const decision = decisions.get(producerId);
       const isDecided =
+        !isMirrored &&
+        !doubtful.has(producerId) &&
         decision?.committed === true &&
         decision.transaction.partitions.get(partition.topic)?.has(partition.partition) === true &&
         !isOf(decision, last.get(producerId));

@@ -1,37 +1,26 @@
 import {
-  batchBaseOffset,
   batchBaseSequence,
-  batchIsControl,
-  batchIsTransactional,
   batchMaxTimestamp,
-  batchProducerEpoch,
   batchProducerId,
-  decodeTransactionMarker,
+  type EndedTransaction,
+  type OpenTransaction,
+  TransactionTracker,
 } from '@streambus/kafka';
 
 /** The end of a transaction in one partition. */
-export interface FoundMarker {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly committed: boolean;
-  readonly offset: number;
+export interface FoundMarker extends EndedTransaction {
   readonly timestampMs: number;
-  /** Where the transaction began. */
-  readonly firstOffset: number;
-}
-
-/** A transaction without an end. */
-export interface OpenTransaction {
-  readonly producerEpoch: number;
-  readonly firstOffset: number;
+  /** An earlier marker of the transaction may be lost, so this one may belong to the next transaction. */
+  readonly isDoubtful: boolean;
 }
 
 /** What producers have written to the end of a log: transactions, and the sequence numbers of their batches. */
 export class TransactionTail {
   readonly #sinceMs: number;
-  /** By producer id. */
-  readonly open: Map<number, OpenTransaction> = new Map();
-  /** Those with a timestamp from `sinceMs` on. */
+  #tracker = new TransactionTracker();
+  /** Producers whose open transaction may have lost its marker. */
+  readonly doubtful: Set<number> = new Set();
+  /** Those with a timestamp from `sinceMs` on, and doubtful ones. */
   markers: FoundMarker[] = [];
   /** The last sequence number of each producer that has written since `sinceMs`. */
   readonly sequences: Map<number, number> = new Map();
@@ -40,37 +29,30 @@ export class TransactionTail {
     this.#sinceMs = sinceMs;
   }
 
+  /** By producer id. */
+  get open(): ReadonlyMap<number, OpenTransaction> {
+    return this.#tracker.open;
+  }
+
   add(batch: Uint8Array): void {
-    const sequence = batchBaseSequence(batch);
-    if (sequence >= 0 && batchMaxTimestamp(batch) >= this.#sinceMs)
-      this.sequences.set(batchProducerId(batch), sequence);
-    if (!batchIsTransactional(batch)) return;
-    const [producerId, producerEpoch, offset] = [
-      batchProducerId(batch),
-      batchProducerEpoch(batch),
-      batchBaseOffset(batch),
-    ];
-    // Records that are due later are in control batches too.
-    const marker = batchIsControl(batch) ? decodeTransactionMarker(batch) : undefined;
-    if (marker === undefined) {
-      if (!this.open.has(producerId)) this.open.set(producerId, { producerEpoch, firstOffset: offset });
-      return;
-    }
+    const ended = this.#tracker.add(batch);
     const timestampMs = batchMaxTimestamp(batch);
-    const firstOffset = this.open.get(producerId)?.firstOffset ?? offset;
-    this.open.delete(producerId);
-    if (timestampMs < this.#sinceMs) return;
-    this.markers.push({ ...marker, offset, timestampMs, firstOffset });
+    const isDoubtful = ended !== undefined && this.doubtful.delete(ended.producerId);
+    if (timestampMs < this.#sinceMs && !isDoubtful) return;
+    const sequence = batchBaseSequence(batch);
+    if (sequence >= 0) this.sequences.set(batchProducerId(batch), sequence);
+    if (ended !== undefined) this.markers.push({ ...ended, timestampMs, isDoubtful });
   }
 
   /** Records from an offset on were removed. */
   truncate(endOffset: number): void {
-    for (const [producerId, { firstOffset }] of this.open) if (firstOffset >= endOffset) this.open.delete(producerId);
-    for (const { offset, firstOffset, producerId, producerEpoch } of this.markers) {
-      if (offset >= endOffset && firstOffset < endOffset) this.open.set(producerId, { producerEpoch, firstOffset });
-    }
-    // Nobody knows which are left.
+    const reopened = this.markers.flatMap(({ producerId, producerEpoch, firstOffset, markerOffset }) =>
+      firstOffset === undefined || markerOffset < endOffset ? [] : { producerId, producerEpoch, firstOffset },
+    );
+    const open = [...this.open.values(), ...reopened].filter(({ firstOffset }) => firstOffset < endOffset);
+    this.#tracker = new TransactionTracker(open);
+    // Which sequence numbers remain is unknown.
     this.sequences.clear();
-    this.markers = this.markers.filter(({ offset }) => offset < endOffset);
+    this.markers = this.markers.filter(({ markerOffset }) => markerOffset < endOffset);
   }
 }

@@ -1,0 +1,78 @@
+/** Offsets whose records the backup should have and lacks. */
+export interface MissingRecords {
+  readonly topic: string;
+  readonly partition: number;
+  readonly fromOffset: number;
+  /** Exclusive. */
+  readonly toOffset: number;
+}
+
+/** A partition of the metadata that was never saved completely, or long before the others. */
+export interface UnsavedPartition {
+  readonly topic: string;
+  readonly partition: number;
+  /** Records that were acknowledged after this wall time may be missing; 0 if any may be. */
+  readonly completeMs: number;
+}
+
+/** The part in one partition of a transaction that was committed, or may have been, and that a restore aborted. */
+export interface AbortedTransaction extends MissingRecords {
+  readonly producerId: number;
+  /** `late`: it was committed after the time until which all partitions are saved. `damaged`: its marker may be among missing offsets. */
+  readonly reason: 'late' | 'damaged';
+}
+
+/** What a state of a backup lacks. */
+export interface Losses {
+  readonly missing: readonly MissingRecords[];
+  readonly unsaved: readonly UnsavedPartition[];
+}
+
+const maxNames = 20;
+
+/** One sentence for each loss. */
+export function describeLosses({ missing, unsaved }: Losses): readonly string[] {
+  const ranges = missing.map((gap) => `${nameOf(gap)} lacks the offsets ${gap.fromOffset} to ${gap.toOffset - 1}`);
+  const partitions = Array.from(
+    Map.groupBy(unsaved, ({ completeMs }) => completeMs),
+    ([completeMs, group]) => {
+      const when =
+        completeMs === 0 ? 'never saved completely, so any' : `last saved at ${isoTime(completeMs)}, so later`;
+      return `${when} records may be missing: ${describePartitions(group)}`;
+    },
+  );
+  return [...ranges, ...partitions];
+}
+
+/** One sentence for each partition and reason. */
+export function describeAborted(aborted: readonly AbortedTransaction[], transactionsMs: number): readonly string[] {
+  const groups = Map.groupBy(aborted, (one) => `${nameOf(one)} ${one.reason}`);
+  return Array.from(groups.values()).flatMap((group) => {
+    const [first] = group;
+    if (first === undefined) return [];
+    const from = group.reduce((least, one) => Math.min(least, one.fromOffset), first.fromOffset);
+    const to = group.reduce((most, one) => Math.max(most, one.toOffset), first.toOffset);
+    const count = group.length === 1 ? '1 transaction' : `${group.length} transactions`;
+    const why =
+      first.reason === 'late'
+        ? `committed after ${isoTime(transactionsMs)}, until when all partitions are saved`
+        : 'whose outcome may be among the missing offsets';
+    return `${nameOf(first)}: aborted ${count} in the offsets ${from} to ${to - 1}, ${why}`;
+  });
+}
+
+export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
+
+/** The first names, and how many others there are. */
+export function nameSome(names: readonly string[]): string {
+  const others = names.length - maxNames;
+  return `${names.slice(0, maxNames).join(', ')}${others > 0 ? ` and ${others} more` : ''}`;
+}
+
+/** Every topic is named, so that the many partitions of one do not hide the others. */
+function describePartitions(partitions: readonly UnsavedPartition[]): string {
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
+  return Array.from(byTopic.values(), (own) => nameSome(own.map(nameOf))).join('; ');
+}
+
+const nameOf = ({ topic, partition }: Pick<MissingRecords, 'partition' | 'topic'>): string => `${topic}-${partition}`;

@@ -1,0 +1,83 @@
+import { type ConfigValues, type EffectiveConfig, effectiveTopicConfigs } from '@streambus/metadata';
+import type { BackupContents } from './backup-contents.ts';
+
+/** What a restore does about the settings with which the saved brokers were started. They are not part of the metadata. */
+export interface RestoredSettings {
+  /** Whether the backup has them. If not, records do not expire by default in the restored cluster. */
+  readonly areKnown: boolean;
+  /** Those that decide which records are deleted. They become cluster-wide settings, so that they apply however a broker is started. */
+  readonly clusterWide: Readonly<Record<string, string>>;
+  /** The others, for the configuration of the new brokers. */
+  readonly startup: Readonly<Record<string, string>>;
+}
+
+/** A negative limit is none. */
+const size = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
+
+/** Topic settings that delete records: the broker setting with their default, and a rank that is higher for values that keep more. */
+const deletionSettings = [
+  { name: 'retention.ms', brokerName: 'log.retention.ms', rank: size },
+  { name: 'retention.bytes', brokerName: 'log.retention.bytes', rank: size },
+  {
+    name: 'cleanup.policy',
+    brokerName: 'log.cleanup.policy',
+    rank: (value: string) => -value.split(',').length - Number(value.includes('delete')) / 2,
+  },
+  { name: 'delete.retention.ms', brokerName: 'log.cleaner.delete.retention.ms', rank: size },
+  { name: 'min.compaction.lag.ms', brokerName: 'log.cleaner.min.compaction.lag.ms', rank: size },
+] as const;
+
+/** If the saved brokers disagree, the value that keeps the most records wins. */
+export function restoredSettings(contents: BackupContents): RestoredSettings {
+  const known = currentBrokers(contents).filter(({ settings }) => settings !== undefined);
+  const areKnown = known.length > 0 || contents.metadata.topics.size === 0;
+  const defaults = defaultsOfBrokers(contents, new Map());
+  const clusterWide: Record<string, string> = {};
+  for (const { name, brokerName, rank } of deletionSettings) {
+    const values = defaults.filter((config) => config.name === name);
+    const [widest] = values.toSorted(
+      (one, other) => Number(rank(one.value) < rank(other.value)) - Number(rank(one.value) > rank(other.value)),
+    );
+    if (widest === undefined || values.every(({ source }) => source === 'dynamicCluster')) continue;
+    if (!areKnown && name === 'retention.ms' && widest.source === 'default') clusterWide[brokerName] = '-1';
+    else if (values.some(({ source }) => source !== 'default')) clusterWide[brokerName] = widest.value;
+  }
+  const isDeletion = (key: string): boolean =>
+    key.startsWith('log.retention.') || deletionSettings.some(({ brokerName }) => brokerName === key);
+  const others = known.flatMap(({ settings = {} }) => Object.entries(settings)).filter(([key]) => !isDeletion(key));
+  return { areKnown, clusterWide, startup: Object.fromEntries(others) };
+}
+
+/** Whether a topic is compacted, or may be by a default that the backup does not have. */
+export function mayBeCompacted(contents: BackupContents, topicConfigs: ConfigValues): boolean {
+  const areKnown = contents.brokers.some(({ settings }) => settings !== undefined);
+  return defaultsOfBrokers(contents, topicConfigs).some(
+    ({ name, value, source }) =>
+      name === 'cleanup.policy' && (value.includes('compact') || (source === 'default' && !areKnown)),
+  );
+}
+
+/** Whether a topic is known to have offsets without records: it is compacted, or a mirror wrote it. */
+export function mayHaveGaps(contents: BackupContents, topicId: string): boolean {
+  const { topics, topicNamesById } = contents.metadata;
+  const configs = topics.get(topicNamesById.get(topicId) ?? '')?.configs ?? new Map<string, string>();
+  if (configs.has('mirror.name') || configs.has('streambus.mirror.copied')) return true;
+  return defaultsOfBrokers(contents, configs).some(
+    ({ name, value }) => name === 'cleanup.policy' && value.includes('compact'),
+  );
+}
+
+/** Brokers that were removed from the cluster leave their last object behind. */
+function currentBrokers({ brokers, metadata }: BackupContents): BackupContents['brokers'] {
+  return brokers.filter(({ brokerId }) => metadata.brokers.has(brokerId));
+}
+
+/** The settings of a topic on each broker whose configuration is known, or on all brokers if none is. */
+function defaultsOfBrokers(contents: BackupContents, topicConfigs: ConfigValues): readonly EffectiveConfig[] {
+  const { metadata } = contents;
+  const known = currentBrokers(contents).flatMap(({ brokerId, settings }) =>
+    settings === undefined ? [] : { brokerId, staticConfigs: new Map(Object.entries(settings)) },
+  );
+  const layers = known.length > 0 ? known : Array.from(metadata.brokers.keys(), (brokerId) => ({ brokerId }));
+  return layers.flatMap((layer) => effectiveTopicConfigs(metadata, topicConfigs, layer));
+}

@@ -1,0 +1,392 @@
+import { contentOf, emptySortedMap, metadataVersion } from '@streambus/metadata';
+import { type ListOptions, type ListPage, ObjectStoreError } from '@streambus/object-store';
+import { describe, expect, it, vi } from 'vitest';
+import { metadataOf, topicId } from './simulated-metadata.ts';
+import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
+
+const [topic] = metadataOf().topics.values();
+const [broker] = metadataOf().brokers.values();
+if (topic === undefined || broker === undefined) throw new Error('the metadata has no topic or broker');
+const otherId = '00000000-0000-4000-8000-000000000002';
+const minute = 60_000;
+
+const withConfigs = (configs: Record<string, string>) => ({
+  topics: [{ ...topic, configs: new Map(Object.entries(configs)) }],
+});
+
+/** Partition 0 is in a segment, partition 1 in a recent object, and partition 2 is empty. */
+async function backupWith(batches: readonly Uint8Array[], configs: Record<string, string> = {}) {
+  const backup = new WrittenBackup();
+  await backup.metadata(0, 5, withConfigs(configs));
+  const segment = await backup.segment(0, batches);
+  const endOffset = Number(/-0*(\d+)-0-/.exec(segment.slice(segment.lastIndexOf('/')))?.[1]);
+  const recent = await backup.recent(minute, {
+    0: { endOffset, segmentsEndOffset: endOffset },
+    1: { batches: batchesOf('xy', 'z') },
+    2: {},
+  });
+  return { backup, segment, recent, endOffset };
+}
+
+const sizeOf = (batches: readonly Uint8Array[]): number => Buffer.concat(batches).length;
+const committedOf = ({ logs }: Awaited<ReturnType<WrittenBackup['restore']>>) => logs.map(({ committed }) => committed);
+
+describe('every partition of the metadata', () => {
+  it('is restored without a problem if all were saved', async () => {
+    const { backup } = await backupWith(batchesOf('ab', 'c'));
+    expect(await backup.verify()).toMatchObject({ problems: [], completeMs: startMs + minute });
+    const report = await backup.restore();
+    expect(report.problems).toEqual([]);
+    expect(committedOf(report)).toEqual(['abc', 'xyz', '']);
+  });
+
+  it('is named if it was never saved, and keeps the segments that it has', async () => {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    await backup.recent(1000, { 0: { batches: batchesOf('a') } });
+    await backup.segment(2, batchesOf('bc'));
+    const problems = ['never saved completely, so any records may be missing: t-1, t-2'];
+    expect(await backup.verify()).toMatchObject({ problems, completeMs: 0 });
+    const report = await backup.restore();
+    expect(report.problems).toEqual(problems);
+    expect(committedOf(report)).toEqual(['a', '', 'bc']);
+  });
+
+  it.each([
+    { heartbeatMs: minute, laterMs: 2 * minute, isStale: false },
+    { heartbeatMs: minute, laterMs: 3 * minute, isStale: true },
+    { laterMs: 9 * minute, isStale: false },
+    { laterMs: 11 * minute, isStale: true },
+  ])('is named if its broker stopped saving: %o', async ({ laterMs, isStale, ...index }) => {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    await backup.recent(0, { 1: {} }, { brokerId: 2, ...index });
+    await backup.recent(laterMs, { 0: {}, 2: {} }, index);
+    for (const { unsaved, problems } of [await backup.verify(), await backup.restore()]) {
+      expect(unsaved).toEqual(isStale ? [{ topic: 't', partition: 1, completeMs: startMs }] : []);
+      expect(problems).toHaveLength(Number(isStale));
+    }
+  });
+
+  it('begins at the start offset in the metadata, if that is later than the saved one', async () => {
+    const { backup } = await backupWith(batchesOf('ab', 'c'));
+    const partitions = topic.partitions.map((partition, index) =>
+      index === 0 ? { ...partition, startOffset: 2 } : partition,
+    );
+    const supportedFeatures = [{ name: 'streambus.metadata', minLevel: 0, maxLevel: 12 }];
+    const featureLevels = new Map([['streambus.metadata', 12]]);
+    await backup.metadata(minute, 6, {
+      topics: [{ ...topic, partitions }],
+      featureLevels,
+      brokers: [{ ...broker, supportedFeatures }],
+    });
+    expect(committedOf(await backup.restore())[0]).toBe('..c');
+  });
+
+  it('is not all: saved partitions that the metadata lacks are named, unless their topic was deleted', async () => {
+    const { backup } = await backupWith(batchesOf('a'));
+    await backup.metadata(1000, 6, { topics: [] });
+    expect((await backup.verify()).problems).toEqual([
+      expect.stringContaining(`partition 1 of the topic with id ${topicId}`),
+    ]);
+    await backup.metadata(2 * minute, 7, { topics: [] });
+    expect((await backup.verify()).problems).toEqual([]);
+  });
+});
+
+describe('a damaged segment', () => {
+  const batches = batchesOf('abcd', 'ef', 'ghi');
+
+  it('never gives a record another offset or hides a loss, wherever it has a wrong bit', async () => {
+    const { backup, segment } = await backupWith(batches);
+    for (let position = 0; position < sizeOf(batches); position += position < sizeOf(batches.slice(0, 1)) ? 2 : 5) {
+      await backup.flip(segment, position, position % 8);
+      const [verification, report] = [await backup.verify(), await backup.restore()];
+      const expected = Array.from('abcdefghi', (value, offset) =>
+        report.missing.some(({ fromOffset, toOffset }) => offset >= fromOffset && offset < toOffset) ? '.' : value,
+      );
+      expect(committedOf(report), `byte ${position}`).toEqual([expected.join(''), 'xyz', '']);
+      expect(verification.damaged, `byte ${position}`).toMatchObject([{ key: segment }]);
+      expect(verification.missing, `byte ${position}`).toEqual(report.missing);
+      expect(report.problems, `byte ${position}`).toHaveLength(report.missing.length);
+      await backup.flip(segment, position, position % 8);
+    }
+  });
+
+  it.each([0, 1, 2])('loses nothing by a wrong base offset in batch %i', async (index) => {
+    const { backup, segment } = await backupWith(batches);
+    for (let bit = 0; bit < 8; bit++) {
+      await backup.flip(segment, sizeOf(batches.slice(0, index)) + 7, bit);
+      expect((await backup.verify()).problems).toEqual([expect.stringContaining('wrong base offset')]);
+      expect(committedOf(await backup.restore())[0]).toBe('abcdefghi');
+      await backup.flip(segment, sizeOf(batches.slice(0, index)) + 7, bit);
+    }
+  });
+
+  it('loses only the batch with a wrong checksum', async () => {
+    const { backup, segment } = await backupWith(batches);
+    await backup.flip(segment, sizeOf(batches.slice(0, 2)) - 2);
+    const report = await backup.restore();
+    expect(committedOf(report)).toEqual(['abcd..ghi', 'xyz', '']);
+    expect(report.problems).toEqual(['t-0 lacks the offsets 4 to 5']);
+  });
+
+  it.each([0, 2])('is reported if it was truncated after %i batches', async (count) => {
+    const { backup, segment } = await backupWith(batches);
+    await backup.store.put(segment, Buffer.concat(batches.slice(0, count)));
+    for (const { missing } of [await backup.verify(), await backup.restore()]) {
+      expect(missing).toMatchObject([{ fromOffset: count * 3, toOffset: 9 }]);
+    }
+  });
+
+  it('is not one that omits the empty batches of compaction', async () => {
+    const all = batchesOf('ab', 'cd', 'ef', 'gh', 'ij');
+    const { backup, segment } = await backupWith(all, { 'cleanup.policy': 'compact' });
+    await backup.store.put(segment, Buffer.concat(all.filter((_, index) => index % 2 === 1)));
+    expect((await backup.verify()).problems).toEqual([]);
+    expect(await backup.restore()).toMatchObject({ problems: [], logs: [{ committed: '..cd..gh..' }, {}, {}] });
+  });
+
+  it.each([
+    ['delete', 'abcdefghi'],
+    ['compact', 'abcd..ghi'],
+  ])('is completed from older recent objects, unless they may have deleted keys: %s', async (policy, expected) => {
+    const { backup, segment } = await backupWith(batches, { 'cleanup.policy': policy });
+    await backup.recent(-minute, { 0: { batches } });
+    await backup.flip(segment, sizeOf(batches.slice(0, 2)) - 2);
+    expect(committedOf(await backup.restore())[0]).toBe(expected);
+  });
+
+  it('that is gone is reported by verification although older recent objects have its records', async () => {
+    const { backup, segment } = await backupWith(batches);
+    await backup.recent(-minute, { 0: { batches } });
+    await backup.store.remove([segment]);
+    expect((await backup.verify()).problems).toEqual(['t-0 lacks the offsets 0 to 8']);
+  });
+
+  it.each([
+    { entries: ['1:a', 'abort 1 0', '1:b', 'commit 1 0'], lost: 1, expected: '..b.', aborted: 1 },
+    {
+      entries: ['1:a', '2:b', 'abort 2 0', 'commit 1 0', '2:c', 'commit 2 0'],
+      lost: 2,
+      expected: '......',
+      aborted: 2,
+    },
+    { entries: ['1:a', 'b', '1:c', 'commit 1 0'], lost: 1, expected: 'a.c.', aborted: 0 },
+  ])('never exposes aborted records: $entries without batch $lost', async ({ entries, lost, expected, aborted }) => {
+    const log = batchesOf(...entries);
+    const { backup, segment } = await backupWith(log);
+    await backup.flip(segment, sizeOf(log.slice(0, lost + 1)) - 2);
+    const report = await backup.restore();
+    expect(report.logs[0]).toEqual({ committed: expected, openTransactions: 0 });
+    expect(report.abortedTransactions.map(({ reason }) => reason)).toEqual(Array(aborted).fill('damaged'));
+  });
+
+  it('is not assumed when the store fails', async () => {
+    const { backup, segment } = await backupWith(batches);
+    const get = backup.store.get.bind(backup.store);
+    const busy = new ObjectStoreError('STORE_BUSY', 'slow down');
+    vi.spyOn(backup.store, 'get').mockImplementation((key, range) =>
+      key === segment ? Promise.reject(busy) : get(key, range),
+    );
+    await expect(backup.restore()).rejects.toBe(busy);
+    await expect(backup.verify()).rejects.toBe(busy);
+  });
+});
+
+describe('a damaged recent object', () => {
+  async function threeObjects() {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    const keys: string[] = [];
+    const [own, other] = [batchesOf('a', 'b', 'c'), batchesOf('x', 'y', 'z')];
+    for (const at of [0, 1, 2]) {
+      keys.push(
+        await backup.recent(at, {
+          0: { batches: own.slice(at, at + 1) },
+          1: { batches: other.slice(at, at + 1) },
+          2: {},
+        }),
+      );
+    }
+    return { backup, keys };
+  }
+
+  it.each([
+    { what: 'a batch', object: 1, position: 65, expected: ['a.c', 'xyz', ''], problem: 't-0 lacks the offsets 1 to 1' },
+    {
+      what: 'its index',
+      object: 1,
+      position: -20,
+      expected: ['a.c', 'x.z', ''],
+      problem: 't-1 lacks the offsets 1 to 1',
+    },
+    {
+      what: 'the newest index',
+      object: 2,
+      position: -20,
+      expected: ['ab', 'xy', ''],
+      problem: 'newest object of broker 1',
+    },
+    {
+      what: 'its format number',
+      object: 2,
+      position: -6,
+      expected: ['ab', 'xy', ''],
+      problem: 'newest object of broker 1',
+    },
+  ])('costs only its own records: $what', async ({ object, position, expected, problem }) => {
+    const { backup, keys } = await threeObjects();
+    await backup.flip(keys[object] ?? '', position);
+    const report = await backup.restore();
+    expect(committedOf(report)).toEqual(expected);
+    for (const { problems, damaged } of [report, await backup.verify()]) {
+      expect(problems).toContainEqual(expect.stringContaining(problem));
+      expect(damaged).toMatchObject([{ key: keys[object] }]);
+    }
+  });
+
+  it('is not assumed if several have a newer format', async () => {
+    const { backup, keys } = await threeObjects();
+    for (const key of keys) await backup.flip(key, -6);
+    await expect(backup.restore()).rejects.toMatchObject({ code: 'BACKUP_UNREADABLE' });
+  });
+});
+
+describe('the metadata', () => {
+  it('is taken from the object before a damaged one', async () => {
+    const { backup } = await backupWith(batchesOf('ab'));
+    await backup.flip(await backup.metadata(1000, 6), 30);
+    const report = await backup.restore();
+    expect(committedOf(report)).toEqual(['ab', 'xyz', '']);
+    expect(report.problems).toEqual([expect.stringContaining('the newest metadata is damaged')]);
+  });
+
+  it('of an earlier state is verified too, and does not affect the newest state', async () => {
+    const { backup } = await backupWith(batchesOf('ab'));
+    const key = await backup.metadata(-1000, 4);
+    await backup.flip(key, 30);
+    expect((await backup.verify()).problems).toEqual([expect.stringContaining(key)]);
+    expect((await backup.restore()).problems).toEqual([]);
+    await expect(backup.restore({ untilMs: startMs - 1 })).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
+  });
+
+  it('of a new cluster with the same id does not hide its predecessor', async () => {
+    const { backup } = await backupWith(batchesOf('ab'));
+    const successor = { topics: [], brokers: [{ ...broker, incarnation: 'two' }] };
+    await backup.metadata(2 * minute, 2, successor);
+    await backup.metadata(3 * minute, 9, successor);
+    const untilMs = startMs + 2 * minute - 1;
+    for (const { problems } of [await backup.verify(), await backup.restore()]) {
+      expect(problems).toEqual([
+        expect.stringContaining(`topics t. Restore that one with --until ${new Date(untilMs).toISOString()}`),
+      ]);
+    }
+    expect(committedOf(await backup.restore({ untilMs }))).toEqual(['ab', 'xyz', '']);
+  });
+
+  it('of a deposed controller does not replace a later version', async () => {
+    const { backup } = await backupWith(batchesOf('ab'));
+    await backup.metadata(2 * minute, 4, { topics: [{ ...topic, name: 'deleted', topicId: otherId }] });
+    expect(await backup.restore()).toMatchObject({ problems: [], replicas: { t: 1 } });
+  });
+
+  it('is found after empty pages of a listing', async () => {
+    const { backup } = await backupWith(batchesOf('ab'));
+    const list = backup.store.list.bind(backup.store);
+    vi.spyOn(backup.store, 'list').mockImplementation(async function* (options?: ListOptions) {
+      yield { objects: [], folders: [] } satisfies ListPage;
+      yield* list(options);
+    });
+    expect((await backup.verify()).problems).toEqual([]);
+  });
+});
+
+describe('transactions', () => {
+  const entries = ['1:a', 'commit 1 1000', '1:b', 'commit 1 9000', 'commit 1 9001', '1:c'];
+
+  async function savedAt(otherBrokerMs: number | undefined, changes = {}) {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5, changes);
+    await backup.recent(9500, {
+      0: { batches: batchesOf(...entries) },
+      1: {},
+      ...(otherBrokerMs === undefined && { 2: {} }),
+    });
+    if (otherBrokerMs !== undefined) await backup.recent(otherBrokerMs, { 2: {} }, { brokerId: 2 });
+    return backup;
+  }
+
+  it('that were committed after another broker last saved are aborted and named', async () => {
+    const report = await (await savedAt(5000)).restore();
+    expect(report.logs[0]).toEqual({ committed: 'a......', openTransactions: 0 });
+    expect(report.abortedTransactions).toEqual([
+      { topic: 't', partition: 0, producerId: 1, fromOffset: 2, toOffset: 3, reason: 'late' },
+    ]);
+    expect(report.problems).toEqual([expect.stringContaining('t-0: aborted 1 transaction in the offsets 2 to 2')]);
+  });
+
+  it('of a single broker need no margin for clocks', async () => {
+    const report = await (await savedAt(undefined)).restore();
+    expect(report).toMatchObject({ problems: [], logs: [{ committed: 'a.b....', openTransactions: 0 }, {}, {}] });
+  });
+
+  it('of a mirror stay as they are in the source cluster', async () => {
+    const supportedFeatures = [{ name: 'streambus.metadata', minLevel: 0, maxLevel: 12 }];
+    const backup = await savedAt(5000, {
+      ...withConfigs({ 'mirror.name': 'spare' }),
+      featureLevels: new Map([['streambus.metadata', 12]]),
+      brokers: [{ ...broker, supportedFeatures }],
+      resourceConfigs: {
+        ...contentOf(metadataOf()).resourceConfigs,
+        mirror: emptySortedMap<string, Map<string, string>>().set('spare', new Map([['topics', '*']])),
+      },
+    });
+    expect(await backup.restore()).toMatchObject({
+      problems: [],
+      logs: [{ committed: 'a.b...', openTransactions: 1 }, {}, {}],
+    });
+    expect((await backup.restore({ isAtRest: true })).logs[0]).toEqual({ committed: 'a.b....', openTransactions: 0 });
+  });
+});
+
+describe('the startup settings of the saved brokers', () => {
+  async function restoredWith(
+    settings: readonly (Record<string, string> | undefined)[],
+    cluster: Record<string, string> = {},
+  ) {
+    const backup = new WrittenBackup();
+    const brokers = settings.map((_, brokerId) => ({ ...broker, brokerId, epoch: metadataVersion(brokerId) }));
+    await backup.metadata(0, 5, { brokers, clusterConfigs: new Map(Object.entries(cluster)) });
+    for (const [brokerId, own] of settings.entries())
+      await backup.recent(0, {}, { brokerId, ...(own && { settings: own }) });
+    return (await backup.restore()).settings;
+  }
+
+  it('become cluster-wide if they delete records, with the value that keeps the most', async () => {
+    const one = { 'log.retention.ms': '1000', 'log.cleanup.policy': 'compact', 'message.max.bytes': '5000000' };
+    expect(await restoredWith([one, { 'log.retention.ms': '-1' }])).toEqual({
+      areKnown: true,
+      clusterWide: { 'log.retention.ms': '-1', 'log.cleanup.policy': 'compact' },
+      startup: { 'message.max.bytes': '5000000' },
+    });
+    expect((await restoredWith([{ 'log.retention.ms': '1000' }, {}])).clusterWide).toEqual({
+      'log.retention.ms': '604800000',
+    });
+  });
+
+  it('leave defaults and cluster-wide settings alone', async () => {
+    expect((await restoredWith([{}, {}])).clusterWide).toEqual({});
+    expect((await restoredWith([{ 'log.retention.ms': '-1' }, {}], { 'log.retention.ms': '5' })).clusterWide).toEqual(
+      {},
+    );
+  });
+
+  it('switch the default retention off if the backup lacks them', async () => {
+    expect(await restoredWith([undefined, undefined])).toEqual({
+      areKnown: false,
+      clusterWide: { 'log.retention.ms': '-1' },
+      startup: {},
+    });
+  });
+});
