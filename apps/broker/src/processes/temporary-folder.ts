@@ -1,3 +1,4 @@
+import { mkdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { randomUuid } from '@streambus/runtime';
 import { createNodeDisk, nodeRandom } from '@streambus/runtime/node';
@@ -12,12 +13,12 @@ export interface TemporaryFolder {
   remove(): Promise<void>;
 }
 
-/** Makes an empty folder of a new name among the system's temporary ones. */
+/** Creates an empty temporary directory that only this user can enter: it will hold records and password hashes. */
 export async function createTemporaryFolder(): Promise<TemporaryFolder> {
   const disk = createNodeDisk();
   const path = `${tmpdir()}/streambus-${randomUuid(nodeRandom)}`;
   const caretaker = startCaretaker(path);
-  await disk.makeDirectory(path);
+  await mkdir(path, { mode: 0o700, recursive: true });
   return {
     path,
     caretaker,

@@ -122,10 +122,12 @@ it('a cluster whose brokers were killed in turn and then all lost is restored fr
 
   const dataDir = `${folder.path}/restored`;
   const restored = await runProgram(process.execPath, [
-    ...[binary, 'restore', '--from', location, '--data-dir', dataDir, '--json'],
+    ...[binary, 'restore', '--from', location, '--data-dir', dataDir, '--json', '--accept-loss'],
   ]);
   expect(restored).toMatchObject({ code: 0 });
-  const { transactionsMs } = JSON.parse(restored.stdout.toString());
+  const { transactionsMs, missing: gaps, unsaved, damaged } = JSON.parse(restored.stdout.toString());
+  // Only the last transactions may be aborted.
+  expect([...gaps, ...unsaved, ...damaged]).toEqual([]);
   await using broker = await startBrokerProcess({ dataDir });
   const again = connect(broker.bootstrap);
   const orders = new Map((await valuesOf(again, 'orders')).map((one) => [`${one.partition}/${one.offset}`, one.value]));

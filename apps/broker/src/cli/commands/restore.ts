@@ -1,4 +1,4 @@
-import type { MissingRecords, RestoreReport } from '@streambus/backup';
+import type { RestoreReport } from '@streambus/backup';
 import {
   addConnectionOptions,
   type CliContext,
@@ -9,11 +9,12 @@ import {
   readConnection,
   readTime,
 } from '@streambus/cli';
-import { openObjectStore } from '@streambus/object-store';
-import { countedPartitions } from '@streambus/runtime';
+import { idFromOutside, nodeZero } from '@streambus/metadata';
+import { type ObjectStore, openObjectStore } from '@streambus/object-store';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { Command } from 'commander';
-import { copyFromBackup } from '../restoring/copy-from-backup.ts';
+import { type CopySelection, copyFromBackup } from '../restoring/copy-from-backup.ts';
+import { describeCopy, describeLosses, describeRestore } from '../restoring/describe-restore.ts';
 import { restoreFolder } from '../restoring/restore-folder.ts';
 
 const help = `
@@ -23,6 +24,10 @@ saved. Start it with "streambus start --data-dir DIR", then add further brokers.
 
 With --bootstrap it copies topics into a running cluster, with their settings
 and the positions of their groups. Records are numbered anew there.
+
+If the backup lacks something, the command names it and exits with 1, unless
+--accept-loss is given. A data directory is usable even then; topics are copied
+only with --accept-loss.
 
 The location is that of backup.location. Credentials come from the environment
 or ~/.aws/credentials.
@@ -41,6 +46,7 @@ interface RestoreOptions extends ResultOptions, ConnectionOptions {
   readonly cluster?: string;
   readonly topic?: string;
   readonly as?: string;
+  readonly acceptLoss?: boolean;
 }
 
 /** `streambus restore`: a cluster or topics from a backup. */
@@ -55,6 +61,7 @@ export function define(command: Command, context: CliContext): void {
     .option('--cluster <ID>', 'which cluster, if the location has several')
     .option('--topic <NAME>', 'with --bootstrap: only this topic')
     .option('--as <NAME>', 'with --topic: the name of the new topic')
+    .option('--accept-loss', 'succeed although the backup is incomplete')
     .option('--json', 'print JSON')
     .addHelpText('after', help);
   addConnectionOptions(command);
@@ -73,51 +80,46 @@ async function run(options: RestoreOptions, context: CliContext): Promise<void> 
     const message = `--until ${new Date(untilMs).toISOString()} is in the future; without it, the newest state is restored`;
     throw new CliError('CLI_USAGE', message);
   }
+  if (!Number.isInteger(nodeId) || nodeId < 0 || nodeId >= 2 ** 31 || nodeId === nodeZero) {
+    throw new CliError(
+      'CLI_USAGE',
+      `--node-id is ${nodeId}; it must be an integer from 0 to ${2 ** 31 - 1}, except ${nodeZero}`,
+    );
+  }
   const store = openObjectStore(options.from, { disk, clock, random: nodeRandom, environment });
-  const selection = { nodeId, clusterId, untilMs, topic };
+  const selection = { nodeId: idFromOutside(nodeId), clusterId, untilMs, topic };
   try {
-    if (dataDir !== undefined) {
-      const report = await restoreFolder(store, dataDir, selection, context);
-      printResult(
-        context,
-        options,
-        { ...withTimes(report), dataDir },
-        `${describe(report)}start it: streambus start --data-dir ${dataDir}\n`,
-      );
-      return requireAll(report.missing);
+    if (dataDir === undefined) {
+      await copy(store, { ...selection, as: name, acceptLoss: options.acceptLoss === true }, options, context);
+      return;
     }
-    const connection = await readConnection(options, context);
-    const { report, copied } = await copyFromBackup(store, { ...selection, as: name }, connection, context);
-    const lines = copied.flatMap(({ records, topic: from, name: to, activeGroups }) => [
-      `copied ${records} records of ${from} to ${to}\n`,
-      ...activeGroups.map(
-        (group) => `the group ${group} has members, and does not continue in ${to} where it was in ${from}\n`,
-      ),
-    ]);
-    printResult(context, options, { ...withTimes(report), copied }, lines.join(''));
-    requireAll(report.missing);
+    const report = await restoreFolder(store, dataDir, selection, context);
+    printResult(context, options, { ...withTimes(report), dataDir }, describeRestore(report, dataDir, nodeId));
+    if (report.problems.length === 0 || options.acceptLoss === true) return;
+    const advice = `${dataDir} has everything else and can be started. --accept-loss makes this a success`;
+    throw new CliError('CLI_FAILED', `the backup is incomplete: ${describeLosses(report)}. ${advice}`);
   } finally {
     await store.close();
   }
 }
 
+async function copy(
+  store: ObjectStore,
+  selection: CopySelection,
+  options: RestoreOptions,
+  context: CliContext,
+): Promise<void> {
+  const connection = await readConnection(options, context);
+  const { report, ...result } = await copyFromBackup(store, selection, connection, {
+    ...context,
+    signal: context.stopSignal(),
+  });
+  printResult(context, options, { ...withTimes(report), ...result }, describeCopy(report, result));
+  if (report.problems.length === 0 || selection.acceptLoss) return;
+  const advice = 'Nothing was copied. --accept-loss copies everything else';
+  throw new CliError('CLI_FAILED', `the backup is incomplete: ${describeLosses(report)}. ${advice}`);
+}
+
 function withTimes(report: RestoreReport): object {
   return { ...report, savedAt: new Date(report.savedMs).toISOString() };
-}
-
-function describe({ topics, partitions, clusterId, savedMs, replicas }: RestoreReport): string {
-  const savedAt = new Date(savedMs).toISOString();
-  const most = Math.max(1, ...Object.values(replicas));
-  const hint = `partitions have one replica now; when other brokers have joined: streambus cluster reassign --replicas ${most}\n`;
-  const counted = topics === 1 ? '1 topic' : `${topics} topics`;
-  return `restored ${counted} with ${countedPartitions(partitions)} of the cluster ${clusterId}, as of ${savedAt}\n${most > 1 ? hint : ''}`;
-}
-
-/** @throws CliError if the backup is incomplete */
-function requireAll(missing: readonly MissingRecords[]): void {
-  if (missing.length === 0) return;
-  const gaps = missing.map(
-    (gap) => `${gap.topic}-${gap.partition} lacks offsets ${gap.fromOffset} to ${gap.toOffset - 1}`,
-  );
-  throw new CliError('CLI_FAILED', `the backup is incomplete: ${gaps.join('; ')}`);
 }

@@ -1,18 +1,23 @@
 import type { BackupSelection, RestoreReport } from '@streambus/backup';
-import { type CliContext, CliError, type ClientConnection } from '@streambus/cli';
-import { ClientError, type Cluster, type ConnectOptions, connect, type PartitionOffset } from '@streambus/client';
+import { CliError, type ClientConnection } from '@streambus/cli';
+import { createCompression } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
-import { silentLogger } from '@streambus/runtime';
-import { developerPreset, makeBrokerConfig } from '@streambus/settings';
-import { runBroker } from '../../broker/start.ts';
+import { createLimiter, reportIfProgrammingError, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { nodeRandom } from '@streambus/runtime/node';
 import { createTemporaryFolder } from '../../processes/temporary-folder.ts';
-import { restoreFolder } from './restore-folder.ts';
+import { type ClusterAccess, openSaved, openTarget } from './cluster-access.ts';
+import { type GroupPositions, readGroups, writeGroup } from './copy-groups.ts';
+import { type CopiedPartition, copyPartition, requestProducer } from './copy-records.ts';
+import { planTopic, type TopicPlan } from './plan-topic.ts';
+import { type RestoreContext, restoreFolder } from './restore-folder.ts';
 
 /** Which topics are copied. */
 export interface CopySelection extends BackupSelection {
   readonly nodeId: number;
   /** The name of the new topic. Default: that of the saved one. */
   readonly as: string | undefined;
+  /** Whether to copy although the report has problems. */
+  readonly acceptLoss: boolean;
 }
 
 /** A topic that was copied. */
@@ -26,174 +31,166 @@ export interface CopiedTopic {
   readonly activeGroups: readonly string[];
 }
 
-const never = 2 ** 31 - 1;
-/** Records that are sent and not acknowledged. */
-const maxPending = 10_000;
-const maxPendingBytes = 32 * 1024 * 1024;
+/** The result of {@link copyFromBackup}. */
+export interface Copy {
+  readonly report: RestoreReport;
+  /** Empty if the report has problems that were not accepted. */
+  readonly copied: readonly CopiedTopic[];
+  /** How the new topics differ from the saved ones. */
+  readonly notes: readonly string[];
+}
+
+interface Clusters {
+  readonly source: ClusterAccess;
+  readonly target: ClusterAccess;
+  readonly signal: AbortSignal;
+}
+
+/** Partitions that are copied at once. */
+const maxCopies = 8;
 
 /**
- * Copies topics of a backup into a running cluster. The saved cluster is restored into a temporary folder, and a broker in this process serves it meanwhile.
+ * Copies topics of a backup into a running cluster. The saved cluster is restored into a private temporary directory, and a broker in this process serves
+ * it meanwhile. A topic is copied whole, or deleted again.
  *
- * @throws CliError if a topic exists
+ * @throws CliError if a topic exists, a copy fails, or the signal is aborted
  */
 export async function copyFromBackup(
   store: ObjectStore,
   selection: CopySelection,
   connection: ClientConnection,
-  context: Pick<CliContext, 'clock' | 'disk' | 'stderr'>,
-): Promise<{ readonly report: RestoreReport; readonly copied: readonly CopiedTopic[] }> {
+  context: RestoreContext,
+): Promise<Copy> {
+  const { clock, random = nodeRandom, signal = new AbortController().signal } = context;
   const folder = await createTemporaryFolder();
   try {
-    const target = connect(connection.bootstrapBrokers, connectOptions(connection));
-    const dir = `${folder.path}/data`;
-    const report = await restoreFolder(store, dir, { ...selection, isAtRest: true }, context);
-    // Otherwise it would delete records that are older than the retention of their topic.
-    const config = makeBrokerConfig(
-      {
-        ...{
-          dataDir: dir,
-          nodeId: selection.nodeId,
-          logRetentionCheckIntervalMs: never,
-          autoCreateTopicsEnable: false,
-        },
-        ...{ kafkaListen: { host: '127.0.0.1', port: 0 }, adminListen: undefined },
-      },
-      developerPreset,
+    await using target = openTarget(connection);
+    // A wrong address or name should not cost a whole download.
+    const existing = new Set((await target.admin.topics()).map(({ name }) => name));
+    requireNew(existing, [selection.as ?? selection.topic]);
+    const dataDir = `${folder.path}/data`;
+    const report = await restoreFolder(store, dataDir, { ...selection, isAtRest: true }, context);
+    if (report.problems.length > 0 && !selection.acceptLoss) return { report, copied: [], notes: [] };
+    signal.throwIfAborted();
+    await using source = await openSaved(dataDir, selection.nodeId, { clock, random });
+    const topics = (await source.admin.topics()).map(({ name }) => name);
+    requireNew(
+      existing,
+      topics.map((topic) => selection.as ?? topic),
     );
-    const broker = await runBroker(config, { logger: silentLogger });
-    const source = connect(broker.bootstrap);
-    try {
-      const names = (await source.admin.topics()).map(({ name }) => name);
-      const existing = new Set((await target.admin.topics()).map(({ name }) => name));
-      const taken = names.map((name) => selection.as ?? name).find((name) => existing.has(name));
-      if (taken !== undefined) {
-        throw new CliError('CLI_FAILED', `the cluster has a topic ${taken}; copy one topic with --topic and --as`);
-      }
-      const copied: CopiedTopic[] = [];
-      for (const topic of names) {
-        const name = selection.as ?? topic;
-        await createLike(topic, name, report.replicas[topic] ?? 1, source, target);
-        copied.push(await copyRecords(topic, name, source, target));
-      }
-      return { report, copied };
-    } finally {
-      await source.close();
-      await target.close();
-      await broker.close();
+    const plans: TopicPlan[] = [];
+    for (const topic of topics) {
+      const wanted = { topic, name: selection.as ?? topic, replicas: report.replicas[topic] ?? 1 };
+      plans.push(await planTopic(wanted, source, target));
     }
+    const copied = await copyTopics(plans, { source, target, signal });
+    return { report, copied, notes: plans.flatMap(({ notes }) => notes) };
+  } catch (thrown) {
+    if (signal.aborted && thrown === signal.reason) throw new CliError('CLI_FAILED', 'interrupted; nothing was copied');
+    throw thrown;
   } finally {
     await folder.remove();
   }
 }
 
-/** Creates a topic with the settings of the saved one, and as many replicas if there are brokers for them. */
-async function createLike(
-  topic: string,
+function requireNew(existing: ReadonlySet<string>, names: readonly (string | undefined)[]): void {
+  const taken = names.find((name) => name !== undefined && existing.has(name));
+  if (taken === undefined) return;
+  throw new CliError('CLI_FAILED', `the cluster has a topic ${taken}; copy one topic with --topic and --as`);
+}
+
+async function copyTopics(plans: readonly TopicPlan[], clusters: Clusters): Promise<readonly CopiedTopic[]> {
+  const { source, target, signal } = clusters;
+  const groups = await readGroups(source);
+  const copied: CopiedTopic[] = [];
+  for (const plan of plans) {
+    const { name, partitions, replicas, initial: config } = plan;
+    const own = groups.map((group) => ({
+      ...group,
+      offsets: group.offsets.filter(({ topic }) => topic === plan.topic),
+    }));
+    let stage: 'create' | 'records' | 'groups' = 'create';
+    try {
+      signal.throwIfAborted();
+      await target.admin.createTopic(name, { partitions, replicas, config });
+      stage = 'records';
+      const filled = await fillTopic(plan, own, clusters);
+      stage = 'groups';
+      const records = [...filled.values()].reduce((sum, partition) => sum + partition.records, 0);
+      copied.push({ topic: plan.topic, name, records, ...(await moveGroups(name, own, filled, target)) });
+    } catch (thrown) {
+      let cleanup = stage === 'groups' ? `; ${name} has all records, but not the offsets of all groups` : '';
+      if (stage === 'records') cleanup = `; ${await removeIncomplete(name, target)}`;
+      rethrowProgrammingError(thrown);
+      const why = signal.aborted ? 'interrupted' : toError(thrown).message;
+      const done = copied.length === 0 ? '' : `; copied completely: ${copied.map((one) => one.name).join(', ')}`;
+      throw new CliError('CLI_FAILED', `cannot copy ${plan.topic}: ${why}${cleanup}${done}`);
+    }
+  }
+  return copied;
+}
+
+/** Only called for a topic that this command has created. @returns what happened */
+async function removeIncomplete(name: string, target: ClusterAccess): Promise<string> {
+  try {
+    await target.admin.deleteTopic(name);
+    return `the incomplete topic ${name} was deleted`;
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
+    return `the topic ${name} is incomplete, delete it (${toError(thrown).message})`;
+  }
+}
+
+async function fillTopic(plan: TopicPlan, groups: readonly GroupPositions[], clusters: Clusters) {
+  const { admin } = clusters.target;
+  // Without the permission to change the settings, fail before the copy rather than after it.
+  await admin.configure({ topic: plan.name }, { 'retention.ms': '-1' });
+  const partitions = await copyPartitions(plan, groups, clusters);
+  await admin.configure({ topic: plan.name }, plan.final);
+  return partitions;
+}
+
+async function moveGroups(
   name: string,
-  replicas: number,
-  source: Cluster,
-  target: Cluster,
-): Promise<void> {
-  const partitions = (await source.admin.offsets(topic, 'latest')).length;
-  // The other cluster may have no remote storage, and would refuse the topic.
-  const settings = Array.from(await source.admin.config({ topic })).filter(
-    ([key, { isSet }]) => isSet && key !== 'remote.storage.enable',
-  );
-  const config = Object.fromEntries(settings.map(([key, { value }]) => [key, value ?? undefined]));
-  for (let count = replicas; ; count--) {
-    try {
-      return await target.admin.createTopic(name, { partitions, replicas: count, config });
-    } catch (thrown) {
-      const isTooMany = thrown instanceof ClientError && thrown.kafkaError === 'INVALID_REPLICATION_FACTOR';
-      if (!isTooMany || count <= 1) throw thrown;
-    }
-  }
-}
-
-async function copyRecords(topic: string, name: string, source: Cluster, target: Cluster): Promise<CopiedTopic> {
-  const committed = await committedOffsets(topic, source);
-  const positions = new MovedPositions(committed.flatMap(({ offsets }) => offsets));
-  let pending: Promise<unknown>[] = [];
-  let [records, pendingBytes] = [0, 0];
-  for await (const { partition, offset, timestamp, encoded, headers } of source.read(topic, { until: 'end' })) {
-    const sent = target.send(name, { partition, timestamp, ...encoded, headers });
-    positions.note(partition, offset, sent);
-    records++;
-    pending.push(sent);
-    pendingBytes += (encoded.key?.length ?? 0) + (encoded.value?.length ?? 0);
-    if (pending.length < maxPending && pendingBytes < maxPendingBytes) continue;
-    await Promise.all(pending);
-    [pending, pendingBytes] = [[], 0];
-  }
-  await Promise.all(pending);
-  const latest = await target.admin.offsets(name, 'latest');
-  const ends = new Map(latest.map(({ partition, offset }) => [partition, offset]));
+  saved: readonly GroupPositions[],
+  partitions: ReadonlyMap<number, CopiedPartition>,
+  target: ClusterAccess,
+): Promise<Pick<CopiedTopic, 'activeGroups' | 'groups'>> {
   const [groups, activeGroups]: [string[], string[]] = [[], []];
-  for (const { group, offsets } of committed) {
-    const moved = offsets.map(async (saved) => {
-      const offset = (await positions.of(saved)) ?? ends.get(saved.partition) ?? 0;
-      return { topic: name, partition: saved.partition, offset };
+  for (const group of saved) {
+    const offsets = group.offsets.flatMap(({ partition, offset }) => {
+      const moved = partitions.get(partition)?.moved.get(offset);
+      return moved === undefined ? [] : { topic: name, partition, offset: moved };
     });
-    try {
-      await target.admin.setGroupOffsets(group, await Promise.all(moved));
-      groups.push(group);
-    } catch (thrown) {
-      if (!(thrown instanceof ClientError && thrown.kafkaError === 'UNKNOWN_MEMBER_ID')) throw thrown;
-      activeGroups.push(group);
-    }
+    if (offsets.length === 0) continue;
+    const isMoved = await writeGroup(target, { ...group, offsets });
+    (isMoved ? groups : activeGroups).push(group.group);
   }
-  return { topic, name, records, groups, activeGroups };
+  return { groups, activeGroups };
 }
 
-/** Finds for each saved offset that of the copy of the first record from it on. */
-class MovedPositions {
-  /** By partition, the highest offset first. */
-  readonly #waiting = new Map<number, PartitionOffset[]>();
-  readonly #found = new Map<PartitionOffset, Promise<number>>();
-
-  constructor(saved: readonly PartitionOffset[]) {
-    for (const [partition, own] of Map.groupBy(saved, (one) => one.partition)) {
-      this.#waiting.set(
-        partition,
-        own.sort((one, other) => other.offset - one.offset),
-      );
-    }
-  }
-
-  /** A record was copied. Those of a partition come in their order. */
-  note(partition: number, offset: number, sent: Promise<{ readonly offset: number }>): void {
-    const waiting = this.#waiting.get(partition) ?? [];
-    for (let next = waiting.at(-1); next !== undefined && next.offset <= offset; next = waiting.at(-1)) {
-      waiting.pop();
-      this.#found.set(
-        next,
-        sent.then((record) => record.offset),
-      );
-    }
-  }
-
-  /** Undefined if all records were read. */
-  async of(saved: PartitionOffset): Promise<number | undefined> {
-    return await this.#found.get(saved);
-  }
-}
-
-async function committedOffsets(topic: string, source: Cluster) {
-  const committed: { readonly group: string; readonly offsets: readonly PartitionOffset[] }[] = [];
-  for (const { id: group } of await source.admin.groups()) {
-    const offsets = (await source.admin.groupOffsets(group)).filter((offset) => offset.topic === topic);
-    if (offsets.length > 0) committed.push({ group, offsets });
-  }
-  return committed;
-}
-
-function connectOptions({ clientId, security }: ClientConnection): ConnectOptions {
-  const { tls, credentials, mechanism = 'SCRAM-SHA-256' } = security ?? {};
-  const sasl =
-    credentials === undefined
-      ? undefined
-      : 'token' in credentials
-        ? { mechanism: 'OAUTHBEARER' as const, token: () => credentials.token }
-        : { mechanism: mechanism as 'PLAIN', username: credentials.user, password: credentials.password };
-  return { clientId, ...(tls && { tls: tls as NonNullable<ConnectOptions['tls']> }), ...(sasl && { sasl }) };
+async function copyPartitions(
+  plan: TopicPlan,
+  groups: readonly GroupPositions[],
+  { source, target, signal: interrupted }: Clusters,
+): Promise<ReadonlyMap<number, CopiedPartition>> {
+  const failed = new AbortController();
+  const signal = AbortSignal.any([interrupted, failed.signal]);
+  const producer = await requestProducer(target.link);
+  const copy = { plan, source: source.link, target: target.link, producer, compression: createCompression(), signal };
+  const positions = Map.groupBy(
+    groups.flatMap(({ offsets }) => offsets),
+    ({ partition }) => partition,
+  );
+  const limited = createLimiter(maxCopies);
+  const copied = new Map<number, CopiedPartition>();
+  const copies = (await source.admin.offsets(plan.topic, 'earliest')).map(({ partition, offset }) =>
+    limited(async () => {
+      const own = positions.get(partition)?.map((position) => position.offset) ?? [];
+      copied.set(partition, await copyPartition(partition, offset, own, copy));
+    }).catch((thrown: unknown) => failed.abort(thrown)),
+  );
+  await Promise.all(copies);
+  signal.throwIfAborted();
+  return copied;
 }

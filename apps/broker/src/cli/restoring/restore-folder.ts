@@ -4,9 +4,16 @@ import { openDataFolder, unfinishedRestoreName } from '@streambus/cluster';
 import { findLostDeliveries } from '@streambus/handlers';
 import { createCompression } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
-import { type Disk, DiskError, makeDurableDirectory, randomUuid, silentLogger } from '@streambus/runtime';
+import { type Disk, DiskError, makeDurableDirectory, type Random, randomUuid, silentLogger } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { showProgress } from './progress.ts';
+
+/** What a restore uses of its process. */
+export interface RestoreContext extends Pick<CliContext, 'clock' | 'disk' | 'stderr'> {
+  /** Default: that of this machine. */
+  readonly random?: Random;
+  readonly signal?: AbortSignal;
+}
 
 /**
  * Restores into a folder inside, so that an incomplete one is never taken for a cluster. What an earlier attempt has left is removed.
@@ -17,19 +24,19 @@ export async function restoreFolder(
   store: ObjectStore,
   dataDir: string,
   { nodeId, ...selection }: BackupSelection & { readonly nodeId: number },
-  { disk, clock, stderr }: Pick<CliContext, 'clock' | 'disk' | 'stderr'>,
+  { disk, clock, stderr, random = nodeRandom, signal }: RestoreContext,
 ): Promise<RestoreReport> {
   const unfinished = `${dataDir}/${unfinishedRestoreName}`;
   await makeDurableDirectory(disk, dataDir);
   await makeRoom(disk, dataDir, unfinished);
   const wanted = { nodeId, clusterId: undefined, newClusterId: undefined };
-  const folder = await openDataFolder(unfinished, wanted, { disk, random: nodeRandom });
-  const incarnation = randomUuid(nodeRandom);
+  const folder = await openDataFolder(unfinished, wanted, { disk, random });
+  const incarnation = randomUuid(random);
   const { clusterId } = folder.identity;
   const { topicsFolder, raftFolder } = folder;
   const target = { clusterId, brokerId: nodeId, incarnation, topicsFolder, raftFolder };
-  const ports = { store, disk, clock, random: nodeRandom, logger: silentLogger, compression: createCompression() };
-  const others = { findLostDeliveries, onProgress: showProgress({ clock, stderr }) };
+  const ports = { store, disk, clock, random, logger: silentLogger, compression: createCompression() };
+  const others = { findLostDeliveries, signal, onProgress: showProgress({ clock, stderr }) };
   const report = await restoreCluster(selection, target, { ...ports, ...others }).catch(async (thrown: unknown) => {
     await folder.release();
     // It would only take space, and keep a broker from starting.

@@ -12,7 +12,7 @@ interface VerifyOptions extends ResultOptions {
 /** Defines `streambus backup verify`. */
 export function defineVerify(command: Command, context: CliContext): void {
   command
-    .description('read all objects and check their checksums')
+    .description('check that all objects are intact and every partition is saved')
     .option('--cluster <ID>', 'which cluster, if the location has several')
     .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/FOLDER')
     .option('--json', 'print JSON')
@@ -32,11 +32,12 @@ async function run(options: VerifyOptions, context: CliContext): Promise<void> {
   }
 }
 
-function formatVerification({ clusterId, savedMs, objects, sizeBytes, problems }: Verification): string {
+function formatVerification({ clusterId, savedMs, completeMs, objects, sizeBytes, problems }: Verification): string {
   const size = `${objects} objects with ${(sizeBytes / 1024 / 1024).toFixed(1)} MiB`;
   const lines = [
     `read ${size} of the cluster ${clusterId}, saved until ${new Date(savedMs).toISOString()}`,
     ...problems,
   ];
+  if (problems.length === 0) lines.push(`every partition is complete until ${new Date(completeMs).toISOString()}`);
   return lines.map((line) => `${line}\n`).join('');
 }

@@ -1,0 +1,178 @@
+import { CliError } from '@streambus/cli';
+import { type ClusterLink, protocolError } from '@streambus/client/tools';
+import {
+  apis,
+  batchLastOffset,
+  CommittedFilter,
+  type Compression,
+  type CompressionCodec,
+  decodeRecords,
+  encodeRecordBatch,
+  errorCodes,
+  type KafkaRecord,
+  readBatches,
+} from '@streambus/kafka';
+import { reportIfProgrammingError } from '@streambus/runtime';
+import type { TopicPlan } from './plan-topic.ts';
+
+/** What the copies of all partitions of a topic share. */
+export interface RecordCopy {
+  readonly plan: TopicPlan;
+  readonly source: ClusterLink;
+  readonly target: ClusterLink;
+  readonly producer: Producer;
+  readonly compression: Compression;
+  readonly signal: AbortSignal;
+}
+
+/** The identity with which brokers recognize a repeated batch. */
+interface Producer {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
+/** The result of {@link copyPartition}. */
+export interface CopiedPartition {
+  readonly records: number;
+  /** For each requested offset, the new offset of the first record from it on. */
+  readonly moved: ReadonlyMap<number, number>;
+}
+
+interface Chunk {
+  readonly records: KafkaRecord[];
+  codec: CompressionCodec | undefined;
+  sizeBytes: number;
+}
+
+const fetchBytes = 4 * 1024 * 1024;
+/** Later versions of Fetch and Produce name topics by id. */
+const byName = { maxVersion: 12 };
+/** An upper bound for the lengths and deltas of a record or a header. */
+const overheadBytes = 32;
+
+/** @throws ClientError */
+export function requestProducer(target: ClusterLink): Promise<Producer> {
+  return target.retry('get a producer id', async () => {
+    const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
+    const { errorCode, producerId, producerEpoch } = await target.call('any', apis.initProducerId, request);
+    if (errorCode !== 0) throw protocolError('cannot get a producer id', errorCode);
+    return { producerId, producerEpoch };
+  });
+}
+
+/**
+ * Copies the committed records of a partition with their timestamps and headers. It works below the producer API, which cannot express every header. One
+ * batch is in flight at a time, so a failure leaves no hole.
+ *
+ * @param positions - offsets in the saved partition whose new values are wanted
+ * @throws ClientError, CliError
+ */
+export async function copyPartition(
+  partition: number,
+  startOffset: number,
+  positions: readonly number[],
+  copy: RecordCopy,
+): Promise<CopiedPartition> {
+  const waiting = positions.toSorted((one, other) => other - one);
+  const moved = new Map<number, number>();
+  let [count, endOffset] = [0, 0];
+  for await (const { records, codec } of readChunks(partition, startOffset, copy)) {
+    copy.signal.throwIfAborted();
+    const batch = encodeRecordBatch(records, {
+      ...copy.producer,
+      baseSequence: count % 2 ** 31,
+      ...(codec && { codec }),
+    });
+    endOffset = await produce(partition, batch, copy);
+    for (const { offset } of records) {
+      for (let next = waiting.at(-1); next !== undefined && next <= offset; next = waiting.at(-1)) {
+        moved.set(next, endOffset);
+        waiting.pop();
+      }
+      endOffset++;
+    }
+    count += records.length;
+  }
+  for (const position of waiting) moved.set(position, endOffset);
+  return { records: count, moved };
+}
+
+async function* readChunks(partition: number, startOffset: number, copy: RecordCopy): AsyncGenerator<Chunk> {
+  let chunk: Chunk = { records: [], codec: undefined, sizeBytes: 0 };
+  for await (const { bytes, codec } of readCommitted(partition, startOffset, copy)) {
+    for (const record of decodeRecords(bytes, 0, { codec, maxDecompressedBytes: 2 ** 31 - 1 })) {
+      if (record.offset < startOffset) continue;
+      const sizeBytes = sizeOf(record);
+      if (chunk.records.length > 0 && chunk.sizeBytes + sizeBytes > copy.plan.batchBytes) {
+        yield chunk;
+        chunk = { records: [], codec: undefined, sizeBytes: 0 };
+      }
+      chunk.records.push(record);
+      chunk.sizeBytes += sizeBytes;
+      if (codec.type !== 'none') chunk.codec = codec;
+    }
+  }
+  if (chunk.records.length > 0) yield chunk;
+}
+
+function sizeOf({ key, value, headers }: KafkaRecord): number {
+  const ofHeaders = headers.reduce(
+    (sum, one) => sum + Buffer.byteLength(one.key) + (one.value?.length ?? 0) + overheadBytes,
+    0,
+  );
+  return (key?.length ?? 0) + (value?.length ?? 0) + ofHeaders + overheadBytes;
+}
+
+async function* readCommitted(partition: number, startOffset: number, copy: RecordCopy) {
+  const { plan, compression, signal } = copy;
+  for (let offset = startOffset; ; ) {
+    signal.throwIfAborted();
+    const { records, abortedTransactions, highWatermark, lastStableOffset } = await fetch(partition, offset, copy);
+    if (lastStableOffset < highWatermark) {
+      throw new CliError(
+        'CLI_FAILED',
+        `${plan.topic}-${partition} has an open transaction at offset ${lastStableOffset}`,
+      );
+    }
+    // Without records, only offsets that compaction has emptied are left.
+    if (records === null || records.length === 0) return;
+    const filter = new CommittedFilter(abortedTransactions);
+    for await (const batch of readBatches(records, { compression, maxBatchBytes: 2 ** 31 - 1 })) {
+      if (filter.classify(batch.bytes) === 'visible') yield batch;
+      offset = batchLastOffset(batch.bytes) + 1;
+    }
+    if (offset >= highWatermark) return;
+  }
+}
+
+function fetch(partition: number, fetchOffset: number, { source, plan: { topic } }: RecordCopy) {
+  const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: fetchBytes }] }];
+  const request = { maxWaitMs: 0, minBytes: 0, maxBytes: fetchBytes, isolationLevel: 1, topics };
+  return source.retry(`read ${topic}-${partition}`, async () => {
+    const result = (await source.call('any', apis.fetch, request, byName)).responses[0]?.partitions[0];
+    if (result?.errorCode !== 0) throw protocolError(`cannot read ${topic}-${partition}`, result?.errorCode ?? -1);
+    // The records are kept for longer than the memory of a response.
+    return { ...result, records: result.records && Buffer.from(result.records) };
+  });
+}
+
+/** @returns the offset of the first record */
+function produce(index: number, records: Uint8Array, { target, plan: { name }, signal }: RecordCopy): Promise<number> {
+  const what = `write to ${name}-${index}`;
+  const timeoutMs = Math.ceil(target.settings.requestTimeoutMs / 2);
+  const request = {
+    acks: -1,
+    timeoutMs,
+    transactionalId: null,
+    topicData: [{ name, partitionData: [{ index, records }] }],
+  };
+  const attempt = async (): Promise<number> => {
+    const broker = (await target.topic(name, { partition: index, signal })).partitions[index]?.leader ?? -1;
+    if (broker < 0) throw protocolError(`cannot ${what}`, errorCodes.LEADER_NOT_AVAILABLE);
+    const result = (await target.call({ broker }, apis.produce, request, byName)).responses[0]?.partitionResponses[0];
+    if (result?.errorCode !== 0) throw protocolError(`cannot ${what}`, result?.errorCode ?? -1, result?.errorMessage);
+    return result.baseOffset;
+  };
+  // The leader may have changed. If the metadata cannot be loaded, the next attempt fails too and tries again.
+  return target.retry(what, attempt, { signal, onRetry: () => void target.refresh().catch(reportIfProgrammingError) });
+}

@@ -1,0 +1,132 @@
+import type { ConfigValue } from '@streambus/client';
+import { type ClusterLink, protocolError } from '@streambus/client/tools';
+import { apis, errorCodes } from '@streambus/kafka';
+import type { ClusterAccess } from './cluster-access.ts';
+
+type Settings = Readonly<Record<string, string>>;
+
+/** How a saved topic is created in the target cluster. */
+export interface TopicPlan {
+  readonly topic: string;
+  readonly name: string;
+  readonly partitions: number;
+  readonly replicas: number;
+  /** The settings while records are copied. */
+  readonly initial: Settings;
+  /** The changes afterwards; undefined removes a setting. */
+  readonly final: Readonly<Record<string, string | undefined>>;
+  /** Records are combined into batches up to this size. */
+  readonly batchBytes: number;
+  /** How the new topic differs from the saved one. */
+  readonly notes: readonly string[];
+}
+
+const maxLong = '9223372036854775807';
+/** The saved cluster accepted these records once, maybe with other settings. None may be refused, changed or deleted during the copy. */
+const permissive: Settings = {
+  'cleanup.policy': 'delete',
+  'retention.ms': '-1',
+  'retention.bytes': '-1',
+  'max.message.bytes': String(2 ** 31 - 1),
+  'max.decompressed.message.bytes': '2147483639',
+  'message.timestamp.type': 'CreateTime',
+  'message.timestamp.before.max.ms': maxLong,
+  'message.timestamp.after.max.ms': maxLong,
+};
+/** These are off by default, and are set only after the copy. */
+const deferred = ['confluent.key.schema.validation', 'confluent.value.schema.validation', 'streambus.delay.enable'];
+/** If the saved topic inherited one of these, a different default of the target cluster could delete its records. */
+const deleting = ['cleanup.policy', 'retention.ms', 'retention.bytes', 'delete.retention.ms', 'min.compaction.lag.ms'];
+const remoteKey = 'remote.storage.enable';
+const maxBatchBytes = 512 * 1024;
+
+/**
+ * Finds the settings and the number of replicas that the target cluster accepts. Creates nothing.
+ *
+ * @throws ClientError if it refuses the topic
+ */
+export async function planTopic(
+  wanted: Pick<TopicPlan, 'name' | 'replicas' | 'topic'>,
+  source: ClusterAccess,
+  target: ClusterAccess,
+): Promise<TopicPlan> {
+  const { topic, name } = wanted;
+  const partitions = (await source.admin.offsets(topic, 'latest')).length;
+  const saved = await source.admin.config({ topic });
+  const { replicas, settings, effective, notes } = await negotiate(
+    target.link,
+    { ...wanted, partitions },
+    ownSettings(saved),
+  );
+  for (const key of deleting) {
+    const value = saved.get(key)?.value ?? undefined;
+    if (value === undefined || key in settings || effective.get(key) === value) continue;
+    settings[key] = value;
+    notes.push(`${name} has ${key}=${value}, because the default of the target cluster differs from that of ${topic}`);
+  }
+  if (saved.get('mirror.name')?.isSet) notes.push(`${name} is an ordinary topic; ${topic} was written by a mirror`);
+  if (settings['streambus.delay.enable'] === 'true')
+    notes.push(`delayed records of ${topic} that were not due are not copied`);
+  const overrides = Object.entries(permissive).filter(([key]) => effective.size === 0 || effective.has(key));
+  const changed = [...overrides.map(([key]) => key), ...deferred.filter((key) => key in settings)];
+  const limits = ['max.message.bytes', 'segment.bytes'].map((key) => Number(saved.get(key)?.value ?? Infinity) / 2);
+  return {
+    topic,
+    name,
+    partitions,
+    replicas,
+    initial: Object.fromEntries([...Object.entries(settings).filter(([key]) => !changed.includes(key)), ...overrides]),
+    final: Object.fromEntries(changed.map((key) => [key, settings[key]])),
+    batchBytes: Math.min(maxBatchBytes, ...limits),
+    notes,
+  };
+}
+
+/** Without the marks of a mirror: the copy has other offsets, and no mirror writes it. */
+function ownSettings(saved: ReadonlyMap<string, ConfigValue>): Record<string, string> {
+  const settings: Record<string, string> = {};
+  for (const [key, { isSet, value }] of saved) {
+    if (isSet && value !== null && key !== 'mirror.name' && !key.startsWith('streambus.mirror.')) settings[key] = value;
+  }
+  return settings;
+}
+
+/** Gives up replicas and remote storage if the target cluster lacks them. */
+async function negotiate(
+  link: ClusterLink,
+  { name, partitions, replicas: wantedReplicas }: Pick<TopicPlan, 'name' | 'partitions' | 'replicas'>,
+  settings: Record<string, string>,
+) {
+  const notes: string[] = [];
+  for (let replicas = wantedReplicas; ; ) {
+    const { errorCode, errorMessage, configs } = await validate(link, { name, partitions, replicas }, settings);
+    if (errorCode === 0) {
+      if (replicas < wantedReplicas)
+        notes.push(`${name} has ${replicas} of ${wantedReplicas} replicas: the target cluster has no more brokers`);
+      return { replicas, settings, notes, effective: new Map(configs?.map((config) => [config.name, config.value])) };
+    }
+    if (errorCode === errorCodes.INVALID_REPLICATION_FACTOR && replicas > 1) replicas--;
+    else if (errorCode === errorCodes.INVALID_CONFIG && settings[remoteKey] === 'true') {
+      delete settings[remoteKey];
+      notes.push(`${name} has no ${remoteKey}, so all its records stay on the disks: ${errorMessage}`);
+    } else throw protocolError(`cannot create the topic ${name}`, errorCode, errorMessage);
+  }
+}
+
+function validate(
+  link: ClusterLink,
+  { name, partitions, replicas }: Pick<TopicPlan, 'name' | 'partitions' | 'replicas'>,
+  settings: Settings,
+) {
+  const configs = Object.entries(settings).map(([key, value]) => ({ name: key, value }));
+  const topic = { name, numPartitions: partitions, replicationFactor: replicas, assignments: [], configs };
+  const request = { topics: [topic], timeoutMs: link.settings.requestTimeoutMs, validateOnly: true };
+  return link.retry(`create the topic ${name}`, async () => {
+    const [result] = (await link.call('controller', apis.createTopics, request)).topics;
+    if (result?.errorCode === 0) return result;
+    const error = protocolError(`cannot create the topic ${name}`, result?.errorCode ?? -1, result?.errorMessage);
+    if (result !== undefined && !error.retriable) return result;
+    await link.refresh();
+    throw error;
+  });
+}
