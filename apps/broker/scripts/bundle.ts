@@ -1,7 +1,15 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type LogLevel, type LogOrStringHandler, type OutputChunk, type RolldownLog, rolldown } from 'rolldown';
+import {
+  type LogLevel,
+  type LogOrStringHandler,
+  type OutputChunk,
+  type Plugin,
+  type RolldownLog,
+  rolldown,
+} from 'rolldown';
+import { minifySync } from 'rolldown/utils';
 import { dts } from 'rolldown-plugin-dts';
 import { build } from 'vite';
 
@@ -18,6 +26,9 @@ const pageName = 'console-page';
 const noticesName = 'THIRD-PARTY-NOTICES.txt';
 /** Files of an earlier bundle that a process may be starting from this very moment are left alone. */
 const keepMs = 10 * 60 * 1000;
+
+/** The AWS SDK, which only users of its credential providers load. It is kept small for all others, who download it too. */
+const awsModule = /\/node_modules\/@(?:aws|aws-sdk|smithy)\//;
 
 const manifest: Readonly<Record<'dependencies' | 'optionalDependencies', Readonly<Record<string, string>>>> =
   JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
@@ -60,6 +71,7 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     platform: 'node',
     external,
     onLog: refuseUnresolved,
+    plugins: [shakeAwsSdk()],
     // The names of a thousand modules, in comments that every start reads and keeps.
     experimental: { attachDebugInfo: 'none' },
     resolve: { conditionNames: ['@streambus/source', 'node', 'import', 'default'] },
@@ -74,7 +86,27 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     // Every start reads them; the licences are in a file of their own.
     comments: false,
   });
-  return output.flatMap((each) => (each.type === 'chunk' ? [{ ...each, code: toAscii(each.code) }] : []));
+  return output.flatMap((each) => (each.type === 'chunk' ? [{ ...each, code: toAscii(minifyAwsSdk(each)) }] : []));
+}
+
+/** Takes the ES modules of the AWS SDK, from which unused code can be removed. */
+function shakeAwsSdk(): Plugin {
+  return {
+    name: 'shake-aws-sdk',
+    resolveId: {
+      filter: { id: /^@(?:aws-sdk|smithy)\// },
+      async handler(source, importer) {
+        const id = (await this.resolve(source, importer))?.id.replace('/dist-cjs/', '/dist-es/');
+        return id === undefined ? null : { id, moduleSideEffects: false };
+      },
+    },
+  };
+}
+
+function minifyAwsSdk({ fileName, code, moduleIds }: OutputChunk): string {
+  if (!moduleIds.some((id) => awsModule.test(id))) return code;
+  // Names stay, for stack traces and because the SDK compares those of classes.
+  return minifySync(fileName, code, { mangle: false, compress: false }).code;
 }
 
 /** Escapes letters beyond ASCII, which are in text alone: a single one doubles the memory of a whole file, and the time to read it. */
@@ -130,13 +162,19 @@ function collectNotices(from: readonly OutputChunk[]): string {
     const inside = /^(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id)?.[1];
     if (inside !== undefined) folders.add(inside);
   }
-  return [...folders].map(noticeOf).sort().join('\n');
+  // Many packages have the same text, which is printed once.
+  const byText = Map.groupBy([...folders].map(noticeOf), ({ text }) => text);
+  const notices = Array.from(byText, ([text, same]) => {
+    const titles = same.map(({ title }) => title).sort();
+    return `${titles.join('\n')}\n${'='.repeat(60)}\n${text}\n`;
+  });
+  return notices.sort().join('\n');
 }
 
-function noticeOf(folder: string): string {
+function noticeOf(folder: string): { readonly title: string; readonly text: string } {
   const { name, version, license }: { readonly name: string; readonly version: string; readonly license?: string } =
     JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const file = readdirSync(folder).find((each) => /^licen[cs]e/i.test(each));
   const text = file === undefined ? `Licence: ${license ?? 'unknown'}` : readFileSync(join(folder, file), 'utf8');
-  return `${name} ${version}\n${'='.repeat(60)}\n${text.trim()}\n`;
+  return { title: `${name} ${version}`, text: text.trim() };
 }
