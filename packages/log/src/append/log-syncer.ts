@@ -1,4 +1,4 @@
-import { assert, type Timer, toError } from '@streambus/runtime';
+import { assert, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -109,6 +109,7 @@ export class LogSyncer {
     try {
       for (const segment of unsynced) await this.#syncSegment(segment);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const cause = toError(thrown);
       const message = `a sync of the log in ${this.#context.folder} failed; frames from offset ${this.#state.durableEndOffset} on may be lost: ${cause.message}`;
       const error = new LogError('LOG_FAILED', message, { outcome: 'unknown', cause });

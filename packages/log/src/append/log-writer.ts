@@ -1,4 +1,13 @@
-import { assert, type Deferred, DiskError, type DiskFile, defer, SerialQueue, toError } from '@streambus/runtime';
+import {
+  assert,
+  type Deferred,
+  DiskError,
+  type DiskFile,
+  defer,
+  reportIfProgrammingError,
+  SerialQueue,
+  toError,
+} from '@streambus/runtime';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { joinAdjacent } from '../frames/adjacent-chunks.ts';
@@ -384,6 +393,7 @@ export class LogWriter {
       if (segment !== undefined) await this.#cutBack(segment);
       this.#reject(toLogError(cause, `the log in ${folder} cannot be written`, { outcome: 'rejected' }));
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       const error = toError(thrown);
       const message = `a write to the log in ${folder} failed; frames from offset ${this.#state.writtenEndOffset} on may be missing: ${error.message}`;
       this.#events.onFailed(new LogError('LOG_FAILED', message, { outcome: 'unknown', cause: error }));

@@ -8,6 +8,7 @@ import {
   type Logger,
   makeDurableDirectory,
   type Random,
+  reportIfProgrammingError,
   returnMemory,
   takeMemory,
   toError,
@@ -197,6 +198,7 @@ export class LogJournal implements Journal {
     try {
       await removeJournalFiles(disk, folder);
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       // The next start finds entries that the logs have already.
       logger.warn({ folder, err: thrown }, 'cannot remove the journal');
     }
@@ -306,8 +308,9 @@ export class LogJournal implements Journal {
         try {
           await log.syncSegments();
           done(log);
-        } catch {
-          // The log has reported it.
+        } catch (thrown) {
+          // The log has reported a failure of its disk.
+          reportIfProgrammingError(thrown);
         }
       }
     };

@@ -1,4 +1,4 @@
-import { assertSafeCount } from '@streambus/runtime';
+import { assertSafeCount, reportIfProgrammingError } from '@streambus/runtime';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { nothing, type SegmentReadRequest } from '../segment/frame-region.ts';
@@ -141,6 +141,7 @@ export class LogReader {
     try {
       return await look();
     } catch (error) {
+      reportIfProgrammingError(error);
       if (segment.removed) return undefined;
       this.#requireOpen();
       throw toLogError(error, `${segment.path} cannot be read`, { file: segment.path, position: 0 });

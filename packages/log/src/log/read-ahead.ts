@@ -1,4 +1,4 @@
-import { returnMemory, type Timer } from '@streambus/runtime';
+import { fallbackTo, returnMemory, type Timer } from '@streambus/runtime';
 import type { LogContext } from '../context/log-context.ts';
 import { nothing, type SegmentReadRequest } from '../segment/frame-region.ts';
 import type { LogRead } from '../segment/log-read.ts';
@@ -62,7 +62,7 @@ export class ReadAhead {
     if (this.#pieces.has(fromOffset) || !resources.readAhead.reserve(wantedBytes)) return;
     const piece: Piece = {
       revision,
-      frames: read().catch(() => undefined),
+      frames: read().catch(fallbackTo(undefined)),
       wantedBytes,
       timer: clock.setTimer(keepMs, () => this.#drop(fromOffset, piece)),
     };

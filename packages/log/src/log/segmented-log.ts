@@ -1,4 +1,4 @@
-import { assert, assertSafeCount, DiskError, parentDirectory } from '@streambus/runtime';
+import { assert, assertSafeCount, DiskError, parentDirectory, reportIfProgrammingError } from '@streambus/runtime';
 import { LogSyncer } from '../append/log-syncer.ts';
 import { LogWriter } from '../append/log-writer.ts';
 import { LogError, toLogError } from '../context/errors.ts';
@@ -326,6 +326,7 @@ export class SegmentedLog implements Log {
       const isMarked = this.#checkpoints.unsavedBytes === 0 && this.#note === markedNote;
       if (!isMarked) await this.#checkpoints.markClosed(this.#note);
     } catch (cause) {
+      reportIfProgrammingError(cause);
       // Nothing is lost: the next opening starts at the previous recovery point.
       this.#context.logger.warn(
         { folder: this.folder, err: cause },

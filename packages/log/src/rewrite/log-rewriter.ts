@@ -1,4 +1,4 @@
-import { assert, type DiskFile, type SerialQueue, toError } from '@streambus/runtime';
+import { assert, type DiskFile, reportIfProgrammingError, type SerialQueue, toError } from '@streambus/runtime';
 import type { LogSyncer } from '../append/log-syncer.ts';
 import { LogError, toLogError } from '../context/errors.ts';
 import { continues, type LogContext } from '../context/log-context.ts';
@@ -93,6 +93,7 @@ export class LogRewriter {
     try {
       await this.#removeFiles();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#context.logger.warn(
         { folder: this.#context.folder, err: thrown },
         'cannot delete the segments that compaction has replaced',
@@ -203,6 +204,7 @@ class SegmentRewrite implements LogRewrite {
       await this.#context.disk.remove(segment.path);
       await segment.index.removeFiles();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#context.logger.warn(
         { file: segment.path, err: thrown },
         'cannot delete an obsolete segment before the next start',

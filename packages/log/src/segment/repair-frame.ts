@@ -1,4 +1,4 @@
-import type { DiskFile } from '@streambus/runtime';
+import { type DiskFile, fallbackTo } from '@streambus/runtime';
 import type { LogContext } from '../context/log-context.ts';
 import { createFrameHeader, readFrameHeader } from '../frames/frame-format.ts';
 import { FrameWalker, nextFrame } from '../frames/frame-walker.ts';
@@ -56,7 +56,7 @@ export async function repairFrameAt(context: LogContext, segment: Segment, badPo
   attempts.set(segment, ofSegment);
   const attempt = ofSegment.get(badPosition) ?? repairUpTo(context, segment, badPosition);
   ofSegment.set(badPosition, attempt);
-  const isRepaired = await attempt.catch(() => false);
+  const isRepaired = await attempt.catch(fallbackTo(false));
   if (isRepaired) ofSegment.delete(badPosition);
   return isRepaired;
 }

@@ -1,4 +1,4 @@
-import { DiskError, readWholeFile, SerialQueue } from '@streambus/runtime';
+import { DiskError, readWholeFile, reportIfProgrammingError, SerialQueue } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import { continues, type LogContext } from '../context/log-context.ts';
 import { FrameWalker, nextFrame } from '../frames/frame-walker.ts';
@@ -139,6 +139,7 @@ export class SegmentIndex implements MemoryHolder {
     try {
       await this.#files.run(() => this.#spill(segment));
     } catch (error) {
+      reportIfProgrammingError(error);
       this.#context.logger.warn({ file: segment.path, err: error }, 'cannot write the indexes of a segment');
     }
   }
@@ -216,6 +217,7 @@ export class SegmentIndex implements MemoryHolder {
     try {
       this.#fileBytes = await this.#append(entries.slice(foundCount), this.#fileBytes ?? noBytes);
     } catch (error) {
+      reportIfProgrammingError(error);
       // The index would have a gap, so both files are removed and rebuilt later.
       this.#fileBytes = undefined;
       await this.removeFiles();
@@ -280,6 +282,7 @@ export class SegmentIndex implements MemoryHolder {
       await this.removeFiles();
       this.#fileBytes = await this.#append(built, noBytes);
     } catch (error) {
+      reportIfProgrammingError(error);
       // Reads work without index files, which matters most on a full disk.
       this.#context.logger.warn({ file: segment.path, err: error }, 'cannot write the indexes of a segment');
     }

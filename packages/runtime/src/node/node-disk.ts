@@ -1,6 +1,7 @@
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
 import { toError } from '../base/errors.ts';
+import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { type Disk, type DiskEntry, DiskError, type DiskFile, type DiskOpenMode } from '../ports/disk.ts';
 import { CallTracker } from '../ports/disk-calls.ts';
 import { DirectWrites } from './direct-writes.ts';
@@ -419,7 +420,8 @@ function call<T = void>(operation: string, path: string, run: (done: Done<T>) =>
         });
       } catch (thrown) {
         fileThreads.end();
-        fail(thrown);
+        if (reportIfProgrammingError(thrown)) reject(thrown);
+        else fail(thrown);
       }
     });
   });
