@@ -6,6 +6,8 @@
 export { BackupError, type BackupErrorCode } from './format/backup-error.ts';
 export { type BackupSummary, describeBackups } from './inspection/inspect-backup.ts';
 export { type Verification, verifyBackup } from './inspection/verify-backup.ts';
+export type { MoveProgress } from './moving/copy-objects.ts';
+export { type MoveDependencies, type MoveOptions, type MoveReport, moveBackup } from './moving/move-backup.ts';
 export {
   RemoteStorage,
   type RemoteStorageDependencies,

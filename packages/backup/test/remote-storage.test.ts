@@ -13,6 +13,7 @@ import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { RemoteStorage, type RemoteStorageDependencies } from '../src/index.ts';
+import { keysIn } from './running-backup.ts';
 
 const topicId = '6f0f8f0a-94d8-4e0c-8b0a-000000000001';
 
@@ -82,6 +83,10 @@ function open(bucket: Bucket, changes: Partial<RemoteStorageDependencies> = {}, 
 }
 
 const whole = { endOffset: 1000, maxBytes: 1e6, minOneBatch: true, localOffset: 1000 };
+const committed = { ...whole, isolation: 'committed' } as const;
+const of = (producerId: number) => ({ producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true });
+const marker = (producerId: number, isCommit: boolean) =>
+  encodeTransactionMarker({ producerId, producerEpoch: 0, coordinatorEpoch: 0, committed: isCommit }, 1);
 
 function valuesOf({ chunks }: RemoteBatches): string[] {
   const values: string[] = [];
@@ -142,9 +147,6 @@ describe('old records', () => {
 
   it('name the aborted transactions that they belong to, also where the end is in a later segment or in none', async () => {
     const bucket = new Bucket();
-    const of = (producerId: number) => ({ producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true });
-    const marker = (producerId: number, committed: boolean) =>
-      encodeTransactionMarker({ producerId, producerEpoch: 0, coordinatorEpoch: 0, committed }, 1);
     let end = await bucket.save(0, [
       batch(['aborted 1'], of(1)),
       marker(1, false),
@@ -154,18 +156,133 @@ describe('old records', () => {
     ]);
     end = await bucket.save(end, [marker(2, true), marker(3, false)]);
     const { records } = open(bucket);
-    const committed = { ...whole, isolation: 'committed', localOffset: end } as const;
-    expect(await records.read({ ...committed, fromOffset: 0 })).toMatchObject({
+    expect(await records.read({ ...committed, localOffset: end, fromOffset: 0 })).toMatchObject({
       aborted: [
         { producerId: 1, firstOffset: 0, lastOffset: 1 },
         { producerId: 3, firstOffset: 3, lastOffset: 6 },
       ],
       undecided: [{ producerId: 4, firstOffset: 4 }],
     });
-    expect(await records.read({ ...committed, fromOffset: 2, maxBytes: 1 })).toMatchObject({
+    expect(await records.read({ ...committed, localOffset: end, fromOffset: 2, maxBytes: 1 })).toMatchObject({
       aborted: [],
       undecided: [],
     });
+  });
+
+  it('stay committed when their producer later aborts a transaction without records, or a marker is repeated', async () => {
+    const bucket = new Bucket();
+    const end = await bucket.save(0, [
+      batch(['a'], of(1)),
+      marker(1, true),
+      marker(1, false),
+      batch(['b'], of(1)),
+      marker(1, false),
+      marker(1, false),
+    ]);
+    const found = await open(bucket).records.read({ ...committed, fromOffset: 0, localOffset: end });
+    expect(found?.aborted).toEqual([{ producerId: 1, firstOffset: 3, lastOffset: 4 }]);
+  });
+
+  it('are not decided by a later marker while the object with their own is missing', async () => {
+    const bucket = new Bucket();
+    await bucket.save(0, [batch(['committed'], of(1))]);
+    const end = await bucket.save(2, [batch(['aborted'], of(1)), marker(1, false)]);
+    const read = open(bucket).records.read({ ...committed, fromOffset: 0, localOffset: end });
+    await expect(read).rejects.toThrow('has no object with offset 1');
+  });
+
+  it('are not decided by an earlier marker that a later, overlapping object repeats', async () => {
+    const bucket = new Bucket();
+    const batches = () => [batch(['aborted'], of(1)), marker(1, false), batch(['committed'], of(1)), marker(1, true)];
+    await bucket.save(0, batches().slice(0, 3), 0, 200);
+    const end = await bucket.save(1, batches().slice(1), 0, 100);
+    const found = await open(bucket).records.read({ ...committed, fromOffset: 2, localOffset: end });
+    expect(found).toMatchObject({ aborted: [], undecided: [] });
+  });
+
+  it('are right or refused, whichever bit of their object is flipped, and other objects stay readable', async () => {
+    const bucket = new Bucket();
+    await bucket.save(0, [batch(['before'])]);
+    await bucket.save(1, [batch(['a', 'b']), batch(['c']), batch(['d'])]);
+    await bucket.save(5, [batch(['after'])]);
+    const key = (await keysIn(bucket.inner))[1] ?? '';
+    const { bytes } = await bucket.inner.get(key);
+    const original = Uint8Array.from(bytes);
+    const offsetsOf = (found: RemoteBatches | undefined) =>
+      found?.chunks.flatMap((chunk) => {
+        const all = [];
+        for (let at = 0; at < chunk.length; at = nextBatch(chunk, at))
+          all.push(...decodeRecords(chunk, at).map(({ offset }) => offset));
+        return all;
+      });
+    let refusals = 0;
+    for (let bit = 0; bit < original.length * 8; bit++) {
+      await bucket.inner.put(key, original.with(bit >> 3, (original[bit >> 3] ?? 0) ^ (1 << (bit & 7))));
+      const { records } = open(bucket);
+      const read = (fromOffset: number) => records.read({ ...whole, fromOffset, localOffset: 6 });
+      const found = await read(1).catch((thrown: unknown) => {
+        expect(`${thrown}`).toContain('is damaged');
+        refusals++;
+        return undefined;
+      });
+      if (found !== undefined)
+        expect([valuesOf(found), offsetsOf(found)], `bit ${bit}`).toEqual([
+          ['a', 'b', 'c', 'd'],
+          [1, 2, 3, 4],
+        ]);
+      expect([offsetsOf(await read(0)), offsetsOf(await read(5))]).toEqual([[0], [5]]);
+    }
+    // Only the leader epochs of the three batches are not checked.
+    expect(refusals).toBe((original.length - 3 * 4) * 8);
+  });
+
+  it('are decided by the intact marker in a damaged object', async () => {
+    const bucket = new Bucket();
+    await bucket.save(0, [batch(['aborted'], of(1))]);
+    const damaged = batch(['another record']);
+    damaged.set([1], damaged.length - 3);
+    const end = await bucket.save(1, [damaged, marker(1, false)]);
+    const { records } = open(bucket);
+    const found = await records.read({ ...committed, fromOffset: 0, localOffset: end });
+    expect(found).toMatchObject({ aborted: [{ producerId: 1, firstOffset: 0 }], undecided: [] });
+    await expect(records.read({ ...committed, fromOffset: 1, localOffset: end })).rejects.toThrow('is damaged');
+  });
+
+  it('do not expire because a listing lacks them', async () => {
+    const bucket = new Bucket();
+    const state = {
+      topics: new Map([['orders', { name: 'orders', partitions: [{ startOffset: 0, leaderEpoch: 0 }] }]]),
+      topicNamesById: new Map([[topicId, 'orders']]),
+    };
+    const { records } = open(bucket, { metadata: { state } as unknown as RemoteStorageDependencies['metadata'] });
+    const kept = (nowMs: number) =>
+      records.firstRetained({ nowMs, retentionMs: 10_000, retentionBytes: undefined, endOffset: 4 });
+    await expect(kept(1e9)).rejects.toThrow('has no object with offset 0');
+    await bucket.save(2, [batch(['c'])], 0, 30_000);
+    await expect(kept(35_000)).rejects.toThrow('has no object with offset 0');
+    await bucket.save(0, [batch(['a'])], 0, 10_000);
+    expect(await kept(15_000)).toBe(0);
+    expect(await kept(35_000)).toBe(1);
+    // What lies before an expired object has expired too. Nothing is known of what follows it.
+    expect(await kept(1e9)).toBe(3);
+  });
+
+  it('have their latest timestamp found, without those that are deleted', async () => {
+    const bucket = new Bucket();
+    const at = (...timestamps: number[]) =>
+      encodeRecordBatch(timestamps.map((timestamp) => ({ value: 'a', timestamp })));
+    await bucket.save(0, [at(9000, 100), at(7000, 200)]);
+    const end = await bucket.save(4, [at(300, 7000, 8000)]);
+    const { records } = open(bucket);
+    expect(await records.latestTimestamp?.(0, end)).toMatchObject({ offset: 0, timestampMs: 9000 });
+    expect(await records.latestTimestamp?.(1, end)).toMatchObject({ offset: 6, timestampMs: 8000 });
+    expect(await records.latestTimestamp?.(1, end - 1)).toMatchObject({ offset: 2, timestampMs: 7000 });
+  });
+
+  it('are not skipped by a search by time that meets a missing object', async () => {
+    const bucket = new Bucket();
+    await bucket.save(1, [encodeRecordBatch([{ value: 'b', timestamp: 2000 }])]);
+    await expect(open(bucket).records.findTimestamp(1000, 0, 2)).rejects.toThrow('has no object with offset 0');
   });
 
   it('are found by their time', async () => {

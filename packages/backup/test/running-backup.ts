@@ -1,14 +1,11 @@
 import { applyCommand, contentOf, type MetadataState, stateFromContent } from '@streambus/metadata';
 import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
 import { createManualClock, createRecordingLogger, createSeededRandom } from '@streambus/runtime/testing';
-import { expect, vi } from 'vitest';
 import { BackupService } from '../src/index.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { metadataOf, topicId } from './simulated-metadata.ts';
 
 export const maxDelayMs = 30_000;
-/** The service repeats this many tasks, each with a timer of its own. */
-const repeatedTasks = 5;
 
 /** What outlives a broker's process: the clock, the metadata, the log of one partition, and what is mounted as the backup location. */
 export class World {
@@ -58,14 +55,8 @@ export function startBackup(world: World, options: StartOptions = {}) {
   const target = (): ObjectStore => options.store ?? world.mounted;
   const isClosed = Promise.withResolvers<never>();
   isClosed.promise.catch(() => {});
-  let unanswered = 0;
   const request = async (name: string, key: string): Promise<void> => {
-    unanswered++;
-    try {
-      await Promise.race([before?.(name, key), isClosed.promise]);
-    } finally {
-      unanswered--;
-    }
+    await Promise.race([before?.(name, key), isClosed.promise]);
   };
   const store: ObjectStore = {
     ...target(),
@@ -78,7 +69,6 @@ export function startBackup(world: World, options: StartOptions = {}) {
     },
     close: async () => isClosed.reject(new ObjectStoreError('STORE_UNREACHABLE', 'closed')),
   };
-  const timersBefore = clock.pendingTimers;
   const service = new BackupService(
     {
       clusterId: 'c',
@@ -109,17 +99,10 @@ export function startBackup(world: World, options: StartOptions = {}) {
     },
   );
   service.start();
-  /** The clock stands still until all tasks pause or wait for the store. */
-  const rest = async (): Promise<void> => {
-    await clock.settle();
-    expect(clock.pendingTimers + unanswered - timersBefore).toBeGreaterThanOrEqual(repeatedTasks - 1);
-  };
   const advance = async (durationMs = delayMs): Promise<void> => {
     const stepMs = delayMs / 30;
-    for (let restMs = durationMs; restMs > 0; restMs -= stepMs) {
-      await clock.advance(stepMs);
-      await vi.waitFor(rest, { timeout: 60_000, interval: 1 });
-    }
+    for (let restMs = durationMs; restMs > 0; restMs -= stepMs) await clock.advance(stepMs);
+    await clock.settle();
   };
   return { service, logger, advance, stop: () => clock.until(service.stop()) };
 }

@@ -52,10 +52,10 @@ export class BackupLocation {
     const { clusterId } = this.#options;
     const found = await readIdentity(store, clusterId);
     if (found?.movedTo !== undefined) throw this.#moved(found.movedTo);
-    if (found?.id === id && (recordedIdentity(metadata(), clusterId) ?? id) === id) return;
+    if (found?.id === id && recordedIdentity(metadata(), clusterId) === id) return;
     // A missing bucket or directory has an error of its own.
     if (found === undefined) await store.list({ prefix: identityKey(clusterId), pageSize: 1 }).next();
-    const why = found === undefined ? 'is missing' : 'is that of another location';
+    const why = found === undefined ? 'is missing' : 'is not the one that the metadata records';
     throw this.#wrong(
       `is not the backup location of this cluster: the object ${identityKey(clusterId)} ${why}. Check the mount and backup.location. To change the location, use "streambus backup move" or "streambus backup reset"`,
     );

@@ -3,7 +3,6 @@ import {
   addConnectionOptions,
   type CliContext,
   CliError,
-  type ConnectionOptions,
   formatTable,
   printResult,
   type ResultOptions,
@@ -12,23 +11,34 @@ import { type ObjectStore, openObjectStore } from '@streambus/object-store';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { Command } from 'commander';
 import { defineVerify } from '../restoring/verify-command.ts';
-import { describeSaving, formatSaving } from '../saving/describe-saving.ts';
+import { defineMove } from '../saving/move-command.ts';
+import { resetLocation, type SavingOptions, showSaving } from '../saving/saving-commands.ts';
 
 interface FromOptions extends ResultOptions {
   readonly from: string;
 }
 
-interface StatusOptions extends ResultOptions, ConnectionOptions {
+interface StatusOptions extends SavingOptions {
   readonly from?: string;
 }
 
 const help = `
 Without --from it asks the brokers of a running cluster how far they have saved
-it, what is wrong, and since when. With --from it lists what a location has.
+it, what is wrong, and since when. The exit code is 1 if a broker fails or has
+no backup, or a partition has no leader. With --from it lists what a location
+has.
 
 Examples:
   streambus backup status
   streambus backup status --from s3://backups/main`;
+
+const resetHelp = `
+Brokers save only to the location that the cluster has recorded. To begin a new
+backup elsewhere, restart all brokers with the new backup.location, then run
+this command. The old location keeps its objects.
+
+Brokers refuse a location that lacks old records of remote topics. Use
+"streambus backup move" for those.`;
 
 /** `streambus backup …`: how a cluster is saved, and what a location has. */
 export function define(command: Command, context: CliContext): void {
@@ -43,14 +53,14 @@ export function define(command: Command, context: CliContext): void {
     from === undefined ? showSaving(options, context) : showLocation({ from, ...options }, context),
   );
   defineVerify(command.command('verify'), context);
-}
-
-async function showSaving(options: StatusOptions, context: CliContext): Promise<void> {
-  const brokers = await describeSaving(options, context);
-  if (brokers.every(({ location, problem }) => location === null && problem === null)) {
-    throw new CliError('CLI_FAILED', 'the cluster is not saved: its brokers have no backup.location');
-  }
-  printResult(context, options, brokers, formatSaving(brokers));
+  defineMove(command.command('move'), context);
+  const reset = command
+    .command('reset')
+    .description("begin a new backup in the brokers' present backup.location")
+    .option('--json', 'print JSON')
+    .addHelpText('after', resetHelp);
+  addConnectionOptions(reset);
+  reset.action((options: SavingOptions) => resetLocation(options, context));
 }
 
 function showLocation(options: FromOptions, context: CliContext): Promise<void> {

@@ -9,6 +9,7 @@ import {
   formatTable,
   readConnection,
 } from '@streambus/cli';
+import { apis } from '@streambus/kafka';
 
 /** How one broker saves what it leads. */
 export interface BrokerSaving {
@@ -21,15 +22,22 @@ export interface BrokerSaving {
   readonly since: string | null;
 }
 
+/** How a cluster is being saved. */
+export interface ClusterSaving {
+  readonly brokers: readonly BrokerSaving[];
+  /** Partitions without a leader: no broker saves their newest records. */
+  readonly leaderless: readonly string[];
+}
+
+const maxNamed = 10;
+
 /** Asks each running broker for its backup. @throws CliError */
-export async function describeSaving(
-  options: ConnectionOptions,
-  context: CliContext,
-): Promise<readonly BrokerSaving[]> {
+export async function describeSaving(options: ConnectionOptions, context: CliContext): Promise<ClusterSaving> {
   const connection = await readConnection(options, context);
-  const brokers = await callsToEach(createBrokerCalls(connection, 'cannot describe the backup'), connection, undefined);
-  return Promise.all(
-    brokers.map(async ({ brokerId: broker, call }) => {
+  const callAny = createBrokerCalls(connection, 'cannot describe the backup');
+  const calls = await callsToEach(callAny, connection, undefined);
+  const brokers = await Promise.all(
+    calls.map(async ({ brokerId: broker, call }) => {
       try {
         const { location, lagMs, problem, sinceMs } = await call(describeBackup, {});
         return { broker, location, lagMs, problem, since: sinceMs < 0 ? null : new Date(sinceMs).toISOString() };
@@ -39,6 +47,36 @@ export async function describeSaving(
       }
     }),
   );
+  const { topics } = await callAny(apis.metadata, { topics: null });
+  // A leader that has become fenced since the brokers were listed was not asked.
+  const asked = new Set(brokers.map(({ broker }) => broker));
+  const leaderless = topics.flatMap(({ name, partitions }) =>
+    partitions.filter(({ leaderId }) => !asked.has(leaderId)).map(({ partitionIndex }) => `${name}-${partitionIndex}`),
+  );
+  return { brokers, leaderless };
+}
+
+/** Whether a broker has neither confirmed its location nor failed yet. */
+export function isStarting({ location, problem, since }: BrokerSaving): boolean {
+  return location !== null && problem !== null && since === null;
+}
+
+/** The verdict of `backup status`. Undefined only if every partition has a leader whose backup works. */
+export function whyNotSaved({ brokers, leaderless }: ClusterSaving): string | undefined {
+  const idsOf = (isMeant: (broker: BrokerSaving) => boolean): readonly number[] =>
+    brokers.filter(isMeant).map(({ broker }) => broker);
+  const failing = idsOf(({ problem }) => problem !== null);
+  const without = idsOf(({ location, problem }) => location === null && problem === null);
+  if (brokers.length === 0) return 'the cluster is not saved: no broker is active';
+  if (without.length === brokers.length) return 'the cluster is not saved: its brokers have no backup.location';
+  const named = (ids: readonly number[]): string => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
+  const rest = leaderless.length > maxNamed ? ` and ${leaderless.length - maxNamed} more` : '';
+  const reasons = [
+    failing.length > 0 && `the backup fails on ${named(failing)}`,
+    without.length > 0 && `backup.location is not set on ${named(without)}`,
+    leaderless.length > 0 && `there is no leader to save ${leaderless.slice(0, maxNamed).join(', ')}${rest}`,
+  ].filter((reason) => reason !== false);
+  return reasons.length === 0 ? undefined : `the cluster is not saved completely: ${reasons.join('; ')}`;
 }
 
 /** A table with a row for each broker, and the problems below it. */

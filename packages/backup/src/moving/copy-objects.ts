@@ -1,0 +1,85 @@
+import { isStoreError, type ObjectStore } from '@streambus/object-store';
+import { createLimiter } from '@streambus/runtime';
+import { BackupError } from '../format/backup-error.ts';
+import { metadataPrefix, recentPrefix, removedPrefix, segmentsPrefix } from '../format/keys.ts';
+
+/** How much was copied. */
+export interface MoveProgress {
+  readonly objects: number;
+  readonly sizeBytes: number;
+}
+
+export interface ObjectCopierOptions {
+  readonly clusterId: string;
+  readonly source: ObjectStore;
+  readonly target: ObjectStore;
+  /** Whether an object of the target with other bytes is replaced. Otherwise it is an error. */
+  readonly mayReplace: boolean;
+  readonly onProgress: (progress: MoveProgress) => void;
+}
+
+/** Each holds up to three segments of 32 MiB in memory. */
+const maxCopies = 4;
+const maxAttempts = 3;
+
+/** Copies the objects of a cluster's backup, except its identity. */
+export class ObjectCopier {
+  readonly #options: ObjectCopierOptions;
+  readonly #copied = new Set<string>();
+  #sizeBytes = 0;
+
+  constructor(options: ObjectCopierOptions) {
+    this.#options = options;
+  }
+
+  get progress(): MoveProgress {
+    return { objects: this.#copied.size, sizeBytes: this.#sizeBytes };
+  }
+
+  /** Copies what the source has got since the last call. @returns the number of objects */
+  async copyNew(): Promise<number> {
+    const { clusterId, source } = this.#options;
+    const before = this.#copied.size;
+    const limited = createLimiter(maxCopies);
+    // Each kind refers to objects of the later kinds that were written before it, so the target lacks nothing that it refers to.
+    for (const prefixOf of [metadataPrefix, removedPrefix, recentPrefix, segmentsPrefix]) {
+      for await (const { objects } of source.list({ prefix: prefixOf(clusterId) })) {
+        const keys = objects.map(({ key }) => key).filter((key) => !this.#copied.has(key));
+        await Promise.all(keys.map((key) => limited(() => this.#copy(key))));
+      }
+    }
+    return this.#copied.size - before;
+  }
+
+  /** The copy is read back and compared with a second read of the source, so that a bit that flips in either direction is noticed. */
+  async #copy(key: string): Promise<void> {
+    const { source, target, mayReplace, onProgress } = this.#options;
+    for (let writes = 0; ; writes++) {
+      const [original, copy] = await Promise.all([bytesOf(source, key), bytesOf(target, key)]);
+      // The cluster has cleaned it away since it was listed.
+      if (original === undefined) return;
+      if (copy !== undefined && Buffer.compare(original, copy) === 0) {
+        this.#copied.add(key);
+        this.#sizeBytes += original.length;
+        onProgress(this.progress);
+        return;
+      }
+      if (writes === maxAttempts || (copy !== undefined && writes === 0 && !mayReplace)) {
+        throw new BackupError(
+          'BACKUP_DAMAGED',
+          `the object ${key} in ${target.location} differs from that in ${source.location}`,
+        );
+      }
+      await target.put(key, original);
+    }
+  }
+}
+
+async function bytesOf(store: ObjectStore, key: string): Promise<Uint8Array | undefined> {
+  try {
+    return (await store.get(key)).bytes;
+  } catch (thrown) {
+    if (isStoreError(thrown, 'STORE_NOT_FOUND')) return undefined;
+    throw thrown;
+  }
+}

@@ -1,0 +1,141 @@
+import { type ObjectStore, requireConditions } from '@streambus/object-store';
+import type { Clock } from '@streambus/runtime';
+import { BackupError } from '../format/backup-error.ts';
+import { encodeIdentity, type LocationIdentity, readIdentity } from '../format/identity-object.ts';
+import { conditionsKey, identityKey } from '../format/keys.ts';
+import { verifyBackup } from '../inspection/verify-backup.ts';
+import { findLacking, isForeign } from '../location/adoption.ts';
+import { readContents } from '../restoring/backup-contents.ts';
+import { type MoveProgress, ObjectCopier } from './copy-objects.ts';
+
+/** Options of {@link moveBackup}. */
+export interface MoveOptions {
+  /** Required if the source has backups of several clusters. */
+  readonly clusterId?: string | undefined;
+  /** Completes the move although the copy has problems. Default false. */
+  readonly acceptLoss?: boolean | undefined;
+}
+
+/** Dependencies of {@link moveBackup}. */
+export interface MoveDependencies {
+  readonly source: ObjectStore;
+  readonly target: ObjectStore;
+  readonly clock: Clock;
+  readonly onProgress?: (progress: MoveProgress) => void;
+}
+
+/** The result of {@link moveBackup}. */
+export interface MoveReport extends MoveProgress {
+  readonly clusterId: string;
+  /** Whether the target is the cluster's backup location now. Otherwise the source still is. */
+  readonly isMoved: boolean;
+  /** What the copy lacks, or has damaged. */
+  readonly problems: readonly string[];
+}
+
+/** Brokers write for one request after the source has become read-only. Those of older versions never stop. */
+const maxFinalPasses = 10;
+
+/**
+ * Moves a cluster's backup while its brokers run. It can be repeated after an interruption.
+ *
+ * 1. All objects are copied, and the copy is verified.
+ * 2. The source's identity is marked as moved. A broker reads it after each write and before it removes local segments, so whatever a broker relies on was
+ *    written before this step.
+ * 3. The objects that have come in the meantime are copied.
+ * 4. The target gets the identity, which lets brokers use it.
+ *
+ * @throws BackupError, ObjectStoreError
+ */
+export async function moveBackup(options: MoveOptions, dependencies: MoveDependencies): Promise<MoveReport> {
+  const { source, target, clock, onProgress = () => {} } = dependencies;
+  const { clusterId, metadata } = await readContents(source, { clusterId: options.clusterId });
+  const { id, wasTargetInUse } = await checkIdentities(clusterId, dependencies);
+  if (!wasTargetInUse && (await isForeign(target, clusterId, metadata))) {
+    throw refused(`${target.location} has the backup of another cluster with the id ${clusterId}`);
+  }
+  await requireConditions(target, conditionsKey(clusterId));
+  const copier = new ObjectCopier({ clusterId, source, target, mayReplace: !wasTargetInUse, onProgress });
+  const report = (isMoved: boolean, problems: readonly string[]): MoveReport => ({
+    clusterId,
+    isMoved,
+    ...copier.progress,
+    problems,
+  });
+  // The second pass shortens the time in which nothing is saved.
+  await copier.copyNew();
+  await copier.copyNew();
+  const problems = [...(await verifyBackup({ clusterId }, { store: target, clock })).problems];
+  const mark = (store: ObjectStore, identity: LocationIdentity) =>
+    store.put(identityKey(clusterId), encodeIdentity(identity));
+  // An interrupted attempt may have left the source read-only. If brokers may use the target already, it must stay so.
+  const giveBack = async (): Promise<void> => {
+    if (!wasTargetInUse) await mark(source, { id });
+  };
+  const isAccepted = (): boolean => problems.length === 0 || options.acceptLoss === true;
+  if (isAccepted()) {
+    await mark(source, { id, movedTo: target.location });
+    if (wasTargetInUse && (await readIdentity(target, clusterId))?.movedTo !== undefined) {
+      await mark(source, { id });
+      throw refused(`${source.location} and ${target.location} are the same place`);
+    }
+    try {
+      problems.push(...(await copyRest(clusterId, copier, dependencies)));
+    } catch (thrown) {
+      await giveBack();
+      throw thrown;
+    }
+  }
+  if (isAccepted()) await mark(target, { id });
+  else await giveBack();
+  return report(isAccepted(), problems);
+}
+
+async function checkIdentities(
+  clusterId: string,
+  { source, target }: MoveDependencies,
+): Promise<{ readonly id: string; readonly wasTargetInUse: boolean }> {
+  const [own, other] = await Promise.all([readIdentity(source, clusterId), readIdentity(target, clusterId)]);
+  if (own === undefined) {
+    throw refused(
+      `${source.location} has no object ${identityKey(clusterId)}; upgrade all brokers, and wait until "streambus backup status" succeeds`,
+    );
+  }
+  if (own.movedTo !== undefined && own.movedTo !== target.location) {
+    throw refused(`the backup in ${source.location} has moved to ${own.movedTo}; use that location`);
+  }
+  if (other !== undefined && other.id !== own.id) {
+    throw refused(`${target.location} has another backup of the cluster ${clusterId}; use an empty location`);
+  }
+  if (own.movedTo !== undefined && other?.movedTo !== undefined && other.movedTo !== source.location) {
+    throw refused(`the backup has moved on from ${target.location} to ${other.movedTo}; use that location`);
+  }
+  return { id: own.id, wasTargetInUse: other !== undefined && other.movedTo === undefined };
+}
+
+/** @returns what the target lacks of remote topics */
+async function copyRest(
+  clusterId: string,
+  copier: ObjectCopier,
+  { source, target }: MoveDependencies,
+): Promise<readonly string[]> {
+  for (let pass = 1; (await copier.copyNew()) > 0; pass++) {
+    if (pass === maxFinalPasses) throw refused(`brokers still write to ${source.location}; upgrade all of them first`);
+  }
+  // An empty listing also ends the passes, for instance when the share is unmounted.
+  if ((await readIdentity(source, clusterId))?.movedTo === undefined)
+    throw refused(`${source.location} has changed during the move; check its mount`);
+  const [saved, copied] = await Promise.all([readContents(source, { clusterId }), readContents(target, { clusterId })]);
+  const metadata = copied.metadata.version > saved.metadata.version ? copied.metadata : saved.metadata;
+  const lacking = await findLacking(target, {
+    clusterId,
+    metadata,
+    positions: saved.positions,
+    localOffset: () => undefined,
+  });
+  return lacking.map((gap) => `the copy lacks ${gap}`);
+}
+
+function refused(why: string): BackupError {
+  return new BackupError('BACKUP_WRONG_LOCATION', why);
+}

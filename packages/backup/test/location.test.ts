@@ -1,0 +1,291 @@
+import { applyCommand, backupIdentitySetting, contentOf, stateFromContent } from '@streambus/metadata';
+import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
+import { describe, expect, it } from 'vitest';
+import { readIdentity } from '../src/format/identity-object.ts';
+import { identityKey, parseSegmentKey, segmentsPrefix } from '../src/format/keys.ts';
+import { moveBackup, verifyBackup } from '../src/index.ts';
+import { recordedIdentity } from '../src/location/recorded-identity.ts';
+import { keysIn, type StartOptions, startBackup, World } from './running-backup.ts';
+import { topicId } from './simulated-metadata.ts';
+
+type Running = ReturnType<typeof startBackup>;
+
+/** Appends ten records, and removes them from the log if the backup confirms their copy, as a remote topic does. */
+async function tier(world: World, { service, advance }: Running): Promise<boolean> {
+  const { log } = world;
+  world.append('record', 10);
+  log.awaitedCopyOffset = log.logEndOffset;
+  await advance();
+  const range = { fromOffset: Math.max(0, log.logStartOffset - 1), toOffset: log.logEndOffset };
+  const isCopied = await service.confirmCopied(topicId, 0, range);
+  if (isCopied) log.retainFrom(log.logEndOffset);
+  await advance();
+  return isCopied;
+}
+
+/** A running broker with 20 records that are only in the store. */
+async function startRemote(options: StartOptions = {}) {
+  const world = new World();
+  const backup = startBackup(world, { isController: true, ...options });
+  await backup.advance();
+  world.makeRemote();
+  expect([await tier(world, backup), await tier(world, backup)]).toEqual([true, true]);
+  return { world, backup };
+}
+
+function forgetIdentity(world: World): void {
+  const changes = [{ operation: 'delete', key: backupIdentitySetting }] as const;
+  world.metadata = applyCommand(world.metadata, { kind: 'configureBroker', changes }).state;
+}
+
+async function copyOf(store: ObjectStore): Promise<ObjectStore> {
+  const copy = createMemoryStore();
+  for (const key of await keysIn(store)) await copy.put(key, (await store.get(key)).bytes);
+  return copy;
+}
+
+const problemOf = ({ service }: Running): string | undefined => service.status.failure?.error.message;
+
+describe('a location without the identity', () => {
+  it('is not written when the share is unmounted under a running broker, which keeps its segments and catches up later', async () => {
+    const { world, backup } = await startRemote();
+    const share = world.mounted;
+    world.mounted = createMemoryStore();
+    await backup.advance();
+    expect(problemOf(backup)).toContain('is not the backup location of this cluster');
+    expect(await tier(world, backup)).toBe(false);
+    expect(await keysIn(world.mounted)).toEqual([]);
+    world.mounted = share;
+    expect(await tier(world, backup)).toBe(true);
+    expect(problemOf(backup)).toBeUndefined();
+    await backup.stop();
+  });
+
+  it('gets no credit for a write that was under way when the share went', async () => {
+    let onSegment = (): void => {};
+    const before = (request: string, key: string) =>
+      request === 'put' && key.includes('/segments/') ? onSegment() : undefined;
+    const { world, backup } = await startRemote({ before });
+    onSegment = () => {
+      world.mounted = createMemoryStore();
+    };
+    expect(await tier(world, backup)).toBe(false);
+    expect(backup.service.copiedRecords(topicId, 0, 0)?.endOffset).toBe(20);
+    await backup.stop();
+  });
+
+  it('fails the one broker that has it, also if both start together', async () => {
+    const world = new World();
+    const stores = [world.mounted, createMemoryStore()];
+    const brokers = stores.map((store, brokerId) => startBackup(world, { store, brokerId }));
+    await brokers[0]?.advance();
+    expect(brokers.map(problemOf)).toEqual([undefined, expect.stringContaining('is not the backup location')]);
+    expect(await keysIn(stores[1] as ObjectStore, 'c/recent/')).toEqual([]);
+    for (const { stop } of brokers) await stop();
+  });
+
+  it('is shared by brokers that claim it together', async () => {
+    const world = new World();
+    const brokers = [0, 1, 2].map((brokerId) => startBackup(world, { brokerId }));
+    await brokers[0]?.advance();
+    expect(brokers.flatMap(({ logger }) => logger.lines.filter(({ level }) => level === 'warn'))).toEqual([]);
+    expect(recordedIdentity(world.metadata, 'c')).toBe((await readIdentity(world.mounted, 'c'))?.id);
+    for (const { stop } of brokers) await stop();
+  });
+
+  it('gets everything after a reset, if no records are only in the old one', async () => {
+    const world = new World();
+    const backup = startBackup(world, { isController: true });
+    world.append('one', 5);
+    await backup.advance();
+    world.mounted = createMemoryStore();
+    forgetIdentity(world);
+    await backup.advance();
+    expect(problemOf(backup)).toBeUndefined();
+    expect(await verifyBackup({}, { store: world.mounted, clock: world.clock })).toMatchObject({
+      problems: [],
+      objects: 1,
+    });
+    await backup.stop();
+  });
+});
+
+describe('a location of an older version', () => {
+  async function olderLocation() {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    await world.mounted.remove([identityKey('c')]);
+    forgetIdentity(world);
+    return world;
+  }
+
+  it('is adopted if it has the records of remote topics', async () => {
+    const world = await olderLocation();
+    const backup = startBackup(world);
+    expect(await tier(world, backup)).toBe(true);
+    await backup.stop();
+  });
+
+  it.each([
+    ['is empty', 0, 'offsets 0 to 19 of t-0'],
+    ['lacks a segment', 1, 'offsets 10 to 19 of t-0'],
+  ])('is refused if it %s', async (_name, keptSegments, lacking) => {
+    const world = await olderLocation();
+    const lost = await keysIn(world.mounted, keptSegments === 0 ? '' : segmentsPrefix('c'));
+    await world.mounted.remove(lost.slice(keptSegments));
+    const before = await keysIn(world.mounted);
+    const backup = startBackup(world);
+    expect(await tier(world, backup)).toBe(false);
+    expect(problemOf(backup)).toContain(lacking);
+    await backup.stop();
+    expect(await keysIn(world.mounted)).toEqual(before);
+  });
+});
+
+it.each([true, false])(
+  'a new cluster with the same id leaves the backup alone (with identity: %s)',
+  async (hasIdentity) => {
+    const { world: lost, backup } = await startRemote();
+    await backup.stop();
+    if (!hasIdentity) await lost.mounted.remove([identityKey('c')]);
+    const before = await keysIn(lost.mounted);
+    const world = new World();
+    world.mounted = lost.mounted;
+    const brokers = Array.from(world.metadata.brokers.values(), (broker) => ({ ...broker, incarnation: 'two' }));
+    world.metadata = stateFromContent({
+      ...contentOf(world.metadata),
+      brokers,
+      topics: [],
+      version: lost.metadata.version,
+    });
+    const fresh = startBackup(world, { isController: true });
+    await fresh.advance();
+    expect(problemOf(fresh)).toContain('has the backup of another cluster with the id c');
+    await fresh.stop();
+    expect(await keysIn(lost.mounted)).toEqual(before);
+  },
+);
+
+describe('a location with the identity', () => {
+  it('that is an outdated copy is reported, and no more records leave the disk', async () => {
+    const { world, backup } = await startRemote();
+    const outdated = await copyOf(world.mounted);
+    await tier(world, backup);
+    await backup.stop();
+    const again = startBackup(world, { store: outdated });
+    expect(await tier(world, again)).toBe(false);
+    expect(problemOf(again)).toContain('lacks offsets 20 to 29 of t-0');
+    await again.stop();
+  });
+
+  it('gets a lost segment again while the disk still has its records', async () => {
+    const { world, backup } = await startRemote();
+    world.append('record', 10);
+    world.log.awaitedCopyOffset = 30;
+    await backup.advance();
+    const segments = await keysIn(world.mounted, segmentsPrefix('c'));
+    await world.mounted.remove(segments.filter((key) => parseSegmentKey(key)?.fromOffset === 20));
+    const confirm = () => backup.service.confirmCopied(topicId, 0, { fromOffset: 19, toOffset: 30 });
+    expect(await confirm()).toBe(false);
+    await backup.advance();
+    expect(await confirm()).toBe(true);
+    await backup.stop();
+  });
+});
+
+describe('a move', () => {
+  const named = (location: string): ObjectStore => ({ ...createMemoryStore(), location });
+
+  it('takes along what a broker saves in the meantime, and stops it from saving to the old location', async () => {
+    const { world, backup } = await startRemote();
+    const [source, target] = [world.mounted, named('new')];
+    // The broker removes records from its disk at the last possible moment.
+    const busy: ObjectStore = {
+      ...source,
+      async put(...call) {
+        expect(await tier(world, backup)).toBe(true);
+        return source.put(...call);
+      },
+    };
+    expect(await moveBackup({}, { source: busy, target, clock: world.clock })).toMatchObject({
+      isMoved: true,
+      problems: [],
+    });
+    const before = await keysIn(source);
+    expect(await tier(world, backup)).toBe(false);
+    expect(problemOf(backup)).toContain('the backup has moved to new');
+    await backup.stop();
+    expect(await keysIn(source)).toEqual(before);
+    const again = startBackup(world, { store: target });
+    expect(await tier(world, again)).toBe(true);
+    expect(await again.service.confirmCopied(topicId, 0, { fromOffset: 0, toOffset: 50 })).toBe(true);
+    expect(problemOf(again)).toBeUndefined();
+    await again.stop();
+    expect(await moveBackup({}, { source: target, target: source, clock: world.clock })).toMatchObject({
+      isMoved: true,
+    });
+  });
+
+  it('can be repeated after any write has failed, and never leaves two writable locations', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const { clock } = world;
+    for (let failing = 1, writes = 1; writes >= failing; failing++) {
+      const [source, target] = [await copyOf(world.mounted), named('new')];
+      writes = 0;
+      const dying = (store: ObjectStore): ObjectStore => ({
+        ...store,
+        put: async (...call) =>
+          ++writes >= failing ? Promise.reject(new ObjectStoreError('STORE_UNREACHABLE', 'down')) : store.put(...call),
+      });
+      const first = await moveBackup({}, { source: dying(source), target: dying(target), clock }).catch(
+        (thrown: unknown) => thrown,
+      );
+      if (first instanceof Error) expect([first.message, await readIdentity(target, 'c')]).toEqual(['down', undefined]);
+      expect(await moveBackup({}, { source, target, clock })).toMatchObject({ isMoved: true, problems: [] });
+      expect(await keysIn(target)).toEqual(await keysIn(source));
+      if (first instanceof Error) writes = failing + 1;
+    }
+  });
+
+  it('names missing records and leaves the old location in use, unless the loss is accepted', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const stores = { source: world.mounted, target: named('new'), clock: world.clock };
+    await stores.source.remove((await keysIn(stores.source, segmentsPrefix('c'))).slice(0, 1));
+    const refused = await moveBackup({}, stores);
+    expect(refused).toMatchObject({ isMoved: false, problems: [expect.stringMatching(/lacks.* 0 to 9/)] });
+    expect((await readIdentity(stores.source, 'c'))?.movedTo).toBeUndefined();
+    expect(await readIdentity(stores.target, 'c')).toBeUndefined();
+    expect(await moveBackup({ acceptLoss: true }, stores)).toMatchObject({ isMoved: true });
+  });
+
+  it('repairs a copy in which a bit has flipped on its way', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const [source, target] = [world.mounted, named('new')];
+    const [key = ''] = await keysIn(source, segmentsPrefix('c'));
+    let reads = 0;
+    const flipping: ObjectStore = {
+      ...source,
+      async get(...call) {
+        const found = await source.get(...call);
+        return call[0] === key && reads++ === 0 ? { ...found, bytes: found.bytes.with(15, 1) } : found;
+      },
+    };
+    await moveBackup({}, { source: flipping, target, clock: world.clock });
+    expect((await target.get(key)).bytes).toEqual((await source.get(key)).bytes);
+  });
+
+  it('refuses the same place under another name, and a second target', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const { mounted: source, clock } = world;
+    await expect(moveBackup({}, { source, target: { ...source, location: 'alias' }, clock })).rejects.toThrow(
+      'are the same place',
+    );
+    expect((await readIdentity(source, 'c'))?.movedTo).toBeUndefined();
+    await moveBackup({}, { source, target: named('new'), clock });
+    await expect(moveBackup({}, { source, target: named('other'), clock })).rejects.toThrow('has moved to new');
+  });
+});
