@@ -41,6 +41,8 @@ x-broker: &broker
 x-environment: &environment # Clients in containers connect to broker-1:9092, others to localhost:9092. Each is told addresses that it can use.
   STREAMBUS_LISTENERS: SSL://0.0.0.0:9092,OUTSIDE://0.0.0.0:9094
   STREAMBUS_LISTENER_SECURITY_PROTOCOL_MAP: SSL:SSL,OUTSIDE:SSL
+  # An upgrade can be rolled back until "streambus cluster upgrade finalize".
+  STREAMBUS_UPGRADE_AUTO_FINALIZE: "false"
   # For the health check.
   NODE_EXTRA_CA_CERTS: /var/lib/streambus/config/authority.pem
 

@@ -87,6 +87,8 @@ spec:
             - { name: STREAMBUS_SUPER_USERS, value: "User:CN=admin" }
             - { name: STREAMBUS_DEFAULT_REPLICATION_FACTOR, value: "3" }
             - { name: STREAMBUS_MIN_INSYNC_REPLICAS, value: "2" }
+            # An upgrade can be rolled back until "streambus cluster upgrade finalize".
+            - { name: STREAMBUS_UPGRADE_AUTO_FINALIZE, value: "false" }
             # For preStop.
             - { name: NODE_EXTRA_CA_CERTS, value: /etc/streambus/authority.pem }
           ports:

@@ -11,6 +11,14 @@ groups:
           summary: The broker {{ $labels.instance }} does not answer.
           action: Start it again. Its log says why it stopped.
 
+      - alert: StreamBusProgrammingError
+        expr: increase(streambus_programming_errors_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} has met a bug of StreamBus.
+          action: Search its log for "programming error", and report the stack trace.
+
       - alert: StreamBusCertificateExpires
         expr: min by (instance, listener) (streambus_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         labels:

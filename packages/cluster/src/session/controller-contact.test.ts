@@ -1,4 +1,4 @@
-import { type Deferred, defer } from '@streambus/runtime';
+import { type Deferred, defer, delay } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { ControllerContact } from './controller-contact.ts';
@@ -48,6 +48,17 @@ it('an answer that arrives after a session does not prove that the contact laste
   answerAll();
   await clock.settle();
   expect(contact.isLost).toBe(true);
+  contact.stop();
+});
+
+it('the contact lasts while each response takes 1.8 s', async () => {
+  const clock = createManualClock();
+  const readBarrier = () => delay(clock, 1800) as Promise<never>;
+  const contact = new ControllerContact(3000, { node: { readBarrier }, transport: {}, clock });
+  for (let step = 0; step < 200; step++) {
+    await clock.advance(50);
+    expect(contact.isLost).toBe(false);
+  }
   contact.stop();
 });
 

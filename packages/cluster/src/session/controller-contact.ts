@@ -24,6 +24,7 @@ export class ControllerContact {
   readonly #stopping = new AbortController();
   /** When the last request was sent that the controller has answered. */
   #answeredMs: number;
+  #openCount = 0;
 
   /** @param sessionTimeoutMs - `broker.session.timeout.ms` */
   constructor(sessionTimeoutMs: number, dependencies: ControllerContactDependencies) {
@@ -44,16 +45,25 @@ export class ControllerContact {
     this.#stopping.abort();
   }
 
+  /** Does not wait for responses: over a slow link the contact would otherwise age by two round trips. */
   async #keepAsking(): Promise<void> {
-    const { node, clock } = this.#dependencies;
     const { signal } = this.#stopping;
     while (!signal.aborted) {
-      const askedMs = clock.monotonicMs();
-      const isAnswered = await node.readBarrier({ signal }).then(() => true, fallbackTo(false));
-      if (isAnswered) this.#answeredMs = askedMs;
-      // After a pause of the process, the answer is to a request from before it.
-      if (isAnswered && this.isLost) continue;
-      await delay(clock, this.#sessionTimeoutMs / asksPerSession, signal).catch(() => {});
+      if (this.#openCount < asksPerSession) void this.#ask();
+      await delay(this.#dependencies.clock, this.#sessionTimeoutMs / asksPerSession, signal).catch(() => {});
     }
+  }
+
+  async #ask(): Promise<void> {
+    const { node, clock } = this.#dependencies;
+    const { signal } = this.#stopping;
+    const askedMs = clock.monotonicMs();
+    this.#openCount++;
+    const isAnswered = await node.readBarrier({ signal }).then(() => true, fallbackTo(false));
+    this.#openCount--;
+    if (!isAnswered) return;
+    this.#answeredMs = Math.max(this.#answeredMs, askedMs);
+    // After a pause of the process, the answer is to a request from before it.
+    if (this.isLost && !signal.aborted) void this.#ask();
   }
 }

@@ -1,5 +1,5 @@
-/** A metadata change takes milliseconds while there is a majority. */
-const leastTimeoutMs = 1000;
+/** A metadata change takes milliseconds on a fast network, and several round trips between distant brokers. */
+const leastTimeoutMs = 5000;
 
 /**
  * Returns the longest time for a metadata change.

@@ -22,7 +22,7 @@ import { supportsLevel } from './feature-levels.ts';
  * - 11: there are mirrors of other clusters, and partitions contain the ends of them.
  * - 12: partitions have old records in the remote storage only ({@link Partition.startOffset}). There can be ten times as many users, access rules, client
  *   quotas and delegation tokens as before.
- * - 13: formats that protect data around the log: see {@link safeguardsFromLevel}.
+ * - 13: new formats of the journal, the backup and mirrors that guard against loss of data.
  */
 export const metadataFeature = 'streambus.metadata';
 

@@ -124,7 +124,8 @@ it.skipIf(previousBuild === undefined)(
     await using folder = await makeTemporaryFolder();
     const location = `file:${folder.path}/bucket`;
     const remote = 'remote.log.storage.system.enable=true';
-    skip((await run(previous.binary, 'config', '--set', remote)).code !== 0, 'that version has no remote storage');
+    const { stderr } = await run(previous.binary, 'config', '--set', remote);
+    skip(stderr.includes('is no configuration key'), 'that version has no remote storage');
     await mkdir(`${folder.path}/bucket`);
     const upgraded = new Set<number>();
     await using cluster = await startBrokerProcesses({
