@@ -8,7 +8,8 @@ const stopListening = onProgrammingError((error) => {
   if (!areProgrammingErrorsExpected()) unexpected.push(error);
 });
 
-function failIfAny(): void {
+/** Runs after each test. */
+export function failIfAny(): void {
   const [first, ...others] = unexpected.splice(0);
   if (first === undefined) return;
   const more = others.length > 0 ? ` (and ${others.length} more)` : '';

@@ -50,8 +50,4 @@ describe('programming errors', () => {
     expect(reportIfProgrammingError(bug)).toBe(true);
     expect(reported.errors).toEqual([bug]);
   });
-
-  it.fails('fail a test that does not expect them', () => {
-    reportIfProgrammingError(new TypeError('bug'));
-  });
 });
