@@ -6,9 +6,9 @@ import { nameSome } from '../topics/name-some.ts';
 const acknowledgedWithinMs = 10_000;
 
 /** Whether all in-sync replicas have the records before an offset in time. */
-export async function isAcknowledged(partition: Partition, endOffset: number): Promise<boolean> {
+export async function isAcknowledged(partition: Partition, endOffset: number, timeoutMs: number = acknowledgedWithinMs): Promise<boolean> {
   try {
-    await partition.whenAcknowledged(endOffset, { timeoutMs: acknowledgedWithinMs });
+    await partition.whenAcknowledged(endOffset, { timeoutMs });
     return true;
   } catch (thrown) {
     if (thrown instanceof PartitionError) return false;

@@ -23,7 +23,8 @@ export type MirrorRequest = RequestOf<typeof manageMirrors>;
 export type MirrorResponse = ResponseInputOf<typeof manageMirrors>;
 
 const call = { api: manageMirrors, version: 0 };
-/** For reports from memory. */
+/** How long a report waits for followers. It names the records that they lack afterwards. */
+const replicatedWithinMs = 3000;
 const reportWithinMs = 8000;
 /** For work that needs round trips to the source cluster, the controller or followers. */
 const workWithinMs = 60_000;
@@ -149,7 +150,12 @@ export class PartitionReports {
     partition: Partition,
   ): Promise<boolean> {
     if (action === 'return') return mirror?.hasReturned(topic, partition.partition) ?? false;
-    if (action !== 'drain' && action !== 'finish') return true;
+    if (action !== 'drain' && action !== 'finish') {
+      const { highWatermark, logEndOffset } = partition;
+      // Only replicated records count as copied.
+      if (highWatermark < logEndOffset) await isAcknowledged(partition, logEndOffset, replicatedWithinMs);
+      return true;
+    }
     if (topic.configs.get(topicMarks.state) !== 'stopping') return false;
     mirror?.halt(partition);
     return action === 'drain'

@@ -122,7 +122,7 @@ export class RunningMirror {
       copy.isComplete && this.#copier.problem === '' ? 0 : this.#dependencies.clock.monotonicMs() - copy.completeMs;
     const state = problem !== '' ? 'failed' : copy.isComplete ? 'complete' : 'copying';
     const { sourceEndOffset } = copy;
-    const where = { topic: topic.name, partition: partition.partition, endOffset: partition.logEndOffset };
+    const where = { topic: topic.name, partition: partition.partition, endOffset: partition.highWatermark };
     return { ...where, state, sourceEndOffset, lagMs: Math.round(lagMs), problem };
   }
 

@@ -53,8 +53,10 @@ it('two clusters that mirror each other copy each topic once, and none comes bac
   const again = await there('mirror', 'create', 'circle', '--from', target.bootstrap, '--topics', '*er*');
   expect(again).toContain('later is still copied from here (stop the mirror of the other cluster to let it follow)');
   expect(again).toContain('western is copied by the mirror west');
+  expect(await there('mirror', 'stop', 'west')).toContain('eastern: not copied: it is a copy itself');
+  await here('topics', 'delete', 'eastern', '--yes');
   expect(await there('mirror', 'stop', 'west')).toContain('all records were copied');
-  expect(await here('mirror', 'stop', 'east')).toContain('stopped 2 of 2 partitions');
+  expect(await here('mirror', 'stop', 'east')).toContain('stopped 1 of 1 partitions');
 });
 
 it('a topic that two mirrors name is copied by one of them, and the other one says so', async () => {

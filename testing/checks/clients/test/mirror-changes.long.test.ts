@@ -61,6 +61,11 @@ it('topics and partitions that are added later are copied, also while a broker i
     await expectSameBatches(source.bootstrap, target.bootstrap, 'late-1', [0, 1, 2, 3]);
     await expectSameBatches(source.bootstrap, target.bootstrap, 'late-2', [0, 1]);
   });
+  // The broker that was gone has its replicas.
+  await using client = connect(target.bootstrap);
+  expect((await client.admin.topics()).find(({ name }) => name === 'late-2')).toMatchObject({
+    partitions: [0, 1].map(() => ({ replicas: expect.arrayContaining([1, 2, 3]) })),
+  });
   expect(await here('mirror', 'stop', 'growing')).toContain('stopped 6 of 6 partitions');
 });
 
@@ -130,5 +135,6 @@ it('a cluster that has lost records is noticed, and the copy keeps them', async 
   await withoutBroker(2, () => send('other c', 'other d', 'other e'));
   await expect.poll(() => status('forgetful'), patience).toContain('the other cluster has lost records');
   expect(await here('consume', 'lost', '--from-beginning', '--exit-on-end')).toBe('a\nb\nc\nd\n');
-  expect(await here('mirror', 'stop', 'forgetful')).toContain('stopped 1 of 1 partitions');
+  expect(await here('mirror', 'stop', 'forgetful')).toContain('forgetful is not stopped');
+  expect(await here('mirror', 'stop', 'forgetful', '--accept-loss')).toContain('stopped 1 of 1 partitions');
 });

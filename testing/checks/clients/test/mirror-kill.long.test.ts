@@ -46,7 +46,7 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
   await source.kill();
   await producing;
   const startedMs = Date.now();
-  const stopped = await run(target.bootstrap, 'mirror', 'stop', 'old');
+  const stopped = await run(target.bootstrap, 'mirror', 'stop', 'old', '--accept-loss');
   console.info(`stopped 1000 partitions in ${Date.now() - startedMs} ms`);
   expect(stopped).toContain('stopped 1000 of 1000 partitions of mirror old\nnot copied to the end');
   expect(await status()).toBe('there are no mirrors\n');

@@ -38,7 +38,8 @@ it('the old cluster follows the new one, without what was never copied, and take
   await sendAll(old.bootstrap, 'lost');
   expect(await read(old.bootstrap, 6)).toContain('lost');
   await Promise.all(old.ids.map((id) => old.of(id).kill()));
-  expect(await onNew('mirror', 'stop', 'old')).toContain('stopped 3 of 3 partitions');
+  expect(await onNew('mirror', 'stop', 'old')).toContain('old is not stopped');
+  expect(await onNew('mirror', 'stop', 'old', '--accept-loss')).toContain('stopped 3 of 3 partitions');
   await sendAll(next.bootstrap, 'new');
   expect(await read(next.bootstrap, 6)).toEqual(['copied too', 'copied too', 'copied too', 'new', 'new', 'new']);
   await sendAll(next.bootstrap, 'newer');
