@@ -70,7 +70,7 @@ it('three killed brokers with journals, remote storage, schemas and delayed reco
 
   expect(await registry('/subjects/orders-value/versions')).toEqual([1, 2]);
   expect(await registry('/subjects/users-value/versions/1')).toMatchObject({ id: 3, schemaType: 'PROTOBUF' });
-  expect(await streambus('delayed', 'list', 'later')).toMatchObject(
+  expect(await streambus('delayed', 'list', 'later', '--limit', '100')).toMatchObject(
     range(25).map(() => ({ due: '2040-01-01T00:00:00.000Z' })),
   );
   expect(await streambus('schedules', 'list')).toMatchObject([{ name: 'yearly', topic: 'later', value: 'leap' }]);
