@@ -166,6 +166,24 @@ describe('a replica that lost records', () => {
     await again.close();
   });
 
+  it('deletes its damaged files when it leads after it was rebuilt from the other replicas', async () => {
+    const disk = createMemoryDisk({ directories: ['/data/topics'] });
+    const machine = createCluster();
+    await fill(disk, machine);
+    await disk.remove(segment);
+    const { partitions, kind, close } = await open(disk, machine);
+    change(machine, [2], 2);
+    await clock.until(partitions.allSettled());
+    partitions.failures.markLossReported({ ...whole, lacks: 'tail' });
+    await clock.until(partitions.allSettled());
+    expect(await names(disk)).toEqual(['0', '0.damaged']);
+    partitions.failures.markRebuilt('orders', 0);
+    change(machine, [1, 2], 1);
+    await clock.until(partitions.allSettled());
+    expect([kind(), await names(disk)]).toEqual(['leading', ['0']]);
+    await close();
+  });
+
   it('keeps the damaged files that it finds as a leader, beside those of an earlier loss', async () => {
     const disk = createMemoryDisk({ directories: ['/data/topics'] });
     const machine = createCluster();
