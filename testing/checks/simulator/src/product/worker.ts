@@ -33,9 +33,10 @@ async function runRepeatably(seed: number): Promise<TracedReport> {
     const lines: string[] = [];
     const print = wantsTrace ? (line: string) => void lines.push(line) : undefined;
     const report = await runProduct(seed, { print, isVoid: () => loaded.length > 0 });
+    // Node reports a rejection that is not handled only now. It ends this worker, and fails this seed.
+    await setImmediate();
     if (loaded.length === 0) return { ...report, lines };
     for (const url of loaded) await import(url);
-    await setImmediate();
   }
 }
 

@@ -13,6 +13,7 @@ import { chance, drawProductTraits, hourMs } from '../setup/product-traits.ts';
 import type { Site } from '../stage/site.ts';
 import { Stage } from '../stage/stage.ts';
 import { StageFaults } from '../stage/stage-faults.ts';
+import { findTrouble } from './audit.ts';
 import { Cast } from './cast.ts';
 
 /** What became of a run. */
@@ -69,10 +70,13 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   const { world, traits, sites } = stage;
   const random = stage.random.fork();
   for (const { cluster } of sites) cluster.boot();
+  const trouble = (): string | undefined => sites.map(findTrouble).find(Boolean);
+  await complete(stage, () => trouble() === undefined, trouble);
   const cast = new Cast(stage);
+  const busy = (): string => cast.busy.map(({ process, doing }) => `${process.name}: ${doing}`).join('; ');
   const nemeses = sites.map((site) => createNemesis(stage, site, cast));
   const faults = new StageFaults(stage);
-  await complete(stage, cast, () => cast.ledger.topics.length > 0);
+  await complete(stage, () => cast.ledger.topics.length > 0, busy);
   for (const nemesis of nemeses) nemesis.start();
   for (let leftMs = traits.breakMs; leftMs > 0; ) {
     const stepMs = 1 + random.below(traits.faultEveryMs);
@@ -86,7 +90,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   }
   faults.heal();
   stage.isHealed = true;
-  await complete(stage, cast, () => cast.isIdle);
+  await complete(stage, () => cast.isIdle, busy);
   if (traits.stageFaults.has('suspension') && traits.features.has('backup') && chance(random, 70)) {
     // The backup removes old objects long after it has chosen them.
     for (let left = 2; left > 0; left--) {
@@ -104,13 +108,12 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   ] as const;
   const isUndisturbed =
     !traits.features.has('balancing') && disturbances.every((kind) => stage.counts[kind] === undefined);
-  for (const _step of cast.audits(() => isUndisturbed)) await complete(stage, cast, () => cast.isIdle);
+  for (const _step of cast.audits(() => isUndisturbed)) await complete(stage, () => cast.isIdle, busy);
 }
 
-async function complete({ world }: Stage, cast: Cast, isDone: () => boolean): Promise<void> {
+async function complete({ world }: Stage, isDone: () => boolean, waiting: () => string | undefined): Promise<void> {
   if (await world.runUntil(isDone, world.nowUs + completeWithinUs)) return;
-  const waiting = cast.busy.map(({ process, doing }) => `${process.name}: ${doing}`).join('; ');
-  throw new Violation('Operations Complete', `after ${completeWithinUs / 1_000_000} s without faults: ${waiting}`);
+  throw new Violation('Operations Complete', `after ${completeWithinUs / 1_000_000} s without faults: ${waiting()}`);
 }
 
 function createNemesis(stage: Stage, site: Site, cast: Cast): Nemesis {
