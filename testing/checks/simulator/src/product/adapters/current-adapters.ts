@@ -1,4 +1,4 @@
-import type { Clock, Network, Random } from '@streambus/runtime';
+import { type Clock, type Connection, type Network, NetworkError, type Random } from '@streambus/runtime';
 import type { ObjectStore } from 'streambus/internal';
 
 /** The ports of the simulated process whose code runs. */
@@ -35,5 +35,10 @@ export const replacements = {
     bytes: (length) => ports().random().bytes(length),
   } satisfies Random,
   createNodeNetwork: (): Network => ports().network(),
+  /** Commands try TLS to explain why a connection was closed. */
+  secureClientConnection: async (connection: Connection): Promise<never> => {
+    connection.destroy();
+    throw new NetworkError('NETWORK_CLOSED', 'no simulated broker speaks TLS');
+  },
   openObjectStore: (location: string): ObjectStore => ports().openStore(location),
 };

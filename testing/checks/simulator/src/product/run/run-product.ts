@@ -89,6 +89,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
     for (const kind of faultKinds) if (nemesis.counts[kind] > 0) stage.count(kind, nemesis.counts[kind]);
   }
   faults.heal();
+  for (const site of sites) site.restartAfterDiskErrors();
   stage.isHealed = true;
   await complete(stage, () => cast.isIdle, busy);
   if (traits.stageFaults.has('suspension') && traits.features.has('backup') && chance(random, 70)) {

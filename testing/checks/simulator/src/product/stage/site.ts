@@ -73,6 +73,11 @@ export class Site {
     return this.cluster.members.map(({ machine }) => `${machine.host}:${kafkaPort}`).join(',');
   }
 
+  /** A log that could not be written takes no records until its broker is restarted. */
+  restartAfterDiskErrors(): void {
+    for (const member of this.members) if (member.alive && member.blemishes.errors > 0) this.#restart(member);
+  }
+
   /** Calls back when {@link metadata} changes. @returns what ends it */
   onMetadata(listener: () => void): () => void {
     this.#listeners.add(listener);
@@ -129,12 +134,15 @@ export class Site {
     }
     const { process } = member;
     world.after(restartAfterUs, () => {
-      if (member.process !== process) return false;
-      member.kill('none');
-      world.after(1000, () => {
-        if (!member.alive && !member.isLost) member.boot();
-        return false;
-      });
+      if (member.process === process) this.#restart(member);
+      return false;
+    });
+  }
+
+  #restart(member: Member): void {
+    member.kill('none');
+    this.#parts.world.after(1000, () => {
+      if (!member.alive && !member.isLost) member.boot();
       return false;
     });
   }
