@@ -78,6 +78,13 @@ export async function insistOnReading(
   return undefined;
 }
 
+/** The reading of a partition that does not exist. */
+export function absent({ ledger }: Program, site: Site, name: string, partition: number): Reading {
+  const label = `${name}-${partition}, which cluster ${site.name} does not have,`;
+  const offsets = { startOffset: 0, endOffset: 0, highWatermark: 0 };
+  return { label, site, partition, began: ledger.now, ...offsets, visible: [], hidden: [], markers: [] };
+}
+
 async function listOffset(
   program: Program,
   { site, name, partition: partitionIndex }: PartitionName,

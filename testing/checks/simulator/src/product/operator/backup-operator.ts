@@ -1,20 +1,10 @@
 import { Violation } from '../../invariants/invariant.ts';
 import { pick } from '../../setup/pick.ts';
 import type { Program } from '../clients/program.ts';
-import { insistOnReading } from '../clients/read-partition.ts';
-import { checkSchemas } from '../clients/schemas.ts';
-import { checkDeletedKeys, describe, lackedBy } from '../model/check-reading.ts';
-import type { Moment, SentRecord } from '../model/ledger.ts';
 import type { Site } from '../stage/site.ts';
 import { firstLocation } from '../stage/stage.ts';
+import { checkRestored, type RestoreClaims } from './check-restored.ts';
 import { streambus, trueSuccess } from './command.ts';
-import { absent } from './mirror-operator.ts';
-
-/** The fields of `restore --json` that say what it has restored. */
-interface RestoreClaims {
-  readonly completeMs?: number;
-  readonly transactionsMs: number;
-}
 
 /** Looks after the backup of the first cluster, and checks what its commands report. */
 export class BackupOperator {
@@ -71,16 +61,19 @@ export class BackupOperator {
     const line = `restore --from ${this.#location} --data-dir /data --node-id ${spare.nodeIdOf(1)} --json`;
     const restored = await streambus(program, line, member.disk.portOf(program.process));
     stage.count(restored.exitCode === 0 ? 'restores complete' : 'restores refused');
-    if (restored.exitCode !== 0) {
-      if (verified.exitCode !== 0 || !stage.isHealed || stage.store.misled.has(name)) return false;
+    const isMisled = stage.store.misled.has(name);
+    // With losses it fails, and leaves a usable directory.
+    if (restored.stdout !== '') {
+      const claims = restored.exitCode === 0 ? (JSON.parse(restored.stdout) as RestoreClaims) : undefined;
+      member.boot();
+      while (!member.serves) await program.sleep(100);
+      // A store that hides the newest objects looks like an older backup, whose time the command reports.
+      await checkRestored(program, spare, claims && { ...claims, savedUs: isMisled ? 0 : savedUs });
+      member.kill('none');
+    } else if (verified.exitCode === 0 && stage.isHealed && !isMisled) {
       throw new Violation(trueSuccess, `backup verify succeeded, and restore fails: ${restored.stderr}`);
     }
-    member.boot();
-    while (!member.serves) await program.sleep(100);
-    // A store that hides the newest objects looks like an older backup, whose time the command reports.
-    await this.#checkRestored(spare, JSON.parse(restored.stdout), stage.store.misled.has(name) ? 0 : savedUs);
-    member.kill('none');
-    return verified.exitCode === 0;
+    return verified.exitCode === 0 && restored.exitCode === 0;
   }
 
   /** Flips a bit in the store. The commands may fail then, but not succeed with less. */
@@ -91,39 +84,6 @@ export class BackupOperator {
     this.#program.note(`the store damages ${stage.store.damage(this.#location)}`);
     stage.count('damaged backups');
     await this.verifyAndRestore();
-  }
-
-  async #checkRestored(spare: Site, { completeMs = 0, transactionsMs }: RestoreClaims, savedUs: number): Promise<void> {
-    const program = this.#program;
-    const { ledger } = program;
-    const isSaved = ({ us, wallMs }: Moment): boolean => us < savedUs || wallMs < completeMs;
-    const isDue = ({ transaction, isDelayed, offset }: SentRecord, since: Moment): boolean => {
-      // A delayed record that is not delivered yet is the business of the restored cluster's clock.
-      if (isDelayed && offset === undefined) return false;
-      return isSaved(since) && (transaction === undefined || since.wallMs < transactionsMs);
-    };
-    for (const topic of ledger.of(this.#site)) {
-      const restored = spare.metadata?.topics.get(topic.name);
-      const partitions = restored?.topicId === topic.topicId ? restored.partitions.length : 0;
-      for (let partition = 0; partition < topic.partitions; partition++) {
-        const reading =
-          partition < partitions
-            ? await insistOnReading(program, { ...topic, site: spare, partition })
-            : absent(program, spare, topic.name, partition);
-        if (reading === undefined || topic.state === 'gone' || topic.kind === 'delaying') continue;
-        const lacked = lackedBy(ledger, topic, reading, (record, since) => {
-          const isHole =
-            record.transaction === undefined && (record.offset ?? Number.POSITIVE_INFINITY) < reading.endOffset;
-          return (
-            isDue(record, since) || (isHole && reading.visible.some(({ offset }) => offset > (record.offset ?? 0)))
-          );
-        });
-        if (lacked.length > 0)
-          throw new Violation(trueSuccess, `restore succeeded, and ${reading.label} lacks ${describe(lacked)}`);
-        checkDeletedKeys(ledger, topic, reading);
-      }
-    }
-    await checkSchemas(program, spare, isSaved);
   }
 
   async #misconfigure(settings: Site['settings']): Promise<void> {

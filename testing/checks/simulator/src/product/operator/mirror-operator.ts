@@ -1,6 +1,6 @@
 import { Violation } from '../../invariants/invariant.ts';
 import type { Program } from '../clients/program.ts';
-import { insistOnReading, type PartitionName, readPartition } from '../clients/read-partition.ts';
+import { absent, insistOnReading, type PartitionName, readPartition } from '../clients/read-partition.ts';
 import { checkSchemas } from '../clients/schemas.ts';
 import { describe, lackedBy, type Reading, recordsStay, seeAll } from '../model/check-reading.ts';
 import { idOf, type Moment, promisedSince, type Topic } from '../model/ledger.ts';
@@ -37,7 +37,19 @@ export class MirrorOperator {
     const hasSchemas = this.#program.stage.traits.features.has('schemas');
     const more = this.isReversed ? ' --truncate' : hasSchemas ? ' --also schemas' : '';
     const line = this.#line('create', `--from ${this.#source.bootstrap} --topics * --groups *${more}`);
-    await insist(this.#program, line, () => this.#exists);
+    while (!this.#exists) {
+      const { exitCode, stderr } = await streambus(this.#program, line);
+      if (exitCode === 0) break;
+      // The command advises this for a topic that has grown since it was copied, or only shares its name with a copy.
+      const named = [...(this.#target.metadata?.topics.values() ?? [])].filter(({ name }) =>
+        stderr.includes(` ${name} `),
+      );
+      for (const { name, topicId } of this.isReversed && stderr.includes('delete it here') ? named : []) {
+        for (const topic of this.#program.ledger.topics) if (topic.topicId === topicId) topic.state = 'gone';
+        await deleteTopic(this.#program, { site: this.#target, name, topicId });
+      }
+      await this.#program.sleep(1000);
+    }
     this.state = 'running';
   }
 
@@ -50,12 +62,18 @@ export class MirrorOperator {
     else await insist(program, this.#line('resume'));
   }
 
-  /** @returns whether the command reports that everything is copied, which is then checked */
+  /** Checks a success of the command. @returns whether everything is copied that can be */
   async status(): Promise<boolean> {
     const began = this.#program.ledger.now;
-    const { exitCode } = await streambus(this.#program, this.#line('status'));
+    const { exitCode, stdout } = await streambus(this.#program, this.#line('status'));
     if (exitCode === 0) await this.#requireCopied('mirror status', this.#copies(), began, false);
-    return exitCode === 0;
+    if (exitCode === 0 || !stdout.includes('before they were copied')) return exitCode === 0;
+    // Records that were deleted in time stay missing for good. The copy is finished when it has all others.
+    const { ledger } = this.#program;
+    const hasDeleted = (topic: Topic): boolean =>
+      [...topic.records.values()].some((one) => ledger.isDeletable(topic, one));
+    const mayLack = ledger.topics.some((topic) => topic.deletableBelow.some(Boolean) || hasDeleted(topic));
+    return mayLack && (await this.#findUncopied(this.#copies(), began, false)) === undefined;
   }
 
   /** The manual's remedy for a topic that was deleted in the source cluster: delete its copy. */
@@ -105,14 +123,6 @@ export class MirrorOperator {
     for (const topic of program.ledger.of(this.#source)) {
       if (adopted.some(({ handled }) => handled === topic.handled)) topic.state = 'gone';
     }
-    // The manual's remedy for topics that only share a name.
-    for (const { name, handled } of adopted) {
-      const topicId = this.#source.metadata?.topics.get(name)?.topicId;
-      const isOrigin = program.ledger.topics.some((topic) => topic.topicId === topicId && topic.handled === handled);
-      if (topicId === undefined || isOrigin) continue;
-      for (const topic of program.ledger.topics) if (topic.topicId === topicId) topic.state = 'gone';
-      await deleteTopic(program, { site: this.#source, name, topicId });
-    }
     [this.#source, this.#target, this.#name] = [this.#target, this.#source, 'back'];
     await this.create();
   }
@@ -136,8 +146,13 @@ export class MirrorOperator {
 
   /** Checks the claim that the target cluster has everything that was committed when a command began. */
   async #requireCopied(command: string, copies: readonly Copy[], began: Moment, isStopped: boolean): Promise<void> {
-    const program = this.#program;
-    const { ledger } = program;
+    const uncopied = await this.#findUncopied(copies, began, isStopped);
+    if (uncopied !== undefined) throw new Violation(trueSuccess, `${command} succeeded, and ${uncopied}`);
+    if (!this.isReversed) await checkSchemas(this.#program, this.#target, ({ us }) => us < began.us);
+  }
+
+  async #findUncopied(copies: readonly Copy[], began: Moment, isStopped: boolean): Promise<string | undefined> {
+    const { ledger } = this.#program;
     for (const source of ledger.of(this.#source)) {
       const copy = copies.find((one) => one.source === source);
       for (let partition = 0; partition < source.partitions; partition++) {
@@ -148,11 +163,10 @@ export class MirrorOperator {
           const mayWait = reading.endOffset < reading.highWatermark && offset >= reading.endOffset;
           return since.us < began.us && !mayWait;
         });
-        if (lacked.length === 0) continue;
-        throw new Violation(trueSuccess, `${command} succeeded, and ${reading.label} lacks ${describe(lacked)}`);
+        if (lacked.length > 0) return `${reading.label} lacks ${describe(lacked)}`;
       }
     }
-    if (!this.isReversed) await checkSchemas(program, this.#target, ({ us }) => us < began.us);
+    return undefined;
   }
 
   /** A partition that the target cluster lacks is an empty one. */
@@ -196,7 +210,7 @@ export class MirrorOperator {
       topic.deletableBelow[partition] = reading.startOffset;
       const aborted = reading.hidden.flatMap(({ key, value }) => source.records.get(idOf(key, value)) ?? []);
       const lost = aborted.filter((record) => promisedSince(record) !== undefined);
-      if (lost.length > 0 && !(report.includes(name) && report.includes('undecided'))) {
+      if (lost.length > 0 && !(report.includes(name) && report.includes('is unknown, so a stop aborts'))) {
         throw new Violation(
           recordsStay,
           `mirror stop has aborted ${describe(lost)} in ${reading.label}, which are committed`,
@@ -205,11 +219,4 @@ export class MirrorOperator {
     }
     program.ledger.topics.push(topic);
   }
-}
-
-/** The reading of a partition that does not exist. */
-export function absent({ ledger }: Program, site: Site, name: string, partition: number): Reading {
-  const label = `${name}-${partition}, which cluster ${site.name} does not have,`;
-  const offsets = { startOffset: 0, endOffset: 0, highWatermark: 0 };
-  return { label, site, partition, began: ledger.now, ...offsets, visible: [], hidden: [], markers: [] };
 }

@@ -1,0 +1,87 @@
+import { Violation } from '../../invariants/invariant.ts';
+import type { Program } from '../clients/program.ts';
+import { absent, insistOnReading } from '../clients/read-partition.ts';
+import { checkSchemas } from '../clients/schemas.ts';
+import { checkDeletedKeys, describe, lackedBy, onlyCommitted, type Reading, seeAll } from '../model/check-reading.ts';
+import { idOf, type Moment, promisedSince, type SentRecord, type Topic } from '../model/ledger.ts';
+import type { Site } from '../stage/site.ts';
+import { trueSuccess } from './command.ts';
+
+/** What commands have reported about a backup. */
+export interface RestoreClaims {
+  /** Of `restore`: it has every record that was acknowledged before. */
+  readonly completeMs: number;
+  /** Of `restore`: it has every transaction that was committed before. */
+  readonly transactionsMs: number;
+  /** Of `backup status`: every record that was acknowledged before is saved. */
+  readonly savedUs: number;
+}
+
+interface RestoredPartition {
+  readonly topic: Topic;
+  /** Without delayed records: those that were still waiting get other offsets than in the saved cluster. */
+  readonly reading: Reading;
+  readonly delivered: readonly string[];
+}
+
+/** Reads a restored cluster. @param claims - undefined if the restore has reported losses: then it only must have nothing wrong */
+export async function checkRestored(program: Program, site: Site, claims: RestoreClaims | undefined): Promise<void> {
+  const { ledger, stage } = program;
+  const all: RestoredPartition[] = [];
+  for (const topic of ledger.of(stage.sites[0])) {
+    for (let partition = 0; partition < topic.partitions; partition++)
+      all.push(await read(program, site, topic, partition));
+  }
+  const living = all.filter(({ topic }) => topic.state !== 'gone');
+  const transactions = new Set(
+    living.flatMap(({ topic, reading }) => [...seeAll(ledger, topic, reading)].map((one) => one.transaction)),
+  );
+  if (claims === undefined) return;
+  const isSaved = ({ us, wallMs }: Moment): boolean => us < claims.savedUs || wallMs < claims.completeMs;
+  const isDue = ({ transaction }: SentRecord, since: Moment): boolean =>
+    transaction === undefined ? isSaved(since) : transactions.has(transaction) || since.wallMs < claims.transactionsMs;
+  for (const { topic, reading } of living) {
+    const lastOffset = reading.visible.at(-1)?.offset ?? -1;
+    const lacked = lackedBy(ledger, topic, reading, (record, since) => {
+      const isHole = record.transaction === undefined && (record.offset ?? lastOffset) < lastOffset;
+      return !record.isDelayed && (isHole || isDue(record, since));
+    });
+    if (lacked.length > 0)
+      throw new Violation(trueSuccess, `restore succeeded, and ${reading.label} lacks ${describe(lacked)}`);
+    checkDeletedKeys(ledger, topic, reading);
+  }
+  for (const partition of living) await awaitDelayed(program, site, partition, isDue);
+  await checkSchemas(program, site, isSaved);
+}
+
+async function awaitDelayed(
+  program: Program,
+  site: Site,
+  { topic, reading: { partition, label }, delivered }: RestoredPartition,
+  isDue: (record: SentRecord, since: Moment) => boolean,
+): Promise<void> {
+  for (let ids = delivered; topic.state !== 'gone'; ids = (await read(program, site, topic, partition)).delivered) {
+    const waiting = [...topic.records.values()].filter((record) => {
+      const since = promisedSince(record);
+      if (!record.isDelayed || record.partition !== partition || since === undefined) return false;
+      return isDue(record, since) && !ids.includes(record.id) && !program.ledger.isDeletable(topic, record);
+    });
+    if (waiting.length === 0) return;
+    program.note(`${label} lacks the delayed ${describe(waiting)}`);
+    await program.sleep(2000);
+  }
+}
+
+async function read(program: Program, site: Site, topic: Topic, partition: number): Promise<RestoredPartition> {
+  const restored = site.metadata?.topics.get(topic.name);
+  const exists = restored?.topicId === topic.topicId && partition < restored.partitions.length;
+  const found = exists ? await insistOnReading(program, { ...topic, site, partition }) : undefined;
+  const whole = found ?? absent(program, site, topic.name, partition);
+  const recordOf = ({ key, value }: Reading['visible'][number]) => topic.records.get(idOf(key, value));
+  const delayed = whole.visible.flatMap((one) => recordOf(one) ?? []).filter(({ isDelayed }) => isDelayed);
+  const wrong = delayed.filter((one, at) => delayed.indexOf(one) < at || one.transaction?.state === 'aborted');
+  if (wrong.length > 0)
+    throw new Violation(onlyCommitted, `${whole.label} has the repeated or aborted ${describe(wrong)}`);
+  const visible = whole.visible.filter((one) => recordOf(one)?.isDelayed !== true);
+  return { topic, reading: { ...whole, visible }, delivered: delayed.map(({ id }) => id) };
+}
