@@ -1,4 +1,5 @@
 import { scheduleActions } from '@streambus/broker-api';
+import { encodeRecordBatch } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
@@ -68,4 +69,21 @@ it('delivers nothing of a deleted topic to a new one with its name', async () =>
   const { world, finish } = await createBusyWorld();
   world.recreateTopic('99999999-2222-4333-8444-555555555555');
   expect(await finish()).toEqual([]);
+});
+
+it('reports delayed records that are deleted from their topic while they wait for a transaction', async () => {
+  const world = await createWorld(1);
+  const { clock, jobs } = world;
+  await clock.advance(100);
+  const timestamp = clock.wallTimeMs();
+  const open = { timestamp, producerId: 9, producerEpoch: 0, baseSequence: 0, isTransactional: true };
+  const headers = [{ key: 'streambus.delay-ms', value: String(minuteMs) }];
+  const guard = jobs.verifyTransaction(9, 0, 0);
+  await clock.until(world.produce(encodeRecordBatch([{ value: 'delayed', headers }], open), guard && { guard }));
+  await clock.until(jobs.deleteRecordsBefore(1));
+  await clock.until(world.produce(batchOf([{ value: 'next' }], timestamp, 0)));
+  await clock.advance(100);
+  const errors = world.logger.lines.filter(({ level }) => level === 'error');
+  expect(errors).toMatchObject([{ message: 'delayed records were deleted before they were queued' }]);
+  await clock.until(world.close());
 });

@@ -8,9 +8,20 @@ import {
   nextBatch,
 } from '@streambus/kafka';
 import { delaysFromLevel, metadataFeature } from '@streambus/metadata';
-import { openPartition, type Partition, type PartitionSettings, soleReplica } from '@streambus/replication';
+import {
+  type AppendOptions,
+  openPartition,
+  type Partition,
+  type PartitionSettings,
+  soleReplica,
+} from '@streambus/replication';
 import { delay, type Random, silentLogger } from '@streambus/runtime';
-import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
+import {
+  createManualClock,
+  createMemoryDisk,
+  createRecordingLogger,
+  createSeededRandom,
+} from '@streambus/runtime/testing';
 import { DelayService } from '../src/delay-service.ts';
 
 const settings: PartitionSettings = {
@@ -73,6 +84,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
     brokers: new Map(),
     featureLevels: new Map([[metadataFeature, delaysFromLevel]]),
   };
+  const logger = createRecordingLogger();
   let producerId = 1000;
   const epochs = { jobs: 0, queue: 0 };
   /** Whether requests fail, before or after they have an effect. */
@@ -97,7 +109,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
   };
   const create = (nodeId: number): DelayService =>
     new DelayService({
-      ...{ nodeId, clock, random, logger: silentLogger },
+      ...{ nodeId, clock, random, logger },
       store: { state, subscribe: () => () => {}, read } as never,
       peers: { call },
       leading: (name) => (name === 'jobs' ? jobs : queue),
@@ -122,18 +134,19 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
     random,
     faults,
     denied,
+    logger,
     jobs,
     queue,
     get delays() {
       return delays;
     },
     /** Appends a batch as the handler of Produce does. @returns whether it was acknowledged */
-    async produce(batch: Uint8Array): Promise<boolean> {
+    async produce(batch: Uint8Array, options: Pick<AppendOptions, 'guard'> = {}): Promise<boolean> {
       const inspected = await jobs.inspect(new Uint8Array(batch));
       if (inspected.kind === 'refused') throw new Error(inspected.message);
       const held = await delays.holdBack(jobs, inspected);
       if (held?.kind === 'refused') throw new Error(held.message);
-      const result = jobs.append(held?.batch ?? inspected, { acks: 'all', ...held?.around });
+      const result = jobs.append(held?.batch ?? inspected, { acks: 'all', ...options, ...held?.around });
       if (result.kind === 'refused') throw new Error(`${result.code}: ${result.message}`);
       if (held !== undefined && result.kind === 'appended') delays.appended(jobs, held, result.firstOffset);
       await jobs.whenAcknowledged(result.endOffset);

@@ -559,7 +559,6 @@ export class Broker implements RunningBroker {
     const { store } = quorum;
     const config = this.#config;
     const { clock, random } = this.#ports;
-    const logger = this.#loggers.requests;
     const elections = new PendingElections({ ...quorum, clock });
     this.#closers.add(() => elections.stop());
     const lostBrokers = followLostBrokers(store, clock);
@@ -596,7 +595,7 @@ export class Broker implements RunningBroker {
       clusterId: folder.identity.clusterId,
       clock,
       random,
-      logger,
+      logger: this.#loggers.requests,
       logLevels: this.#logLevels,
       audit: this.#loggers.audit,
       store,

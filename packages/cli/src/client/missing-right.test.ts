@@ -23,3 +23,8 @@ it('knows the user of a login, of a certificate, and of neither', () => {
   expect(userOf({ security: { tls: { cert: certificate } } })).toBe('CN=billing');
   expect(userOf({})).toBe('ANONYMOUS');
 });
+
+it('says that the topic of delayed records also needs a permission on the cluster', () => {
+  const right = { operation: 'read', type: 'topic', name: '__streambus_delays' } as const;
+  expect(describeMissingRight('TOPIC_AUTHORIZATION_FAILED', 'bob', right)).toContain('ClusterAction on the cluster');
+});

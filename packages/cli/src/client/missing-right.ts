@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { subjectOf } from '@streambus/certificates';
-import { errorByCode } from '@streambus/kafka';
+import { delaysTopicName, errorByCode } from '@streambus/kafka';
 import type { Operation, ResourceType } from '@streambus/security';
 import type { ClientConnection } from './connection.ts';
 
@@ -46,7 +46,11 @@ export function describeMissingRight(
   const subject = user === undefined ? 'this user' : `user ${user}`;
   const target = name === undefined ? flags[type] : `${flags[type]} ${quoted(name)}`;
   const command = `streambus acls add ${user === undefined ? 'USER' : quoted(user)} --allow ${operation} ${target}`;
-  return `${error}: ${subject} lacks the right "${operation}" on ${resource}; "${command}" grants it`;
+  const message = `${error}: ${subject} lacks the right "${operation}" on ${resource}; "${command}" grants it`;
+  const isDelays = operation === 'read' && type === 'topic' && name === delaysTopicName;
+  return isDelays
+    ? `${message} to users with ClusterAction on the cluster, as this topic holds records of all topics`
+    : message;
 }
 
 /** The name of an error that stands for a missing right; undefined for other errors. */

@@ -101,7 +101,8 @@ async function findOwn(cluster: ClusterClient, brokerId: number): Promise<OwnFac
 async function findBackupProblem(cluster: ClusterClient, brokerId: number): Promise<string | null> {
   try {
     const { problem, sinceMs } = await cluster.call(describeBackup, {}, { brokerId, withinMs: answerWithinMs });
-    return problem === null ? null : `${problem} (since ${new Date(sinceMs).toISOString()})`;
+    // A broker that is starting has not checked its location yet, and names no time.
+    return problem === null || sinceMs < 0 ? null : `${problem} (since ${new Date(sinceMs).toISOString()})`;
   } catch (thrown) {
     reportIfProgrammingError(thrown);
     // An earlier version has no backup.

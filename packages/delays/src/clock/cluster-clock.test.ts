@@ -1,5 +1,5 @@
 import { dispatchToPeerHandlers } from '@streambus/broker-api';
-import { silentLogger } from '@streambus/runtime';
+import { delay, silentLogger } from '@streambus/runtime';
 import { createManualClock, type ManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { ClusterClock } from './cluster-clock.ts';
@@ -8,10 +8,11 @@ const hourMs = 3_600_000;
 const nowMs = Date.UTC(2026, 2, 1);
 
 /** Brokers with these clocks; one without a clock does not answer. */
-function clusterOf(clocks: readonly (ManualClock | undefined)[]) {
+function clusterOf(clocks: readonly (ManualClock | undefined)[], roundTripMs = 0) {
   const brokers = new Map(clocks.map((_, at) => [at + 1, { brokerId: at + 1, status: 'active' }]));
   const all = clocks.map((clock, at) => {
-    const call = async (to: number, chunks: readonly Uint8Array[]): Promise<Uint8Array> => {
+    const call = async (to: number, chunks: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> => {
+      if (clock !== undefined && roundTripMs > 0) await delay(clock, roundTripMs, signal);
       const other = all[to - 1];
       if (other === undefined) throw new Error('it is gone');
       const serve = dispatchToPeerHandlers([other.peerHandler as never]);
@@ -43,5 +44,13 @@ it('keeps its own clock when too few others answer', async () => {
   const [first] = clusterOf([clockAt(nowMs + hourMs), clockAt(nowMs), undefined]);
   await first?.compare();
   expect(first?.wallTimeMs()).toBe(nowMs + hourMs);
+  first?.stop();
+});
+
+it('notices a wrong clock over a slow link', async () => {
+  const own = clockAt(nowMs + hourMs);
+  const [first] = clusterOf([own, clockAt(nowMs), clockAt(nowMs)], 600);
+  await own.until(Promise.resolve(first?.compare()));
+  expect(first?.wallTimeMs()).toBe(nowMs + 300);
   first?.stop();
 });

@@ -3,8 +3,8 @@ import type { MetadataStore } from '@streambus/metadata';
 import { type Clock, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 
 const compareEveryMs = 30_000;
-/** A broker that does not answer within this time is left out. */
-const answerWithinMs = 500;
+/** A broker that does not answer within this time is left out. The error of a comparison is at most half of it. */
+const answerWithinMs = 2500;
 /** Clocks that are further apart are not just slow to be synchronized. */
 const toleratedMs = 5000;
 /** Fewer others could not tell which clock is wrong. */
@@ -63,7 +63,7 @@ export class ClusterClock implements Clock {
     return { api: readClock, handle: async () => ({ wallTimeMs: this.#dependencies.clock.wallTimeMs() }) };
   }
 
-  /** Compares the clocks, and does it again every 30 seconds. Resolves within half a second. */
+  /** Compares the clocks, and does it again every 30 seconds. Resolves within 2.5 seconds. */
   compare(): Promise<void> {
     this.#comparing ??= this.#compare().finally(() => {
       this.#comparing = undefined;

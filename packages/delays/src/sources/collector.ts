@@ -170,8 +170,7 @@ export class Collector {
   async #collectNext(): Promise<boolean> {
     const { partition } = this.#dependencies;
     if (this.isOver) return false;
-    // Retention, or a client, may have deleted records.
-    this.#readTo = Math.max(this.#readTo, partition.logStartOffset);
+    this.#skipDeleted();
     while ((this.#expected[0] ?? Number.POSITIVE_INFINITY) < this.#readTo) this.#expected.shift();
     const from = this.#readTo < this.#searchedTo ? this.#readTo : this.#expected[0];
     if (from === undefined) {
@@ -190,6 +189,20 @@ export class Collector {
     this.#readTo = found.nextOffset;
     this.#settle();
     return true;
+  }
+
+  /** Retention, or a client, may have deleted batches that waited for a transaction to end. */
+  #skipDeleted(): void {
+    const { partition, logger } = this.#dependencies;
+    const { logStartOffset } = partition;
+    if (logStartOffset <= this.#readTo) return;
+    const batches = this.#expected.filter((offset) => offset >= this.#readTo && offset < logStartOffset).length;
+    if (batches > 0)
+      logger.error(
+        { ...this.#source, batches, logStartOffset },
+        'delayed records were deleted before they were queued',
+      );
+    this.#readTo = logStartOffset;
   }
 
   /** Passes the records of several batches on together. @returns false if the queue has another position */
