@@ -2,10 +2,15 @@ import { flushCompileCache } from 'node:module';
 import { Duplex } from 'node:stream';
 import type { CliContext } from '@streambus/cli';
 import { exitCodes, watchReader } from '@streambus/cli';
-import { reportIfProgrammingError, toError } from '@streambus/runtime';
+import { onProgrammingError, programmingErrorMessage, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { createNodeDisk, keepYoungGenerationSmall, nodeClock } from '@streambus/runtime/node';
 import { version } from '../broker/version.ts';
 import { saveCompiledCode } from '../loading/load-bundle.ts';
+
+/** Commands have no log. A broker reports to its own once it handles uncaught errors. */
+const stopPrintingBugs = onProgrammingError((error) => {
+  process.stderr.write(`streambus: ${programmingErrorMessage}: ${error.stack ?? error.message}\n`);
+});
 
 /** The one place where a command touches its process. */
 export const processContext: CliContext = {
@@ -21,6 +26,7 @@ export const processContext: CliContext = {
   watchReader: (onGone) =>
     process.stdout instanceof Duplex && !process.stdout.isTTY ? watchReader(process.pid, onGone) : () => {},
   onUncaught(callback) {
+    stopPrintingBugs();
     for (const event of ['uncaughtException', 'unhandledRejection']) {
       process.on(event, (thrown: unknown) => {
         reportIfProgrammingError(thrown);

@@ -1,6 +1,14 @@
 import type { CliContext } from '@streambus/cli';
 import { aborted, CliError } from '@streambus/cli';
-import { Closers, type Logger, reportIfProgrammingError, type SocketAddress, toError } from '@streambus/runtime';
+import {
+  Closers,
+  type Logger,
+  onProgrammingError,
+  programmingErrorMessage,
+  reportIfProgrammingError,
+  type SocketAddress,
+  toError,
+} from '@streambus/runtime';
 import { listenForProcesses, type SharedListener } from '@streambus/runtime/node';
 import { adminLoginOf, type BrokerConfig, clientListenersOf, formatSocketAddress } from '@streambus/settings';
 import { type AdminServer, listenForHttp } from '../admin/index.ts';
@@ -41,6 +49,7 @@ export async function serveMachine(
   await output.open();
   const caretaker = startCaretaker();
   const { logger } = log;
+  onProgrammingError((error) => logger.error({ err: error }, programmingErrorMessage));
   context.onUncaught((error) => {
     logger.error({ err: error }, 'uncaught error: the broker exits');
     context.stderr.write(

@@ -2,6 +2,7 @@ import { randomFillSync } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { toError } from '../base/errors.ts';
+import { rethrowProgrammingError } from '../base/programming-errors.ts';
 import { DiskError, type DiskLock, parentDirectory } from '../ports/disk.ts';
 import { diskErrorCode, systemCode } from './node-errors.ts';
 import { lockFile, type OperatingSystemLock } from './operating-system-lock.ts';
@@ -36,6 +37,7 @@ export async function lockNodeFile(path: string): Promise<DiskLock> {
     lock?.release();
     held.delete(canonical);
     if (thrown instanceof DiskError) throw thrown;
+    rethrowProgrammingError(thrown);
     const cause = toError(thrown);
     throw new DiskError(diskErrorCode(cause), `lock ${path}: ${cause.message}`, { cause });
   }
@@ -58,6 +60,7 @@ async function canonicalPath(path: string): Promise<string> {
   try {
     return `${await fs.realpath(folder)}/${path.slice(end + 1)}`;
   } catch (thrown) {
+    rethrowProgrammingError(thrown);
     const cause = toError(thrown);
     throw new DiskError(diskErrorCode(cause), `lock ${path}: ${cause.message}`, { cause });
   }
