@@ -94,7 +94,11 @@ export class DelayService {
       onDelivered: () => {},
     });
     this.schedules = new ScheduleRequests({ ...dependencies, queues: this.queues });
-    this.records = new DelayedRecordRequests({ ...dependencies, queues: this.queues });
+    this.records = new DelayedRecordRequests({
+      ...dependencies,
+      queues: this.queues,
+      isCollected: (topic) => this.#isCollected(topic),
+    });
     this.#unsubscribe = store.subscribe((delta) => this.#follow(delta));
     void this.clock.compare();
   }
@@ -219,6 +223,20 @@ export class DelayService {
       this.#collectorOf({ topicId: topic.topicId, partition: index }, partition);
   }
 
+  /** Waits some seconds until the partitions of a topic that this broker leads have passed on their delayed records. */
+  async #isCollected(name: string): Promise<boolean> {
+    const { store, leading, clock } = this.#dependencies;
+    const topic = store.state.topics.get(name);
+    if (topic === undefined || !store.state.topics.has(delaysTopicName) || !mayHaveDelayed(store.state, name))
+      return true;
+    const collectors = topic.partitions.flatMap((_, index) => {
+      const partition = leading(name, index);
+      return partition === undefined ? [] : this.#collectorOf({ topicId: topic.topicId, partition: index }, partition);
+    });
+    const ready = Promise.all(collectors.map((collector) => collector.whenCaughtUp()));
+    return (await isReadySoon({ ready }, clock)) && collectors.every(({ isOver }) => !isOver);
+  }
+
   #queueOf(source: TargetPartition): number {
     return queueOf(source, this.#dependencies.store.state.topics.get(delaysTopicName)?.partitions.length ?? 1);
   }
@@ -289,7 +307,7 @@ export class DelayService {
 }
 
 /** Whether the queue of a partition accepts records, or will within some seconds. */
-async function isReadySoon({ ready }: Collector, clock: Clock): Promise<boolean> {
+async function isReadySoon({ ready }: { readonly ready: Promise<unknown> }, clock: Clock): Promise<boolean> {
   const late = defer<boolean>();
   const timer = clock.setTimer(passTimeoutMs, () => late.resolve(false));
   const isReady = await Promise.race([

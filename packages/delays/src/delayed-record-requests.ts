@@ -17,6 +17,8 @@ export interface DelayedRecordRequestsDependencies {
   readonly store: Pick<MetadataStore, 'state'>;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly queues: DelayQueues;
+  /** Whether the partitions of a topic that this broker leads have passed on all their delayed records. */
+  isCollected(topic: string): Promise<boolean>;
 }
 
 /** Answers requests for the delayed records of a topic, here or through the brokers that keep them. */
@@ -36,6 +38,14 @@ export class DelayedRecordRequests {
 
   /** Answers a request of a client that has the rights for it. */
   async answer(request: DelayedRecordRequest, signal: AbortSignal): Promise<DelayedRecordResponse> {
+    const response = await this.#ask(request, signal);
+    const isList = delayedRecordActions[request.action] === 'list';
+    if (!isList || response.errorCode !== 0 || response.records.length > 0) return response;
+    // A mirror takes an empty list from the leaders of a topic as proof that nothing waits.
+    return (await this.#dependencies.isCollected(request.topic)) ? this.#ask(request, signal) : loading();
+  }
+
+  async #ask(request: DelayedRecordRequest, signal: AbortSignal): Promise<DelayedRecordResponse> {
     const { store } = this.#dependencies;
     const { topic, queue, limit } = request;
     if (!store.state.topics.has(topic)) return failed('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`);

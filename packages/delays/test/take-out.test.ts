@@ -47,3 +47,17 @@ describe('records that wait', () => {
     await clock.until(world.close());
   });
 });
+
+it('does not list nothing while a replicated record is on its way to the queue', async () => {
+  for (let seed = 1; seed <= 8; seed++) {
+    const world = await createWorld(seed, 2);
+    const { clock, jobs } = world;
+    await clock.advance(100);
+    const record = { value: 'later', headers: { 'streambus.delay-ms': '600000' } };
+    const produced = world.produce(batchOf([record], clock.wallTimeMs(), 0));
+    while (jobs.highWatermark === 0) await clock.advance(1);
+    expect((await ask(world, 'list')).values, `seed ${seed}`).toEqual(['later']);
+    await clock.until(produced);
+    await clock.until(world.close());
+  }
+});

@@ -102,7 +102,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
   /** What was sent arrives, also if the sender gives up. */
   const call = async (_to: number, chunks: readonly Uint8Array[]): Promise<Uint8Array> => {
     await delay(clock, random.below(maxTransitMs));
-    const serve = dispatchToPeerHandlers([keeping.peerHandler as never]);
+    const serve = dispatchToPeerHandlers([keeping.peerHandler, keeping.records.peerHandler] as never);
     const answer = await serve(1, Buffer.concat(chunks), new AbortController().signal);
     await delay(clock, random.below(maxTransitMs));
     return Buffer.concat(answer);

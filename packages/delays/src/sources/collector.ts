@@ -92,12 +92,21 @@ export class Collector {
    * @returns the offset of the first record with the same id, if the last batch has only one record, which is a duplicate
    */
   async whenCollected(endOffset: number): Promise<number | undefined> {
-    const isBlocked = this.#dependencies.partition.lastStableOffset < endOffset;
-    if (this.#readTo < endOffset && !isBlocked && !this.isOver)
-      await new Promise<void>((resolve) => this.#waiting.add({ endOffset, resolve }));
+    if (this.#dependencies.partition.lastStableOffset >= endOffset) await this.#whenRead(endOffset);
     const firstOffset = this.#firstOffsets.get(endOffset - 1);
     this.#firstOffsets.delete(endOffset - 1);
     return firstOffset;
+  }
+
+  /** Resolves when the queue has all delayed records of the partition, or at once while a transaction is open. */
+  async whenCaughtUp(): Promise<void> {
+    const { lastStableOffset, highWatermark } = this.#dependencies.partition;
+    if (lastStableOffset === highWatermark) await this.#whenRead(highWatermark);
+  }
+
+  async #whenRead(endOffset: number): Promise<void> {
+    if (this.#readTo < endOffset && !this.isOver)
+      await new Promise<void>((resolve) => this.#waiting.add({ endOffset, resolve }));
   }
 
   end(): void {
