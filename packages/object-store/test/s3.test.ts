@@ -172,13 +172,13 @@ describe('a response that does not come from a working store', () => {
     '',
     '<html>maintenance</html>',
     `<ListBucketResult>${whole}<Contents><Key>p/a</Key><Size>1</Size></Contents>`,
-    listing(''),
+    listing('<Contents><Key>p/a</Key><Size>1</Size></Contents>'.repeat(1000)),
     listing('<IsTruncated>true</IsTruncated>'),
     listing('<IsTruncated>true</IsTruncated><NextContinuationToken>same</NextContinuationToken>'),
     listing(`${whole}<Contents><Key>other/a</Key><Size>1</Size></Contents>`),
     listing(`${whole}<Contents><Key>p/a</Key></Contents>`),
     listing(`${whole}<EncodingType>url</EncodingType><Contents><Key>p/%</Key><Size>1</Size></Contents>`),
-  ])('is not a listing: %s', async (body) => {
+  ])('is not a listing: case %#', async (body) => {
     const store = await open({ options: { prefix: 'p', maxAttempts: 1 } });
     server.fault = () => ({ status: 200, body });
     await expect(store.list().next()).rejects.toMatchObject({ code: 'STORE_FAILED', retriable: true });

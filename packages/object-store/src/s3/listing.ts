@@ -1,5 +1,5 @@
 import { elementOf, elementsOf } from '../http/xml.ts';
-import type { ListPage } from '../store/object-store.ts';
+import { type ListPage, maxPageSize } from '../store/object-store.ts';
 
 /** A response of ListObjectsV2, with whole keys. */
 export interface Listing extends ListPage {
@@ -20,8 +20,9 @@ export function parseListing(
   if (!/<ListBucketResult[\s>]/.test(text) || !text.includes('</ListBucketResult>'))
     return 'the response is not a complete ListBucketResult';
   const isTruncated = elementOf(text, 'IsTruncated');
-  if (isTruncated !== 'true' && isTruncated !== 'false') return 'the listing does not say whether it is truncated';
-  const nextToken = isTruncated === 'true' ? (elementOf(text, 'NextContinuationToken') ?? '') : undefined;
+  const token = elementOf(text, 'NextContinuationToken') ?? '';
+  const continues = isTruncated === undefined ? token !== '' : isTruncated !== 'false';
+  const nextToken = continues ? token : undefined;
   if (nextToken !== undefined && (nextToken === '' || nextToken === sent.token))
     return 'the listing is truncated, and has no new continuation token';
   const isEncoded = elementOf(text, 'EncodingType') === 'url';
@@ -37,6 +38,8 @@ export function parseListing(
   if ([...objects.map(({ key }) => key), ...folders].some((key) => key === '' || !key.startsWith(sent.prefix)))
     return 'the listing has a key that is invalid or outside of the prefix';
   if (objects.some(({ sizeBytes }) => !Number.isSafeInteger(sizeBytes))) return 'the listing has an invalid size';
+  if (isTruncated === undefined && !continues && objects.length + folders.length >= maxPageSize)
+    return 'the listing is full, and does not say whether it is truncated';
   return { objects, folders, nextToken };
 }
 
