@@ -246,6 +246,14 @@ describe('a damaged recent object', () => {
     }
   });
 
+  it('makes a restore read the later ones once more, not once for each partition', async () => {
+    const { backup, keys } = await threeObjects();
+    await backup.flip(keys[0] ?? '', -20);
+    const get = vi.spyOn(backup.store, 'get');
+    expect(committedOf(await backup.restore())).toEqual(['.bc', '.yz', '']);
+    expect(get.mock.calls.filter(([key]) => key === keys[1])).toHaveLength(2);
+  });
+
   it('is not assumed if several have a newer format', async () => {
     const { backup, keys } = await threeObjects();
     for (const key of keys) await backup.flip(key, -6);

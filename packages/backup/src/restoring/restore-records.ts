@@ -123,7 +123,7 @@ async function restoreSegments(partitions: readonly RestoredPartition[], { reade
   const restore = async ({ log, segments }: RestoredPartition): Promise<void> => {
     for (const segment of segments) {
       if (failures.length > 0) return;
-      const origin = { epoch: segment.name.epoch, startOffset: 0, isSegment: true };
+      const origin = { epoch: segment.name.epoch, startOffset: 0, isSegment: true, objectMs: 0 };
       await addRuns(log, await reader.segment(segment), origin, segment.key, () => reader.segment(segment));
       onRead(segment.sizeBytes);
     }
@@ -146,12 +146,13 @@ async function restoreRecent(
     read.catch(() => {});
     return read;
   };
+  let last: OpenedRecent | undefined;
   const rereader = (key: string, part: RecentPart) => async (): Promise<readonly IntactRun[]> => {
-    const opened = await reader.recent(key);
-    return opened === undefined ? [] : reader.part(opened, part);
+    if (last?.key !== key) last = await reader.recent(key);
+    return last === undefined ? [] : reader.part(last, part);
   };
   const reads = objects.slice(0, maxReads).map(readAhead);
-  for (const [at, { key, sizeBytes }] of objects.entries()) {
+  for (const [at, { key, sizeBytes, timeMs }] of objects.entries()) {
     const next = objects[at + maxReads];
     if (next !== undefined) reads.push(readAhead(next));
     const opened = await reads.shift();
@@ -161,7 +162,7 @@ async function restoreRecent(
       const log = logs.get(part.partition);
       if (log === undefined) continue;
       const { startOffset = 0 } = opened.index.positions.get(part.partition) ?? {};
-      const origin = { epoch: part.epoch, startOffset, isSegment: false };
+      const origin = { epoch: part.epoch, startOffset, isSegment: false, objectMs: timeMs };
       await addRuns(log, await reader.part(opened, part), origin, key, rereader(key, part));
     }
   }
@@ -170,7 +171,7 @@ async function restoreRecent(
 async function addRuns(
   log: RestoredLog,
   runs: readonly IntactRun[],
-  origin: Pick<SavedRecords, 'epoch' | 'isSegment' | 'startOffset'>,
+  origin: Pick<SavedRecords, 'epoch' | 'isSegment' | 'objectMs' | 'startOffset'>,
   key: string,
   reread: () => Promise<readonly IntactRun[]>,
 ): Promise<void> {
@@ -196,6 +197,12 @@ export async function finishRecords(
   { positions }: BackupContents,
   restored: ReadonlyMap<string, RestoredPartition>,
 ): Promise<readonly MissingRecords[]> {
+  // One lost object leaves a gap in many partitions. They continue together, so that each later object is read only once more.
+  const waiting = [...restored.values()].map(({ log }) => log).filter(({ hasGap }) => hasGap);
+  const times = new Set(waiting.flatMap(({ waitingTimes }) => waitingTimes));
+  for (const timeMs of [...times].sort((one, other) => one - other)) {
+    for (const log of waiting) await log.skipGaps(timeMs);
+  }
   const missing: MissingRecords[] = [];
   for (const [key, { topic, partition, log }] of restored) {
     const { endOffset = 0, epoch = 0 } = positions.get(key) ?? {};

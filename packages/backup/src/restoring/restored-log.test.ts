@@ -23,6 +23,7 @@ it('takes saved segments that are larger than what a log lets wait', async () =>
   const records = {
     bytes,
     reload: async () => bytes,
+    objectMs: 0,
     fromOffset: 0,
     toOffset: 40,
     startOffset: 0,

@@ -20,6 +20,8 @@ import { TransactionTail } from './transaction-tail.ts';
 export interface SavedRecords extends IntactRun {
   /** Reads the bytes again. Everything after a gap has to wait, which may be more than fits in memory. */
   readonly reload: () => Promise<Uint8Array>;
+  /** The time of their recent object; 0 for a segment. */
+  readonly objectMs: number;
   /** The first offset that the partition had when they were saved; 0 if unknown. */
   readonly startOffset: number;
   /** The leader epoch of the broker that saved them. */
@@ -65,6 +67,9 @@ export class RestoredLog {
   readonly transactions: TransactionTail;
   /** Records that follow others which have not come yet. */
   readonly #waiting: WaitingRecords[] = [];
+  #isSorted = false;
+  /** Ranges of offsets whose records are missing. */
+  readonly #missing: (readonly [from: number, to: number])[] = [];
   readonly interrupted: InterruptedTransaction[] = [];
 
   constructor(options: RestoredLogOptions, dependencies: LogDependencies & { readonly compression: Compression }) {
@@ -127,25 +132,40 @@ export class RestoredLog {
     await this.#fill(endOffset, Math.max(0, this.lastBatchEpoch));
   }
 
-  /** Ends the log. @returns ranges of offsets whose records are missing */
-  async finish(): Promise<readonly (readonly [from: number, to: number])[]> {
-    const missing: [number, number][] = [];
-    this.#waiting.sort((one, other) => one.fromOffset - other.fromOffset);
-    for (const records of this.#waiting.splice(0)) {
+  /** The times of the objects whose records wait. */
+  get waitingTimes(): readonly number[] {
+    return this.#waiting.map(({ objectMs }) => objectMs);
+  }
+
+  /** Accepts the gaps before the waiting records of objects until a time, and appends these. No records may be added afterwards. */
+  async skipGaps(untilMs: number): Promise<void> {
+    if (!this.#isSorted) this.#waiting.sort((one, other) => one.fromOffset - other.fromOffset);
+    this.#isSorted = true;
+    for (
+      let [records] = this.#waiting;
+      records !== undefined && records.objectMs <= untilMs;
+      [records] = this.#waiting
+    ) {
+      this.#waiting.shift();
       if (this.#isObsolete(records)) continue;
       // Records that were deleted before are not missing.
       const neededOffset = Math.max(this.endOffset, records.startOffset);
       if (records.fromOffset > neededOffset) {
-        missing.push([neededOffset, records.fromOffset]);
+        this.#missing.push([neededOffset, records.fromOffset]);
         if (records.markerFreeFrom !== this.endOffset) await this.#abortOpen(records.fromOffset);
       }
       await this.#append(records);
     }
+  }
+
+  /** Ends the log. @returns ranges of offsets whose records are missing */
+  async finish(): Promise<readonly (readonly [from: number, to: number])[]> {
+    await this.skipGaps(Number.POSITIVE_INFINITY);
     const { startOffset } = this.#options;
     if (this.#log !== undefined && startOffset > this.#log.startOffset) {
       await this.#log.truncatePrefix(Math.min(startOffset, this.#log.endOffset));
     }
-    return missing;
+    return this.#missing;
   }
 
   async close(): Promise<void> {
