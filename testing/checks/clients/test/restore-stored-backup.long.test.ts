@@ -65,7 +65,9 @@ it('a backup of metadata level 12, without an identity, restores whole', async (
   const registry = async (path: string): Promise<unknown> => (await fetch(`http://${bootstrap}${path}`)).json();
   expect(await registry('/subjects/orders-value/versions')).toEqual([1, 2]);
   expect(await registry('/subjects/users-value/versions/latest')).toMatchObject({ id: 3 });
-  const delayed = JSON.stringify(await streambus('delayed', 'list', 'later', '--bootstrap', bootstrap));
+  const delayed = JSON.stringify(
+    await streambus('delayed', 'list', 'later', '--limit', '100', '--bootstrap', bootstrap),
+  );
   expect(delayed.match(/2040-01-01/g)).toHaveLength(25);
   expect(JSON.stringify(await streambus('schedules', 'list', '--bootstrap', bootstrap))).toContain('yearly');
 });

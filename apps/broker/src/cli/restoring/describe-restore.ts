@@ -1,5 +1,6 @@
 import type { RestoreReport } from '@streambus/backup';
 import { countedPartitions } from '@streambus/runtime';
+import { makeBrokerConfig } from '@streambus/settings';
 import type { Copy } from './copy-from-backup.ts';
 
 const defaultNodeId = 1;
@@ -29,7 +30,9 @@ export function describeRestore(report: RestoreReport, dataDir: string, nodeId: 
   }
   const command = ['streambus', 'start', '--data-dir', dataDir];
   if (nodeId !== defaultNodeId) command.push('--node-id', String(nodeId));
-  for (const assignment of assignments(settings.startup)) command.push('--set', assignment);
+  const byDefault = `offsets.retention.minutes=${makeBrokerConfig({}).offsetsRetentionMinutes}`;
+  for (const assignment of assignments(settings.startup))
+    if (assignment !== byDefault) command.push('--set', assignment);
   return textOf([...lines, `start it: ${command.map(shellWord).join(' ')}`]);
 }
 
@@ -52,7 +55,7 @@ export function describeLosses({ problems }: RestoreReport): string {
 
 const faultsOf = ({ damaged, problems }: RestoreReport): readonly string[] => [
   ...damaged.map(({ message }) => message),
-  ...problems,
+  ...(damaged.length > 0 && problems.length === 0 ? ['no record was lost by this damage'] : problems),
 ];
 
 const assignments = (settings: Readonly<Record<string, string>>): readonly string[] =>
