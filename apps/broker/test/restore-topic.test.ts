@@ -213,7 +213,9 @@ it('restores a damaged backup only as a failure, unless the loss is accepted', a
   const dir = join(folder.path, 'new cluster');
   const { code, stdout } = await runCli([...from, '--data-dir', dir, '--node-id', '0']);
   expect({ code, stdout }).toEqual({ code: 1, stdout: lacks });
-  expect(stdout).toContain(`start it: streambus start --data-dir '${dir}' --node-id 0\n`);
+  expect(stdout).toContain(
+    `start it: streambus start --data-dir '${dir}' --node-id 0 --set log.segment.bytes=16777216\n`,
+  );
   const restored = await start({ storage: { dir }, config: { nodeId: 0 } });
   try {
     expect((await restored.admin.config({ topic: 'punctual' })).get('retention.ms')?.value).toBe('-1');

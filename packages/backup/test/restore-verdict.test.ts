@@ -4,9 +4,14 @@ import { describe, expect, it, vi } from 'vitest';
 import { metadataOf, topicId } from './simulated-metadata.ts';
 import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
 
-const [topic] = metadataOf().topics.values();
-const [broker] = metadataOf().brokers.values();
-if (topic === undefined || broker === undefined) throw new Error('the metadata has no topic or broker');
+function only<T>(values: Iterable<T>): T {
+  const [first] = values;
+  if (first === undefined) throw new Error('the metadata has no topic or no broker');
+  return first;
+}
+
+const topic = only(metadataOf().topics.values());
+const broker = only(metadataOf().brokers.values());
 const otherId = '00000000-0000-4000-8000-000000000002';
 const minute = 60_000;
 

@@ -42,8 +42,11 @@ async function start(dataDir: string, ...settings: readonly string[]) {
   };
 }
 
-const valuesOf = (cluster: Cluster, topic: string): Promise<string[]> =>
-  Array.fromAsync(cluster.read(topic, { until: 'end' }), ({ value }) => String(value));
+async function valuesOf(cluster: Cluster, topic: string, field: 'key' | 'value' = 'value'): Promise<string[]> {
+  const values: string[] = [];
+  for await (const record of cluster.read(topic, { until: 'end' })) values.push(String(record[field]));
+  return values;
+}
 
 it('a backup of metadata level 12, without an identity, restores whole', async () => {
   await using folder = await makeTemporaryFolder();
@@ -57,8 +60,7 @@ it('a backup of metadata level 12, without an identity, restores whole', async (
   // Of 200 transfers with two records each, every fifth was aborted.
   expect(await valuesOf(cluster, 'bank')).toHaveLength(320);
   expect(await valuesOf(cluster, 'notes')).toHaveLength(500);
-  const keys = await Array.fromAsync(cluster.read('last', { until: 'end' }), ({ key }) => String(key));
-  expect(new Set(keys).size).toBe(30);
+  expect(new Set(await valuesOf(cluster, 'last', 'key')).size).toBe(30);
   for (const group of ['classic-readers', 'new-readers']) {
     expect(await cluster.admin.groupOffsets(group)).toMatchObject([{ topic: 'notes', offset: 300 }]);
   }
