@@ -46,7 +46,7 @@ export class GroupReader implements RecordTaker {
   readonly #membership: Membership;
   readonly #compression: Compression = createCompression();
   readonly #stop = new AbortController();
-  /** By the address of the leader. */
+  /** By the address of the leader, the least recently fetched first. */
   readonly #leaders = new Map<string, LeaderLink>();
   /** Each that was ever assigned, by topic id and partition: sessions compare the objects. */
   readonly #partitions = new Map<string, SharedPartition>();
@@ -54,6 +54,7 @@ export class GroupReader implements RecordTaker {
   #refreshing: Promise<void> | undefined;
   /** Whether something changed since the last metadata request was sent. */
   #isStale = true;
+  #isOffering = false;
   #maxReleaseDelayMs = 0;
 
   constructor(options: GroupReaderOptions) {
@@ -104,8 +105,25 @@ export class GroupReader implements RecordTaker {
     for (const leader of this.#leaders.values()) leader.poke();
   }
 
-  reserve(): Demand | undefined {
-    return this.#options.store.reserve(Math.max(this.#leaders.size, 1));
+  /** Leaders that have waited longer go first: with fewer workers than brokers, one would get every request. */
+  reserve(address: string): Demand | undefined {
+    if (!this.#isOffering) this.#offerBefore(address);
+    const demand = this.#options.store.reserve(Math.max(this.#leaders.size, 1));
+    const leader = this.#leaders.get(address);
+    if (demand !== undefined && leader !== undefined) {
+      this.#leaders.delete(address);
+      this.#leaders.set(address, leader);
+    }
+    return demand;
+  }
+
+  #offerBefore(address: string): void {
+    this.#isOffering = true;
+    for (const [other, leader] of [...this.#leaders]) {
+      if (other === address) break;
+      leader.fetch();
+    }
+    this.#isOffering = false;
   }
 
   unreserve(count: number): void {

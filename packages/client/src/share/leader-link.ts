@@ -51,6 +51,11 @@ export class LeaderLink {
     this.#session?.poke();
   }
 
+  /** Like {@link poke}, but reserves the records before it returns. */
+  fetch(): void {
+    this.#session?.fetch();
+  }
+
   /** Sends all acknowledgements, gives back the other records, and closes the connection. */
   async end(): Promise<void> {
     this.#stop.abort();

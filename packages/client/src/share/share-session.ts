@@ -16,8 +16,8 @@ import { ShareError, toShareError } from './share-error.ts';
 
 /** The consumer to which a {@link ShareSession} gives its records. */
 export interface RecordTaker {
-  /** Reserves records to ask for; undefined while none are wanted. */
-  reserve(): Demand | undefined;
+  /** Reserves records to request from the broker at this address; undefined while none are wanted. */
+  reserve(address: string): Demand | undefined;
   /** The longest time for which the brokers keep a released record back; 0 if they cannot. */
   readonly maxReleaseDelayMs: number;
   /** The request for reserved records was answered. */
@@ -122,6 +122,11 @@ export class ShareSession implements Acknowledger {
     });
   }
 
+  /** Requests records now, if some are wanted and no request is open. */
+  fetch(): void {
+    if (!this.#options.connection.isClosed && !this.#stop.signal.aborted) void this.#fetch();
+  }
+
   releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void {
     const { clock, taker } = this.#options;
     if (delayMs <= taker.maxReleaseDelayMs) {
@@ -180,8 +185,8 @@ export class ShareSession implements Acknowledger {
 
   async #fetch(): Promise<void> {
     if (this.#isFetching || this.#partitions.size === 0) return;
-    const { taker, clock } = this.#options;
-    const demand = taker.reserve();
+    const { taker, clock, connection } = this.#options;
+    const demand = taker.reserve(connection.address);
     if (demand === undefined) return;
     this.#isFetching = true;
     try {
