@@ -38,6 +38,8 @@ export interface CallLimits {
   readonly timeoutMs?: number | undefined;
   /** For requests that need less than the newest version. */
   readonly maxVersion?: number | undefined;
+  /** For the APIs of StreamBus, which brokers do not list. */
+  readonly version?: number | undefined;
 }
 
 /** A connection to one broker, logged in, which calls each API in the newest version that both sides have. */
@@ -117,7 +119,7 @@ export class BrokerConnection {
     const throttled = this.#throttle.wait();
     if (throttled !== undefined) await throttled;
     if (this.#login !== undefined) await this.#login;
-    const version = this.versionOf(api, limits.maxVersion);
+    const version = limits.version ?? this.versionOf(api, limits.maxVersion);
     if (version === undefined) {
       const message = `${this.address} has no version of ${api.name} that this client speaks`;
       throw new ClientError('CLIENT_UNSUPPORTED', message);
