@@ -1,11 +1,11 @@
 import { type MirrorAction, manageMirrors, mirrorActions, writeMirrorSettings } from '@streambus/broker-api';
-import { apis, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
+import type { RequestInputOf, ResponseOf } from '@streambus/kafka';
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
-import { type CallBroker, createBrokerCalls } from '../client/protocol-call.ts';
+import { createBrokerCalls } from '../client/protocol-call.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { readCommandConfig } from '../security/command-config.ts';
@@ -243,17 +243,18 @@ async function call(
 ): Promise<readonly Mirror[]> {
   const connection = { ...(await readConnection(options, context)), requestTimeout: requestTimeoutMs };
   const callBroker = createBrokerCalls(connection, what);
-  const version = action === 'list' || action === 'stop' ? await versionOf(callBroker) : 0;
-  if (action === 'stop' && version === 0 && request.acceptLoss !== true)
-    throw new CliError('CLI_FAILED', `${what}: ${notCompared}; upgrade it, or add --accept-loss`);
-  const sent = { ...request, action: mirrorActions.indexOf(action), acceptLoss: version > 0 && !!request.acceptLoss };
-  return (await callBroker(manageMirrors, sent, version)).mirrors;
-}
-
-/** Version 1 compares the clusters. */
-async function versionOf(callBroker: CallBroker): Promise<number> {
-  const { apiKeys } = await callBroker(apis.apiVersions, {}, 0);
-  return apiKeys.find(({ apiKey }) => apiKey === manageMirrors.key)?.maxVersion === 0 ? 0 : 1;
+  const sent = { ...request, action: mirrorActions.indexOf(action) };
+  if (action !== 'list' && action !== 'stop') return (await callBroker(manageMirrors, sent, 0)).mirrors;
+  try {
+    return (await callBroker(manageMirrors, sent, 1)).mirrors;
+  } catch (thrown) {
+    // A broker of an earlier version closes the connection. It stops without comparing, so that needs --accept-loss.
+    if (!(thrown instanceof CliError) || (action === 'stop' && request.acceptLoss !== true)) throw thrown;
+    const response = await callBroker(manageMirrors, { ...sent, acceptLoss: false }, 0).catch(() =>
+      Promise.reject(thrown),
+    );
+    return response.mirrors;
+  }
 }
 
 function describe({ name, from, state, problem, partitions, missing }: Mirror): string {

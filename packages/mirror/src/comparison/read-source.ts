@@ -44,10 +44,11 @@ export async function readSource(
   ]);
   const unreadable = new Map([...source.unreadable].filter(([name]) => isWanted(name)));
   for (const name of denied) unreadable.set(name, "the mirror's user has no Describe permission on it");
-  const isStreamBus = (await source.link.connect('any')).versionOf(manageSchedules) !== undefined;
-  // Records keep waiting when the setting is switched off.
-  const delaying = [...topics.keys()].filter(
-    (name) => isStreamBus && (source.hasDelaysTopic || settings.get(name)?.effective.get(delaySetting) === 'true'),
+  // Only StreamBus has this setting. Other brokers would close the connection at a request for delayed records.
+  const isStreamBus = [...settings.values()].some(({ effective }) => effective.has(delaySetting));
+  // Records keep waiting when the setting is removed.
+  const delaying = [...topics.values()].filter(
+    ({ name }) => isStreamBus && (source.hasDelaysTopic || settings.get(name)?.configured.has(delaySetting)),
   );
   const [delayed, schedules] = await Promise.all([
     readDelayed(source, delaying),
@@ -88,15 +89,25 @@ async function readEnds(
   return ends;
 }
 
-async function readDelayed({ link }: SourceCluster, topics: readonly string[]): Promise<ReadonlyMap<string, string>> {
+/** Asks each leader of a topic: it responds when the delayed records in its partitions are listed too. */
+async function readDelayed(
+  source: SourceCluster,
+  topics: readonly SourceTopic[],
+): Promise<ReadonlyMap<string, string>> {
+  const { link } = source;
   const delayed = new Map<string, string>();
-  await mapLimited(link.ports.clock, topics, maxConcurrent, async (topic) => {
+  await mapLimited(link.ports.clock, topics, maxConcurrent, async ({ name: topic, partitionCount }) => {
     const request = { action: delayedRecordActions.indexOf('list'), topic, limit: 1 };
-    const { errorCode, records } = await link.call('any', manageDelayedRecords, request);
-    if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED)
-      delayed.set(topic, "its delayed records cannot be listed: the mirror's user has no Read permission on it");
-    else if (errorCode !== 0) throw protocolError(`cannot list the delayed records of ${topic}`, errorCode);
-    else if (records.length > 0) delayed.set(topic, 'delayed records are waiting in the source cluster');
+    const leaders = new Set(Array.from({ length: partitionCount }, (_, index) => source.leaderOf(topic, index)));
+    for (const broker of leaders) {
+      const target = broker === undefined ? 'any' : { broker };
+      const { errorCode, records } = await link.call(target, manageDelayedRecords, request, { version: 0 });
+      if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED)
+        delayed.set(topic, "its delayed records cannot be listed: the mirror's user has no Read permission on it");
+      else if (errorCode !== 0) throw protocolError(`cannot list the delayed records of ${topic}`, errorCode);
+      else if (records.length > 0) delayed.set(topic, 'delayed records are waiting in the source cluster');
+      if (delayed.has(topic)) return;
+    }
   });
   return delayed;
 }
@@ -106,7 +117,7 @@ async function readSchedules(
   isWanted: (topic: string) => boolean,
 ): Promise<SourceState['schedules']> {
   const request = { action: scheduleActions.indexOf('list'), name: '' };
-  const { errorCode, schedules } = await link.call('any', manageSchedules, request);
+  const { errorCode, schedules } = await link.call('any', manageSchedules, request, { version: 0 });
   if (errorCode !== 0) throw protocolError('cannot list schedules', errorCode);
   return schedules.filter(({ topic }) => isWanted(topic));
 }

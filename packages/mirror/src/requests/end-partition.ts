@@ -6,7 +6,11 @@ import { nameSome } from '../topics/name-some.ts';
 const acknowledgedWithinMs = 10_000;
 
 /** Whether all in-sync replicas have the records before an offset in time. */
-export async function isAcknowledged(partition: Partition, endOffset: number, timeoutMs: number = acknowledgedWithinMs): Promise<boolean> {
+export async function isAcknowledged(
+  partition: Partition,
+  endOffset: number,
+  timeoutMs: number = acknowledgedWithinMs,
+): Promise<boolean> {
   try {
     await partition.whenAcknowledged(endOffset, { timeoutMs });
     return true;
