@@ -1,10 +1,11 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
+import { createRecordingLogger } from '@streambus/runtime/testing';
 import { startBroker } from 'streambus';
 import { expect, it } from 'vitest';
 import { connectClient, type ProtocolClient } from './api/protocol-client.ts';
-import { createTopic, errorName, fetchFrom, produceValues, recordsIn } from './api/test-broker.ts';
+import { createTopic, errorName, fetchFrom, produce, produceValues, recordsIn } from './api/test-broker.ts';
 import { makeFolder, runCli } from './cli-process.ts';
 
 const remote = {
@@ -18,10 +19,11 @@ async function startWithRemoteStorage(folder: string, changes: Parameters<typeof
     ...{ remoteLogStorageSystemEnable: true, logRetentionCheckIntervalMs: 100 },
     ...changes.config,
   };
-  const broker = await startBroker({ storage: { dir: join(folder, 'data') }, config });
+  const broker = await startBroker({ storage: { dir: join(folder, 'data') }, ...changes, config });
   const client = await connectClient(broker.bootstrap);
   return {
     client,
+    bootstrap: broker.bootstrap,
     async close() {
       await client[Symbol.asyncDispose]();
       await broker.close();
@@ -29,7 +31,7 @@ async function startWithRemoteStorage(folder: string, changes: Parameters<typeof
   };
 }
 
-const offsetTypes = { earliest: -2, earliestLocal: -4, latestTiered: -5, pendingUpload: -6 } as const;
+const offsetTypes = { earliest: -2, maxTimestamp: -3, earliestLocal: -4, latestTiered: -5, pendingUpload: -6 } as const;
 
 async function offsetOf(client: ProtocolClient, topic: string, what: keyof typeof offsetTypes | number) {
   const timestamp = typeof what === 'number' ? what : offsetTypes[what];
@@ -116,6 +118,76 @@ it('a topic keeps its old records in the bucket: they are read, found, deleted, 
   await restored.close();
 });
 
+it('old records move to another location, and a broker without them says so', async () => {
+  using folder = makeFolder();
+  const [bucket, other, empty] = ['bucket', 'other', 'empty'].map((name) => join(folder.path, name)) as [
+    string,
+    string,
+    string,
+  ];
+  for (const path of [bucket, other, empty]) mkdirSync(path);
+  const backup = ({ bootstrap }: { bootstrap: string }, command: string) =>
+    runCli(['backup', command, '--bootstrap', bootstrap]);
+  const first = await startWithRemoteStorage(folder.path);
+  await createTopic(first.client, 'orders', 1, remote);
+  await produce(first.client, { topic: 'orders' }, [{ value: 'latest', timestamp: Date.now() + 1_800_000 }]);
+  const values = ['latest', ...(await fill(first.client, 'orders', 'order'))];
+  expect(await offsetOf(first.client, 'orders', 'maxTimestamp')).toBe(0);
+  const moved = await runCli(['backup', 'move', '--from', `file:${bucket}`, '--to', `file:${other}`]);
+  expect(moved).toMatchObject({ code: 0, stdout: expect.stringContaining('is read-only now') });
+  await first.close();
+  renameSync(bucket, `${bucket}.gone`);
+
+  const logger = createRecordingLogger();
+  const off = await startBroker({ storage: { dir: join(folder.path, 'data') }, logger });
+  const warnings = () => logger.lines.filter(({ level }) => level === 'warn').map(({ message }) => message);
+  await expect.poll(warnings).toContainEqual(expect.stringContaining('consumers cannot read old records of orders'));
+  await off.close();
+
+  const wrong = await startWithRemoteStorage(folder.path, { config: { backupLocation: `file:${empty}` } });
+  expect(await backup(wrong, 'reset')).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(
+      /fails.*lacks records that are only in the remote storage: offsets 0 to \d+ of orders-0/s,
+    ),
+    stderr: expect.stringContaining('the backup fails on broker 1'),
+  });
+  await wrong.close();
+
+  const last = await startWithRemoteStorage(folder.path, { config: { backupLocation: `file:${other}` } });
+  expect(await backup(last, 'status')).toMatchObject({ code: 0, stdout: expect.stringContaining('works') });
+  expect(await readFrom(last.client, 'orders', 0)).toEqual(values);
+  await last.close();
+});
+
+it('clients neither see nor replace the identity of the backup location', async () => {
+  using folder = makeFolder();
+  mkdirSync(join(folder.path, 'bucket'));
+  const logger = createRecordingLogger();
+  const { client, close } = await startWithRemoteStorage(folder.path, { logger });
+  const claims = () => logger.lines.filter(({ message }) => message.startsWith('claimed the backup location'));
+  await expect.poll(claims).toHaveLength(1);
+  const cluster = { resourceType: 4, resourceName: '' };
+  const replace = async (name: string, value: string) => {
+    const { responses } = await client.call(apis.alterConfigs, 2, {
+      resources: [{ ...cluster, configs: [{ name, value }] }],
+      validateOnly: false,
+    });
+    return errorName(responses[0]?.errorCode ?? -1);
+  };
+  expect([await replace('log.retention.ms', '-1'), await replace('streambus.backup.identity', 'x')]).toEqual([
+    'NONE',
+    'INVALID_REQUEST',
+  ]);
+  const { results } = await client.call(apis.describeConfigs, 4, {
+    resources: [{ ...cluster, configurationKeys: null }],
+  });
+  expect(results[0]?.configs.map(({ name }) => name)).not.toContain('streambus.backup.identity');
+  // The last pass would claim the location again if the identity were gone.
+  await close();
+  expect(claims()).toHaveLength(1);
+});
+
 it('the settings for remote storage are checked together, as in Kafka', async () => {
   using folder = makeFolder();
   mkdirSync(join(folder.path, 'bucket'));
@@ -139,6 +211,11 @@ it('the settings for remote storage are checked together, as in Kafka', async ()
     const { responses } = await client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
     return errorName(responses[0]?.errorCode ?? -1);
   };
+  const compactAll = [{ name: 'log.cleanup.policy', configOperation: 0, value: 'compact' }];
+  const ofCluster = { resources: [{ resourceType: 4, resourceName: '', configs: compactAll }], validateOnly: false };
+  expect((await client.call(apis.incrementalAlterConfigs, 1, ofCluster)).responses[0]?.errorMessage).toContain(
+    'would apply to topic orders',
+  );
   expect(await alter({ 'remote.storage.enable': 'false' })).toBe('INVALID_CONFIG');
   expect(await alter({ 'remote.log.copy.disable': 'true' })).toBe('INVALID_CONFIG');
   expect(await alter({ 'remote.log.copy.disable': 'true', 'local.retention.bytes': '-2' })).toBe('NONE');

@@ -1,3 +1,4 @@
+import { batchBaseOffset, nextBatch } from '@streambus/kafka';
 import { ObjectStoreError } from '@streambus/object-store';
 import { delay } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
@@ -152,6 +153,28 @@ describe('without new records, a broker still saves', () => {
     expect(await keysIn(world.mounted, recentPrefix('c'))).toHaveLength(objects);
     await stop();
   });
+});
+
+it.each([
+  [12, [0, 5]],
+  [13, [0, 2, 5]],
+])('at metadata level %i, a segment with a gap has batches at %j', async (level, offsets) => {
+  const world = new World();
+  world.metadata = { ...world.metadata, featureLevels: new Map([['streambus.metadata', level]]) };
+  const { log } = world;
+  for (const count of [2, 3, 1]) world.append('record', count);
+  const read = log.read.bind(log);
+  // One batch at a time, and the second one is empty.
+  log.read = ({ fromOffset }) => read({ fromOffset: fromOffset === 2 ? 5 : fromOffset, maxBytes: 0 });
+  log.awaitedCopyOffset = 6;
+  const { advance, stop } = startBackup(world);
+  await advance();
+  const [key = ''] = await keysIn(world.mounted, segmentsPrefix('c'));
+  const { bytes } = await world.mounted.get(key);
+  const found: number[] = [];
+  for (let at = 0; at < bytes.length; at = nextBatch(bytes, at)) found.push(batchBaseOffset(bytes, at));
+  expect(found).toEqual(offsets);
+  await stop();
 });
 
 describe('a compacted log', () => {

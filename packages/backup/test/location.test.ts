@@ -5,7 +5,9 @@ import { readIdentity } from '../src/format/identity-object.ts';
 import { identityKey, parseSegmentKey, segmentsPrefix } from '../src/format/keys.ts';
 import { moveBackup, verifyBackup } from '../src/index.ts';
 import { recordedIdentity } from '../src/location/recorded-identity.ts';
+import { readContents } from '../src/restoring/backup-contents.ts';
 import { keysIn, type StartOptions, startBackup, World } from './running-backup.ts';
+import { SimulatedLog } from './simulated-cluster.ts';
 import { topicId } from './simulated-metadata.ts';
 
 type Running = ReturnType<typeof startBackup>;
@@ -102,10 +104,8 @@ describe('a location without the identity', () => {
     forgetIdentity(world);
     await backup.advance();
     expect(problemOf(backup)).toBeUndefined();
-    expect(await verifyBackup({}, { store: world.mounted, clock: world.clock })).toMatchObject({
-      problems: [],
-      objects: 1,
-    });
+    expect((await verifyBackup({}, { store: world.mounted, clock: world.clock })).problems).toEqual([]);
+    expect((await readContents(world.mounted, {})).positions.get(`${topicId}/0`)?.endOffset).toBe(5);
     await backup.stop();
   });
 });
@@ -175,6 +175,22 @@ describe('a location with the identity', () => {
     const again = startBackup(world, { store: outdated });
     expect(await tier(world, again)).toBe(false);
     expect(problemOf(again)).toContain('lacks offsets 20 to 29 of t-0');
+    await again.stop();
+  });
+
+  it('that is ahead of the cluster is reported', async () => {
+    const world = new World();
+    const earlier = world.log;
+    world.log = new SimulatedLog(0, 3, [], 0);
+    world.append('record', 10);
+    const first = startBackup(world);
+    await first.advance();
+    await first.stop();
+    world.log = earlier;
+    world.append('another');
+    const again = startBackup(world);
+    await again.advance();
+    expect(problemOf(again)).toContain('has a later leader epoch of t-0 than the metadata');
     await again.stop();
   });
 

@@ -248,6 +248,24 @@ describe('old records', () => {
     await expect(records.read({ ...committed, fromOffset: 1, localOffset: end })).rejects.toThrow('is damaged');
   });
 
+  it('are not decided by a marker in the value of a record, to which a damaged length points', async () => {
+    const bucket = new Bucket();
+    await bucket.save(0, [batch(['committed'], of(1))]);
+    const forged = Buffer.from(marker(1, false));
+    const carrier = Buffer.from(
+      encodeRecordBatch([{ value: Buffer.concat([forged, Buffer.alloc(128 - forged.length - 1)]) }]),
+    );
+    const end = await bucket.save(1, [carrier, marker(1, true)]);
+    const key = (await keysIn(bucket.inner))[1] ?? '';
+    const bytes = Buffer.from((await bucket.inner.get(key)).bytes);
+    bytes.writeInt32BE(bytes.readInt32BE(8) ^ 128, 8);
+    expect(nextBatch(bytes, 0)).toBe(carrier.indexOf(forged));
+    await bucket.inner.put(key, bytes);
+    await expect(open(bucket).records.read({ ...committed, fromOffset: 0, localOffset: end })).rejects.toThrow(
+      'is damaged',
+    );
+  });
+
   it('do not expire because a listing lacks them', async () => {
     const bucket = new Bucket();
     const state = {

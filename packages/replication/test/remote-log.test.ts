@@ -1,6 +1,7 @@
 import { createCompression, decodeRecords, encodeRecordBatch, nextBatch } from '@streambus/kafka';
 import {
   type FetchReader,
+  type LocalRetention,
   openPartition,
   type Partition,
   type RemoteBatches,
@@ -20,6 +21,8 @@ class FakeRemote implements RemoteRecords {
   startOffset: number | undefined;
   copiedEndOffset: number | undefined;
   firstKept = 0;
+  isConfirming = true;
+  readonly confirmed: [number, number][] = [];
   readonly #batches: { readonly bytes: Uint8Array; readonly first: number; readonly next: number }[] = [];
 
   async copy(partition: Partition): Promise<void> {
@@ -41,6 +44,11 @@ class FakeRemote implements RemoteRecords {
 
   async findTimestamp(): Promise<undefined> {}
 
+  async confirmCopied(fromOffset: number, toOffset: number): Promise<boolean> {
+    this.confirmed.push([fromOffset, toOffset]);
+    return this.isConfirming;
+  }
+
   async firstRetained(_retention: RemoteRetention): Promise<number> {
     return this.firstKept;
   }
@@ -51,15 +59,15 @@ class FakeRemote implements RemoteRecords {
   }
 }
 
-const local = { hasStorage: true, retentionMs: undefined, retentionBytes: 3000 };
+const bySize = { hasStorage: true, retentionMs: undefined, retentionBytes: 3000 };
 
-async function open(remote: FakeRemote) {
+async function open(remote: FakeRemote, local: LocalRetention = bySize, clock = nodeClock) {
   const settings = testSettings({ log: { segmentBytes: 1000, indexIntervalBytes: 100 }, local, retentionMs: 1e12 });
   const { partition } = await openPartition(
     { topic: 'orders', partition: 0, brokerId: 1, folder: '/data/orders/0', settings, remote: () => remote },
     {
       disk: createMemoryDisk({ directories: ['/data'] }),
-      ...{ clock: nodeClock, logger: silentLogger, compression: createCompression() },
+      ...{ clock, logger: silentLogger, compression: createCompression() },
     },
   );
   partition.becomeLeader(soleReplica(1, 0));
@@ -114,6 +122,48 @@ describe('a partition with remote storage', () => {
     await write(partition, 5);
     expect(await readAll(partition)).toEqual(upTo(45));
     expect(await fetch(partition, 3)).toMatchObject({ kind: 'records', logStartOffset: 0 });
+  });
+
+  it('keeps copied records on the disk until the remote storage confirms them, together with the record before', async () => {
+    const remote = new FakeRemote();
+    await using partition = await open(remote);
+    await write(partition, 40);
+    await remote.copy(partition);
+    remote.isConfirming = false;
+    await partition.maintain();
+    expect(partition.logStartOffset).toBe(0);
+    remote.isConfirming = true;
+    await partition.maintain();
+    const first = partition.logStartOffset;
+    await write(partition, 20);
+    await remote.copy(partition);
+    await partition.maintain();
+    expect(remote.confirmed).toEqual([
+      [0, first],
+      [0, first],
+      [first - 1, partition.logStartOffset],
+    ]);
+  });
+
+  it('does not keep segments on the disk for a timestamp in the future', async () => {
+    const remote = new FakeRemote();
+    let aheadMs = 0;
+    const clock = { ...nodeClock, wallTimeMs: () => Date.now() + aheadMs };
+    await using partition = await open(
+      remote,
+      { hasStorage: true, retentionMs: 600_000, retentionBytes: undefined },
+      clock,
+    );
+    expect(partition.append(encodeRecordBatch([{ value: 'future', timestamp: Date.now() + 3_000_000 }])).kind).toBe(
+      'appended',
+    );
+    await write(partition, 20);
+    await remote.copy(partition);
+    await partition.maintain();
+    expect(partition.logStartOffset).toBe(0);
+    aheadMs = 1_200_000;
+    await partition.maintain();
+    expect(partition).toMatchObject({ logStartOffset: 21, earliestOffset: 0 });
   });
 
   it('gives followers only what it has on the disk', async () => {

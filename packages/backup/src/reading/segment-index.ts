@@ -1,11 +1,14 @@
 import {
   batchBaseOffset,
+  batchBytes,
   batchCrc,
+  batchHeaderBytes,
   batchLastOffset,
   batchMaxTimestamp,
   batchPartitionLeaderEpoch,
   batchRecordCount,
   computeBatchCrc,
+  crc32c,
   type EndedTransaction,
   encodeTransactionMarker,
   KafkaError,
@@ -50,7 +53,10 @@ export class DamagedSegmentError extends BackupError {
 
 /** Bytes between two places. */
 const placeEveryBytes = 64 * 1024;
+/** Positions in the header of a batch. */
+const lengthEnd = 12;
 const magicPosition = 16;
+const checkedFrom = 21;
 const markerBytes = encodeTransactionMarker(
   { producerId: 0, producerEpoch: 0, coordinatorEpoch: 0, committed: true },
   0,
@@ -81,7 +87,7 @@ export async function indexSegment(
       damage ??= `wrong checksum at byte ${at}`;
       // Later markers count only if the damaged batch was certainly not one.
       const isFollowed = next > at && isIntactBatch(bytes.subarray(next, endOfBatch(bytes, next) ?? next));
-      if (isFollowed && next - at !== markerBytes) continue;
+      if (isFollowed && next - at !== markerBytes && !(await hasFlippedLength(bytes, at, turns))) continue;
       break;
     }
     const firstOffset = batchBaseOffset(bytes, at);
@@ -104,6 +110,22 @@ export async function indexSegment(
   }
   if (damage !== undefined) throw new DamagedSegmentError(key, damage, ended);
   return { places, sizeBytes: bytes.length, maxTimestampMs, ended, open: [...transactions.open.values()] };
+}
+
+/** A damaged length can point into a record, whose value may look like batches. */
+async function hasFlippedLength(
+  bytes: Uint8Array,
+  at: number,
+  turns: ReturnType<typeof createTurns>,
+): Promise<boolean> {
+  const length = batchBytes(bytes, at) - lengthEnd;
+  for (let bit = 0; bit < 31; bit++) {
+    const end = at + lengthEnd + (length ^ (1 << bit));
+    if (end < at + batchHeaderBytes || end > bytes.length) continue;
+    if (crc32c(bytes.subarray(at + checkedFrom, end)) === batchCrc(bytes, at)) return true;
+    if (turns.isOver()) await turns.next();
+  }
+  return false;
 }
 
 /** Undefined if the bytes end before the batch does. */

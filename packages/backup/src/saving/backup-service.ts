@@ -4,6 +4,7 @@ import { type ObjectStore, requireConditions } from '@streambus/object-store';
 import { defer, delay, reportIfProgrammingError, SerialQueue, toError } from '@streambus/runtime';
 import { cleanBackup } from '../cleaning/clean-backup.ts';
 import { CleaningSchedule } from '../cleaning/cleaning-schedule.ts';
+import { BackupError } from '../format/backup-error.ts';
 import { conditionsKey, partitionPrefix } from '../format/keys.ts';
 import { gapsIn, listSegments, type OffsetRange } from '../format/listing.ts';
 import { partitionKey } from '../format/positions.ts';
@@ -88,7 +89,7 @@ export class BackupService {
   #deadlineMs: number | undefined;
   #savedBytes = 0;
   #savedObjects = 0;
-  #isAudited = false;
+  #hasSaved = false;
   /** Set once the location is confirmed, and the positions of earlier processes are known. */
   #session: Session | undefined;
 
@@ -105,14 +106,15 @@ export class BackupService {
   }
 
   get status(): BackupStatus {
-    const unsaved = this.#led().filter((partition) => this.#isUnsaved(partition));
+    const led = this.#led();
+    const unsaved = led.filter((partition) => this.#isUnsaved(partition));
     const ownMs = unsaved.length > 0 ? this.#dependencies.clock.monotonicMs() - this.#completeMs : 0;
     return {
       lagMs: Math.max(ownMs, this.#inheritedLagMs(unsaved)),
       savedBytes: this.#savedBytes,
       savedObjects: this.#savedObjects,
       failure: this.#failures.current,
-      isStarting: !this.#isAudited,
+      isStarting: !this.#hasSaved || led.some((partition) => this.#session?.audit.isPending(partition) ?? true),
     };
   }
 
@@ -222,16 +224,28 @@ export class BackupService {
       if (metadataBytes > 0) this.#onSaved(metadataBytes);
       const beganMs = clock.monotonicMs();
       const leaders = await this.#confirmLeaders(session.state);
-      const led = await session.state.take(this.#led());
+      const all = this.#led();
+      const led = await session.state.take(all);
       const heartbeat = { everyMs: this.#heartbeat.everyMs, isDue: isLast || this.#heartbeat.isDue };
       const { isComplete, written } = await saveRecent(led, { ...this.#saving(session), leaders, heartbeat });
       if (written !== 'nothing') this.#heartbeat.wrote(beganMs, written === 'records');
       if (isComplete) this.#completeMs = beganMs;
       // An idle broker must notice that its share is gone, too.
       if (this.#savedObjects === objectsBefore) await this.#location.require(session.identity);
+      if (led.length < all.length) this.#requireOwnHistory(all.filter(leaders.isLeader), session);
+      this.#hasSaved = true;
     } finally {
       this.#passBeganMs = undefined;
     }
+  }
+
+  /** A partition is not saved while the store has a later leader epoch of it. That is normal only on a broker that has lost the leadership. */
+  #requireOwnHistory(confirmed: readonly LedPartition[], { state, store }: Session): void {
+    const behind = confirmed.find((one) => (state.positionOf(one)?.epoch ?? 0) > one.log.leaderEpoch);
+    if (behind === undefined) return;
+    const name = `${this.#dependencies.metadata().topicNamesById.get(behind.topicId)}-${behind.log.partition}`;
+    const message = `${store.location} has a later leader epoch of ${name} than the metadata. If the data directories were put back to an earlier state, begin a new backup with "streambus backup reset"`;
+    throw new BackupError('BACKUP_WRONG_LOCATION', message);
   }
 
   async #saveSegments(): Promise<void> {
@@ -247,9 +261,7 @@ export class BackupService {
 
   async #audit(): Promise<void> {
     await this.#firstPass.promise;
-    if (this.#session === undefined) return;
-    await this.#session.audit.run(this.#ledAndKnown(this.#session.state));
-    this.#isAudited = true;
+    await this.#session?.audit.run(this.#led());
   }
 
   async #clean(): Promise<void> {

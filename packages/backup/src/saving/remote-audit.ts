@@ -42,6 +42,12 @@ export class RemoteAudit {
     if (this.#findings.get(key)?.lacking.length === 0) this.#findings.delete(key);
   }
 
+  /** Whether a partition of a remote topic has not been looked at in its present leader epoch. */
+  isPending(partition: LedPartition): boolean {
+    const { settings, leaderEpoch } = partition.log;
+    return settings.local !== undefined && this.#findings.get(keyOf(partition))?.leaderEpoch !== leaderEpoch;
+  }
+
   /** Looks at the partitions that are due. @throws BackupError `BACKUP_DAMAGED` while one lacks records that have left the disks */
   async run(led: readonly LedPartition[]): Promise<void> {
     const { store, clock } = this.#dependencies;

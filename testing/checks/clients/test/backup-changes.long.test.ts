@@ -100,6 +100,7 @@ it('a lost disk, a pause of the backup and another bucket lose nothing', async (
   const between = orders.toSorted();
 
   await saveTo(second);
+  await streambus('backup', 'reset', '--bootstrap', brokers.bootstrap);
   await send('in another bucket');
   await untilSaved(brokers);
   await Promise.all(brokers.ids.map((id) => brokers.of(id).kill()));

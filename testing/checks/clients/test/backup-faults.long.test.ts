@@ -112,7 +112,16 @@ it.each([
   expect(await backupDetail()).toMatch(/^cannot save the newest records since 2\d{3}-/);
   expect(await metric('failing')).toBe(1);
   expect(await metric('lag_seconds')).toBeGreaterThan(0);
-  const [told] = JSON.parse(await streambus('backup', 'status', '--bootstrap', broker.bootstrap, '--json'));
+  const status = await runProgram(process.execPath, [
+    binary,
+    'backup',
+    'status',
+    '--bootstrap',
+    broker.bootstrap,
+    '--json',
+  ]);
+  expect(status.code).toBe(1);
+  const [told] = JSON.parse(status.stdout.toString());
   expect(told).toMatchObject({ broker: 1, problem: expect.stringMatching(problem), since: expect.any(String) });
   await send(`after it ${name}`);
 
