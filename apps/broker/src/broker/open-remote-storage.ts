@@ -1,5 +1,5 @@
 import type { BackupService, RemoteStorageStatus } from '@streambus/backup';
-import type { MetadataStore } from '@streambus/metadata';
+import { hasRemoteStorage, type MetadataStore } from '@streambus/metadata';
 import { PartitionError, type RemoteRecords } from '@streambus/replication';
 import type { Closers, Disk, Logger } from '@streambus/runtime';
 import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
@@ -36,6 +36,9 @@ export async function openRemoteStorage(
   const { backupLocation: location } = config;
   if (!config.remoteLogStorageSystemEnable || location === undefined) {
     const warn = warnOncePerTopic(ports.logger);
+    for (const { name, configs, partitions } of store.state.topics.values()) {
+      if (hasRemoteStorage(configs) && partitions.some(({ startOffset }) => startOffset !== undefined)) warn(name);
+    }
     return { open: (...partition) => closedRecords(store, warn, ...partition), follow: () => {}, status: undefined };
   }
   const [{ RemoteStorage }, { openObjectStore }, { createCompression }] = await Promise.all([
