@@ -212,7 +212,7 @@ describe('old records', () => {
       found?.chunks.flatMap((chunk) => {
         const all = [];
         for (let at = 0; at < chunk.length; at = nextBatch(chunk, at))
-          all.push(...decodeRecords(chunk, at).map(({ offset }) => offset));
+          all.push(...Array.from(decodeRecords(chunk, at), ({ offset }) => offset));
         return all;
       });
     let refusals = 0;
