@@ -29,7 +29,10 @@ export function findCredentials(
 async function tryWebIdentity(ports: CredentialPorts, region: string): Promise<Credentials | undefined> {
   const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: roleArn } = ports.environment;
   if (!tokenFile || !roleArn) return undefined;
-  return withSdk(ports, `the role ${roleArn}`, (sdk) => sdk.fromWebIdentity(ports, region, { roleArn, tokenFile }));
+  return withSdk(ports, `the role ${roleArn}`, async () => {
+    const { fromWebIdentity } = await import('./aws-sdk.ts');
+    return fromWebIdentity(ports, region, { roleArn, tokenFile });
+  });
 }
 
 async function tryProfile(ports: CredentialPorts, region: string): Promise<Credentials | undefined> {
@@ -38,7 +41,10 @@ async function tryProfile(ports: CredentialPorts, region: string): Promise<Crede
   const found =
     (await fromSharedFile(ports.disk, files)) ??
     ((await mentionsProfile(ports.disk, files))
-      ? await withSdk(ports, `the profile ${profile}`, (sdk) => sdk.fromProfile(ports, region, files))
+      ? await withSdk(ports, `the profile ${profile}`, async () => {
+          const { fromProfile } = await import('./aws-sdk.ts');
+          return fromProfile(ports, region, files);
+        })
       : undefined);
   if (found !== undefined || !isNamed) return found;
   const other = configPath === '' ? '' : `, and ${configPath} names no other source for it`;
@@ -49,15 +55,19 @@ async function tryProfile(ports: CredentialPorts, region: string): Promise<Crede
 async function tryContainer(ports: CredentialPorts): Promise<Credentials | undefined> {
   const { AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: relative, AWS_CONTAINER_CREDENTIALS_FULL_URI: full } =
     ports.environment;
-  return relative || full ? withSdk(ports, 'the container', (sdk) => sdk.fromContainer(ports)) : undefined;
+  return relative || full
+    ? withSdk(ports, 'the container', async () => {
+        const { fromContainer } = await import('./aws-sdk.ts');
+        return fromContainer(ports);
+      })
+    : undefined;
 }
 
 async function withSdk(
   { clock, signal }: CredentialPorts,
   what: string,
-  provide: (sdk: typeof import('./aws-sdk.ts')) => Promise<Credentials | undefined>,
+  provide: () => Promise<Credentials | undefined>,
 ): Promise<Credentials | undefined> {
-  const sdk = await import('./aws-sdk.ts');
   const ended = defer<never>();
   const onClose = (): void => ended.reject(new Error('the store was closed'));
   const timer = clock.setTimer(providerTimeoutMs, () =>
@@ -66,7 +76,7 @@ async function withSdk(
   signal.addEventListener('abort', onClose);
   try {
     signal.throwIfAborted();
-    return await Promise.race([provide(sdk), ended.promise]);
+    return await Promise.race([provide(), ended.promise]);
   } catch (thrown) {
     rethrowProgrammingError(thrown);
     // Without the cause: errors of the SDK carry its response, which would be logged with them.
