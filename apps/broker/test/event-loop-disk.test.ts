@@ -35,7 +35,9 @@ async function blockingCallsWith(settings: readonly string[]): Promise<string[]>
     for (let round = 0; round < 20; round++) {
       await Promise.all(Array.from({ length: 8 }, (_, key) => cluster.send('orders', { key: `${key}`, value: 'x' })));
     }
-    expect(await Array.fromAsync(cluster.read('orders', { until: 'end' }))).toHaveLength(160);
+    let count = 0;
+    for await (const _ of cluster.read('orders', { until: 'end' })) count++;
+    expect(count).toBe(160);
     await cluster.admin.deleteTopic('orders');
     return spies.filter(({ spy }) => spy.mock.calls.length > 0).map(({ name }) => name);
   } finally {

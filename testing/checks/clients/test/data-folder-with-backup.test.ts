@@ -35,7 +35,9 @@ async function startBrokers(folder: string): Promise<readonly RunningBroker[]> {
 }
 
 async function valuesOf(cluster: Cluster, topic: string): Promise<string[]> {
-  return Array.fromAsync(cluster.read(topic, { until: 'end' }), ({ value }) => String(value));
+  const values: string[] = [];
+  for await (const { value } of cluster.read(topic, { until: 'end' })) values.push(String(value));
+  return values;
 }
 
 it('three killed brokers with journals, remote storage, schemas and delayed records open whole', async () => {
@@ -49,7 +51,9 @@ it('three killed brokers with journals, remote storage, schemas and delayed reco
   const cluster = connect(address);
   stack.defer(() => cluster.close());
   const streambus = async (...words: string[]): Promise<unknown> =>
-    JSON.parse((await runProgram(process.execPath, [binary, ...words, '--json', '--bootstrap', address])).stdout);
+    JSON.parse(
+      (await runProgram(process.execPath, [binary, ...words, '--json', '--bootstrap', address])).stdout.toString(),
+    );
   const registry = async (path: string): Promise<unknown> => (await fetch(`http://${address}${path}`)).json();
 
   // Partitions have no leader at first.
