@@ -1,3 +1,4 @@
+import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { type Codec, type Content, json, nullable, type StandardSchema, text, topic } from '../src/index.ts';
 import { startFake } from './support/start-fake.ts';
@@ -65,4 +66,21 @@ it('refuses a name that no cluster accepts before it connects', async () => {
     code: 'CLIENT_INVALID',
     message: expect.stringContaining('the name of a topic is "my orders"; it must have 1 to 249 letters'),
   });
+});
+
+it('waits for a topic that it has created when the brokers are slow to learn of it', async () => {
+  const { clock, broker, cluster } = await startFake();
+  const knownAtMs = clock.monotonicMs() + 10_000;
+  broker.override(apis.createTopics, () => ({
+    throttleTimeMs: 0,
+    topics: [{ name: 'orders', errorCode: 0, errorMessage: null, configs: [] }],
+  }));
+  const unknown = {
+    throttleTimeMs: 0,
+    brokers: [{ nodeId: 1, ...broker.address }],
+    controllerId: 1,
+    topics: [{ errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: 'orders', partitions: [] }],
+  };
+  broker.override(apis.metadata, () => (clock.monotonicMs() < knownAtMs ? unknown : undefined));
+  await expect(clock.until(cluster.admin.createTopic('orders'))).resolves.toBeUndefined();
 });

@@ -68,7 +68,8 @@ export async function createTopic(
     const { topics } = await connection.call(apis.createTopics, request);
     return topics[0];
   });
-  await link.topic(name);
+  // The topic exists, however long the brokers take to learn of it.
+  await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });
 }
 
 export async function deleteTopic(link: ClusterLink, name: string): Promise<void> {
@@ -87,7 +88,7 @@ export async function growTopic(link: ClusterLink, name: string, total: number):
     const { results } = await link.call('controller', apis.createPartitions, request);
     return results[0];
   });
-  await link.topic(name, { partition: total - 1 });
+  await link.topic(name, { partition: total - 1, newTopicMs: link.settings.requestTimeoutMs });
 }
 
 /**

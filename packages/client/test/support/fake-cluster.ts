@@ -25,7 +25,7 @@ const served = [
   ...[apis.apiVersions, apis.metadata, apis.initProducerId, apis.produce, apis.fetch, apis.findCoordinator],
   ...[apis.addPartitionsToTxn, apis.addOffsetsToTxn, apis.txnOffsetCommit, apis.endTxn],
   // A test that needs these overrides them.
-  ...[apis.describeConfigs, apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge],
+  ...[apis.describeConfigs, apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge, apis.createTopics],
 ];
 
 /** One broker with one topic in memory, which a test can let misbehave. */
