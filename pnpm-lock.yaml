@@ -982,9 +982,15 @@ importers:
       '@streambus/client':
         specifier: workspace:^
         version: link:../../../packages/client
+      '@streambus/kafka':
+        specifier: workspace:^
+        version: link:../../../packages/kafka
       '@streambus/kafkajs':
         specifier: workspace:^
         version: link:../../../packages/kafkajs
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../../packages/runtime
       kafkajs:
         specifier: ^2.2.4
         version: 2.2.4
