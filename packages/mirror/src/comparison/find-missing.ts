@@ -1,4 +1,4 @@
-import { copiedOffsetsOf, type MetadataState, type Topic } from '@streambus/metadata';
+import { type ConfigValues, copiedOffsetsOf, type MetadataState, type Topic } from '@streambus/metadata';
 import { copiedRulesKey, type MirrorDefinition } from '../definition/mirror-definition.ts';
 import type { DescribedPartition, MirrorDependencies, Missing } from '../ports/dependencies.ts';
 import { planRules } from '../rights/rule-copier.ts';
@@ -129,13 +129,26 @@ function compareOther(there: SourceTopic, source: SourceState, { metadata }: Tar
   if (configs === undefined) return [difference('topic', 'it is not created here yet', { topic, isTemporary: true })];
   // Another mirror is responsible for it.
   if (configs.has(topicMarks.name) && (configs.get(topicMarks.topicId) ?? '') === there.id) return [];
-  const stopped = copiedOffsetsOf(configs);
-  if (configs.has(topicMarks.name) || stopped?.topicId !== (there.id || unknownTopicId))
-    return [difference('topic', 'not copied: another topic has its name here', { topic })];
-  // Producers may have continued in the source cluster after this topic was stopped.
+  const ends = sharedEnds(metadata.topics.get(topic), there, settings.effective);
+  if (ends === undefined) return [difference('topic', 'not copied: another topic has its name here', { topic })];
+  // Producers may have continued in the source cluster after the stop.
   return Array.from({ length: there.partitionCount }, (_, partition) =>
-    compareWithSource({ topic, partition }, stopped.ends[partition] ?? 0, source),
+    compareWithSource({ topic, partition }, ends[partition] ?? 0, source),
   ).flat();
+}
+
+/** Up to where the source has no records of its own, if a stopped mirror has copied the topic in either direction. */
+function sharedEnds(
+  here: Topic | undefined,
+  there: SourceTopic,
+  settings: ConfigValues,
+): readonly number[] | undefined {
+  if (here === undefined || here.configs.has(topicMarks.name)) return undefined;
+  const fromSource = copiedOffsetsOf(here.configs);
+  if (fromSource?.topicId === (there.id || unknownTopicId)) return fromSource.ends;
+  const fromHere = copiedOffsetsOf(settings);
+  // That stop has appended a control batch to each partition with records.
+  return fromHere?.topicId === here.topicId ? fromHere.ends.map((end) => (end === 0 ? 0 : end + 1)) : undefined;
 }
 
 function compareRules({ accessRules }: SourceState, { definition, metadata }: TargetState): readonly Difference[] {

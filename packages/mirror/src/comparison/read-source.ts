@@ -39,7 +39,7 @@ export async function readSource(
   const absent = literalNames(definition.topics).filter((name) => isWanted(name) && !topics.has(name));
   const [denied, { settings, problems }, accessRules] = await Promise.all([
     source.deniedTopics(absent),
-    source.settingsOf([...topics.keys()], [...retentionSettings, delaySetting, topicMarks.name]),
+    source.settingsOf([...topics.keys()], [...retentionSettings, delaySetting, topicMarks.name, topicMarks.copied]),
     definition.also.includes('acls') ? source.accessRules() : undefined,
   ]);
   const unreadable = new Map([...source.unreadable].filter(([name]) => isWanted(name)));

@@ -29,7 +29,7 @@ const reportWithinMs = 8000;
 /** For work that needs round trips to the source cluster, the controller or followers. */
 const workWithinMs = 60_000;
 /** These act on the latest metadata: a leader that has not seen the stop would continue to copy. */
-const needLatest: readonly (MirrorAction | undefined)[] = ['follow', 'refresh', 'drain', 'finish'];
+const needLatest: readonly (MirrorAction | undefined)[] = ['follow', 'refresh', 'return', 'drain', 'finish'];
 const nothing: MirrorReport = { problem: '', partitions: [] };
 
 /** The offsets of the control batches that a stop has appended: from and to, by `topic-partition`. */
@@ -121,10 +121,10 @@ export class PartitionReports {
       await mirror?.refresh();
       return nothing;
     }
-    if (action === 'commit') {
-      const problem = (await mirror?.commit(request.topics)) ?? `broker ${nodeId} does not run the mirror`;
-      return { problem, partitions: [] };
-    }
+    // Its groups would be left out without a word.
+    if (mirror === undefined && (action === 'commit' || action === 'return'))
+      return { problem: `broker ${nodeId} does not run the mirror`, partitions: [] };
+    if (action === 'commit') return { problem: (await mirror?.commit(request.topics)) ?? '', partitions: [] };
     const names = new Set(request.topics);
     const topics = topicsOf(request.name).filter(({ name }) => names.size === 0 || names.has(name));
     const problem = (action === 'return' ? await mirror?.setBack(topics) : mirror?.problem) ?? '';
