@@ -141,7 +141,7 @@ it('old records move to another location, and a broker without them says so', as
   const logger = createRecordingLogger();
   const off = await startBroker({ storage: { dir: join(folder.path, 'data') }, logger });
   const warnings = () => logger.lines.filter(({ level }) => level === 'warn').map(({ message }) => message);
-  await expect.poll(warnings).toContainEqual(expect.stringContaining('consumers cannot read old records of orders'));
+  await expect.poll(warnings).toContainEqual(expect.stringContaining('consumers cannot read old records'));
   await off.close();
 
   const wrong = await startWithRemoteStorage(folder.path, { config: { backupLocation: `file:${empty}` } });

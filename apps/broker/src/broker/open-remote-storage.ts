@@ -74,13 +74,11 @@ export async function openRemoteStorage(
   };
 }
 
-const turnedOff =
-  'are in the remote storage, which is turned off on this broker; set backup.location and remote.log.storage.system.enable=true';
-
 function warnOncePerTopic(logger: Logger): (topic: string) => void {
   const warned = new Set<string>();
   return (topic) => {
-    if (!warned.has(topic)) logger.warn({ topic }, `consumers cannot read old records of ${topic}: they ${turnedOff}`);
+    if (!warned.has(topic))
+      logger.warn({ topic }, 'consumers cannot read old records: the remote storage is turned off on this broker');
     warned.add(topic);
   };
 }
@@ -94,7 +92,7 @@ function closedRecords(
 ): RemoteRecords {
   const nameOf = (): string => store.state.topicNamesById.get(topicId) ?? topicId;
   const refuse = async (): Promise<never> => {
-    const message = `old records of ${nameOf()}-${partition} ${turnedOff}`;
+    const message = `old records of ${nameOf()}-${partition} are in the remote storage, which is turned off on this broker; set backup.location and remote.log.storage.system.enable=true`;
     throw new PartitionError('PARTITION_STORAGE_FAILED', message, { retriable: true });
   };
   return {
