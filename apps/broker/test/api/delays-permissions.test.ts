@@ -10,7 +10,7 @@ const permissions = { deny: 2, allow: 3 };
 
 describe('delayed records and schedules on a broker where resources without ACLs are open', () => {
   const test = useBroker({
-    config: { 'authorizer.class.name': 'StandardAuthorizer', 'allow.everyone.if.no.acl.found': true },
+    config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true },
   });
 
   async function addAcl(resourceType: number, resourceName: string, permissionType: number, operation: number) {

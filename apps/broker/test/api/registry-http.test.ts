@@ -84,7 +84,7 @@ describe('the schema registry on the listener for Kafka clients', () => {
 });
 
 describe('the HTTP of the registry', () => {
-  const test = useBroker({ config: { 'schema.registry.allowed.hosts': 'schemas.example' } });
+  const test = useBroker({ config: { schemaRegistryAllowedHosts: 'schemas.example' } });
 
   const send = (method: string, path: string, host = 'localhost'): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { given, useBroker } from '../api/test-broker.ts';
 
 describe('the admin listener and the console', () => {
-  const test = useBroker({ adminPort: 0, config: { 'admin.login': 'none' } });
+  const test = useBroker({ adminPort: 0, config: { adminLogin: 'none' } });
 
   const send = (method: string, path: string): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => {
