@@ -17,9 +17,10 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
   const startedMs = clock.monotonicMs();
   const records = (mebibytes: number): number => Math.floor((mebibytes * mebibyte) / recordBytes / partitions);
   const endOffset = (): number => records(backlog + (perSecond * (clock.monotonicMs() - startedMs)) / 1000);
+  const leaders = new Map<number, number>();
   const source = {
     topics: new Map([['t', { name: 't', id: '' }]]),
-    leaderOf: () => 1,
+    leaderOf: (_topic: string, partition: number) => leaders.get(partition) ?? 1,
     async fetch(_: number, wanted: { fetchOffset: number; partitionMaxBytes: number }[], { maxBytes = 0 }) {
       const end = endOffset();
       await delay(clock, Math.max(roundTripMs, 10));
@@ -51,6 +52,7 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
   return {
     throttle,
     clock,
+    leaders,
     /** The lag in MiB after more seconds. */
     async lagAfter(seconds: number): Promise<number> {
       await clock.advance(seconds * 1000);
@@ -82,6 +84,13 @@ describe('the lag of a mirror', () => {
     using copying = mirror({ backlog: 100, perSecond: 50 });
     expect(await copying.lagAfter(30)).toBeLessThan(2);
     expect(await copying.lagAfter(5)).toBeLessThan(2);
+  });
+
+  it('ends for a partition that moves to a source broker from which nothing was fetched', async () => {
+    using copying = mirror({ partitions: 2, backlog: 20 });
+    expect(await copying.lagAfter(0.5)).toBeGreaterThan(0);
+    copying.leaders.set(1, 2);
+    expect(await copying.lagAfter(5)).toBe(0);
   });
 
   it('grows by all that comes while the limit is 0', async () => {

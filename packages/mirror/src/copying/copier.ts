@@ -132,6 +132,8 @@ export class Copier {
       if (planned.length === 0) await delay(clock, ready.length === 0 ? pauseMs : atMostMs);
       else if (await this.#fetch(link, planned, atMostMs)) failures = 0;
       else await delay(clock, backoffMs(++failures, retryBounds, random));
+      // Any refresh of the metadata can move a partition to a broker without a loop.
+      this.#startLoops();
     }
     throttle.noteInflow(link, 0, clock.monotonicMs());
     this.#loops.delete(broker);
