@@ -1,3 +1,4 @@
+import { encodeRecordBatch } from '@streambus/kafka';
 import { contentOf, emptySortedMap, metadataVersion } from '@streambus/metadata';
 import { type ListOptions, type ListPage, ObjectStoreError } from '@streambus/object-store';
 import { describe, expect, it, vi } from 'vitest';
@@ -126,6 +127,18 @@ describe('a damaged segment', () => {
       expect(committedOf(await backup.restore())[0]).toBe('abcdefghi');
       await backup.flip(segment, sizeOf(batches.slice(0, index)) + 7, bit);
     }
+  });
+
+  it('is not read from inside a record after a wrong bit in a length', async () => {
+    const forged = encodeRecordBatch([{ value: 'F' }], { baseOffset: 1, partitionLeaderEpoch: 0 });
+    const value = new Uint8Array(256);
+    // Without the bit for 256 in its length, the batch ends one byte after the start of the value.
+    value.set(forged, 1);
+    value.set(batchesOf('ab', 'c')[1] ?? [], 1 + forged.length);
+    const carrier = encodeRecordBatch([{ value }], { partitionLeaderEpoch: 0 });
+    const { backup, segment } = await backupWith([carrier, ...batchesOf('a', 'b', 'c').slice(1)]);
+    await backup.flip(segment, 10);
+    expect(committedOf(await backup.restore())[0]).toBe('...');
   });
 
   it('loses only the batch with a wrong checksum', async () => {

@@ -1,10 +1,15 @@
 import {
   batchBaseOffset,
+  batchBytes,
   batchCrc,
+  batchHeaderBytes,
   batchIsControl,
   batchLastOffsetDelta,
+  batchLengthPrefixBytes,
   batchPartitionLeaderEpoch,
+  batchPlaces,
   computeBatchCrc,
+  crc32c,
   KafkaError,
   nextBatch,
   stampBatch,
@@ -97,11 +102,24 @@ async function findFrames(bytes: Uint8Array, turns: Turns): Promise<readonly Fra
       if (thrown instanceof KafkaError) break;
       throw thrown;
     }
-    frames.push({ at, end, isIntact: computeBatchCrc(bytes, at) === batchCrc(bytes, at) });
+    const isIntact = computeBatchCrc(bytes, at) === batchCrc(bytes, at);
+    if (!isIntact && hasFlippedLength(bytes, at)) break;
+    frames.push({ at, end, isIntact });
     at = end;
     if (turns.isOver()) await turns.next();
   }
   return frames;
+}
+
+/** A length with a flipped bit may point into a record, whose value can contain forged batches. */
+function hasFlippedLength(bytes: Uint8Array, at: number): boolean {
+  const length = batchBytes(bytes, at) - batchLengthPrefixBytes;
+  for (let bit = 0; bit < 31; bit++) {
+    const end = at + batchLengthPrefixBytes + (length ^ (1 << bit));
+    if (end < at + batchHeaderBytes || end > bytes.length) continue;
+    if (crc32c(bytes, at + batchPlaces.attributes, end) === batchCrc(bytes, at)) return true;
+  }
+  return false;
 }
 
 function confirmedBase(bytes: Uint8Array, { at, end }: Frame, runs: RunList, toOffset: number): number | undefined {

@@ -83,7 +83,7 @@ async function settleDelays(
   { compression, findLostDeliveries }: Pick<RestoreDependencies, 'compression' | 'findLostDeliveries'>,
 ): Promise<void> {
   const producers = new Map(
-    partitions.map(({ topicId, partition, log }) => [partitionKey(topicId, partition), log.transactions.sequences]),
+    partitions.map(({ topicId, partition, log }) => [partitionKey(topicId, partition), log.transactions]),
   );
   for (const partition of partitions) {
     if (partition.topic !== delaysTopicName || partition.log.isEmpty) continue;
@@ -94,8 +94,8 @@ async function settleDelays(
       }
     };
     const records = await findLostDeliveries(latest(), ({ topicId, partition: index, producerId, firstSequence }) => {
-      const sequences = producers.get(partitionKey(topicId, index));
-      return sequences === undefined || (sequences.get(producerId) ?? -1) >= firstSequence;
+      const tail = producers.get(partitionKey(topicId, index));
+      return tail === undefined || tail.lastSequence(producerId) >= firstSequence;
     });
     await appendRecords(partition, records, completeMs);
   }

@@ -1,4 +1,5 @@
 import {
+  batchBaseOffset,
   batchBaseSequence,
   batchMaxTimestamp,
   batchProducerId,
@@ -14,6 +15,9 @@ export interface FoundMarker extends EndedTransaction {
   readonly isDoubtful: boolean;
 }
 
+/** If a truncation removes more batches of a producer, its deliveries are repeated rather than lost. */
+const keptBatches = 16;
+
 /** What producers have written to the end of a log: transactions, and the sequence numbers of their batches. */
 export class TransactionTail {
   readonly #sinceMs: number;
@@ -22,8 +26,8 @@ export class TransactionTail {
   readonly doubtful: Set<number> = new Set();
   /** Those with a timestamp from `sinceMs` on, and doubtful ones. */
   markers: FoundMarker[] = [];
-  /** The last sequence number of each producer that has written since `sinceMs`. */
-  readonly sequences: Map<number, number> = new Map();
+  /** The last batches of each producer that has written since `sinceMs`, oldest first. */
+  readonly #batches = new Map<number, { readonly offset: number; readonly sequence: number }[]>();
 
   constructor(sinceMs: number) {
     this.#sinceMs = sinceMs;
@@ -34,13 +38,22 @@ export class TransactionTail {
     return this.#tracker.open;
   }
 
+  /** The base sequence of the last batch of a producer; -1 if it has none since `sinceMs`. */
+  lastSequence(producerId: number): number {
+    return this.#batches.get(producerId)?.at(-1)?.sequence ?? -1;
+  }
+
   add(batch: Uint8Array): void {
     const ended = this.#tracker.add(batch);
     const timestampMs = batchMaxTimestamp(batch);
     const isDoubtful = ended !== undefined && this.doubtful.delete(ended.producerId);
     if (timestampMs < this.#sinceMs && !isDoubtful) return;
     const sequence = batchBaseSequence(batch);
-    if (sequence >= 0) this.sequences.set(batchProducerId(batch), sequence);
+    if (sequence >= 0) {
+      const own = this.#batches.get(batchProducerId(batch)) ?? [];
+      this.#batches.set(batchProducerId(batch), own);
+      if (own.push({ offset: batchBaseOffset(batch), sequence }) > keptBatches) own.shift();
+    }
     if (ended !== undefined) this.markers.push({ ...ended, timestampMs, isDoubtful });
   }
 
@@ -51,8 +64,7 @@ export class TransactionTail {
     );
     const open = [...this.open.values(), ...reopened].filter(({ firstOffset }) => firstOffset < endOffset);
     this.#tracker = new TransactionTracker(open);
-    // Which sequence numbers remain is unknown.
-    this.sequences.clear();
+    for (const own of this.#batches.values()) while ((own.at(-1)?.offset ?? -1) >= endOffset) own.pop();
     this.markers = this.markers.filter(({ markerOffset }) => markerOffset < endOffset);
   }
 }
