@@ -30,7 +30,9 @@ function answerWith(fault: Fault): void {
     if (request.method === 'POST' && request.url === '/') {
       const expires = new Date(Date.now() + 3_600_000).toISOString();
       const fields = `<AccessKeyId>key${validKey}</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>`;
-      return { status: 200, body: `<R><Credentials>${fields}<Expiration>${expires}</Expiration></Credentials></R>` };
+      const action = 'AssumeRoleWithWebIdentity';
+      const result = `<${action}Result><Credentials>${fields}<Expiration>${expires}</Expiration></Credentials></${action}Result>`;
+      return { status: 200, body: `<${action}Response>${result}</${action}Response>` };
     }
     if (!request.headers.authorization?.includes(`Credential=key${validKey}/`)) return failure(400, 'ExpiredToken');
     return request.method === 'PUT' ? fault(request) : undefined;
