@@ -6,7 +6,7 @@ import { TransactionTail } from './transaction-tail.ts';
 
 /** The log of a partition: `data EPOCH`, `commit EPOCH TIME`, `abort EPOCH TIME`, all of producer 7. */
 function tail(...entries: readonly string[]): TransactionTail {
-  const transactions = new TransactionTail(0);
+  const transactions = new TransactionTail(50);
   for (const [offset, entry] of entries.entries()) {
     const [kind, epoch, time] = entry.split(' ');
     const producer = { producerId: 7, producerEpoch: Number(epoch) };
@@ -67,5 +67,16 @@ describe('a transaction that was decided later', () => {
       [[1], []],
       [[], [[false, 1]]],
     ]);
+  });
+});
+
+describe('an open transaction', () => {
+  it.each([
+    { version: 0, epoch: 1, before: ['data 1', 'commit 1 10'] },
+    { version: 2, epoch: 2, before: ['data 1', 'commit 2 10'] },
+    { version: 2, epoch: 2, before: [] },
+  ])('is not committed by the decision about a much earlier one: %o', ({ version, epoch, before }) => {
+    const tails = [tail(...before, `data ${epoch}`)];
+    expect(settle(tails, decided(epoch, 9, version, 0), 110)).toEqual([[[], [[false, epoch + 1]]]]);
   });
 });

@@ -42,7 +42,7 @@ export function settleTransactions<Partition extends SettledPartition>(
   return Array.from(partitions, (partition) => {
     const { markers, open, doubtful } = partition.tail;
     const { isMirrored = false } = partition;
-    const last = new Map<number, FoundMarker>();
+    const last = new Map(partition.tail.earlierMarkers);
     const aborted: FoundMarker[] = [];
     for (const marker of markers) {
       const decision = decisions.get(marker.producerId);
@@ -57,6 +57,8 @@ export function settleTransactions<Partition extends SettledPartition>(
         !doubtful.has(producerId) &&
         decision?.committed === true &&
         decision.transaction.partitions.get(partition.topic)?.has(partition.partition) === true &&
+        // In version 2, each decision raises the epoch: records of the new epoch belong to the next transaction.
+        (decision.transaction.transactionVersion < 2 || producerEpoch < decision.transaction.producerEpoch) &&
         !isOf(decision, last.get(producerId));
       const epoch = isDecided ? decision.transaction.producerEpoch : producerEpoch + 1;
       return {

@@ -26,6 +26,8 @@ export class TransactionTail {
   readonly doubtful: Set<number> = new Set();
   /** Those with a timestamp from `sinceMs` on, and doubtful ones. */
   markers: FoundMarker[] = [];
+  /** The last of the other markers of each producer. It shows that an old decision was applied already. */
+  readonly earlierMarkers: Map<number, FoundMarker> = new Map();
   /** The last batches of each producer that has written since `sinceMs`, oldest first. */
   readonly #batches = new Map<number, { readonly offset: number; readonly sequence: number }[]>();
 
@@ -47,7 +49,10 @@ export class TransactionTail {
     const ended = this.#tracker.add(batch);
     const timestampMs = batchMaxTimestamp(batch);
     const isDoubtful = ended !== undefined && this.doubtful.delete(ended.producerId);
-    if (timestampMs < this.#sinceMs && !isDoubtful) return;
+    if (timestampMs < this.#sinceMs && !isDoubtful) {
+      if (ended !== undefined) this.earlierMarkers.set(ended.producerId, { ...ended, timestampMs, isDoubtful });
+      return;
+    }
     const sequence = batchBaseSequence(batch);
     if (sequence >= 0) {
       const own = this.#batches.get(batchProducerId(batch)) ?? [];
@@ -59,12 +64,15 @@ export class TransactionTail {
 
   /** Records from an offset on were removed. */
   truncate(endOffset: number): void {
-    const reopened = this.markers.flatMap(({ producerId, producerEpoch, firstOffset, markerOffset }) =>
-      firstOffset === undefined || markerOffset < endOffset ? [] : { producerId, producerEpoch, firstOffset },
+    const reopened = [...this.earlierMarkers.values(), ...this.markers].flatMap(
+      ({ producerId, producerEpoch, firstOffset, markerOffset }) =>
+        firstOffset === undefined || markerOffset < endOffset ? [] : { producerId, producerEpoch, firstOffset },
     );
     const open = [...this.open.values(), ...reopened].filter(({ firstOffset }) => firstOffset < endOffset);
     this.#tracker = new TransactionTracker(open);
     for (const own of this.#batches.values()) while ((own.at(-1)?.offset ?? -1) >= endOffset) own.pop();
+    for (const [id, { markerOffset }] of this.earlierMarkers)
+      if (markerOffset >= endOffset) this.earlierMarkers.delete(id);
     this.markers = this.markers.filter(({ markerOffset }) => markerOffset < endOffset);
   }
 }
