@@ -73,6 +73,11 @@ export const allowances: readonly Allowance[] = [
   },
   { path: 'packages/kafkajs/src/types/connection.ts', what: 'node:net', why: 'applications open sockets of their own' },
   { path: 'packages/kafkajs/src/types/connection.ts', what: 'node:tls', why: 'applications pass the options of Node' },
+  {
+    path: 'apps/broker/src/processes/temporary-folder.ts',
+    what: 'node:fs/promises',
+    why: 'the Disk port has no file modes',
+  },
   { path: 'apps/broker/src/loading/', what: '*', why: 'it loads the code of the ports' },
   {
     path: 'packages/client/src/connection/broker-connection.ts',
