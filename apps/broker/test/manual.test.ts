@@ -50,7 +50,6 @@ describe('the manual', () => {
   beforeAll(buildBinary);
 
   it.each(['docs', 'docs/formats'])('has an index of all pages in %s', (folder) => {
-    // Names in capitals only say where a page has moved.
     const names = readdirSync(join(root, folder)).filter((name) => /^[a-z].*\.md$/.test(name));
     expect(names.filter((name) => !read(`${folder}/README.md`).includes(`](${name})`))).toEqual([]);
   });
