@@ -1,5 +1,5 @@
 /**
- * kafkajs by another name: the same exports, on top of `@streambus/client`.
+ * A drop-in replacement for kafkajs, built on `@streambus/client`.
  *
  * @packageDocumentation
  */

@@ -15,7 +15,7 @@ import type { Consumer, ConsumerConfig } from './types/consumer.ts';
 import type { Logger } from './types/logger.ts';
 import type { Producer, ProducerConfig } from './types/producer.ts';
 
-/** What a `Kafka` object remembers. A private field would make its type differ from that of kafkajs. */
+/** The state of a `Kafka` instance. Private fields would make the class type incompatible with that of kafkajs. */
 interface Memory {
   readonly config: KafkaConfig;
   readonly logger: Logger;
@@ -24,7 +24,7 @@ interface Memory {
 
 const memories = new WeakMap<Kafka, Memory>();
 
-/** A cluster. Producers, consumers and admins are made with it. */
+/** The entry point: creates producers, consumers and admins for one cluster. */
 export class Kafka {
   constructor(config: KafkaConfig) {
     const logger = createLogger(nodeClock, config.logLevel, config.logCreator);

@@ -2,8 +2,9 @@ import type { Incompatibility } from './base/incompatibility.ts';
 import type { Schema } from './base/schema.ts';
 
 /**
- * What a new version of a schema has to allow. BACKWARD: consumers with the new schema read old records. FORWARD: consumers with
- * the old one read new records. FULL: both. Transitive levels compare with all earlier versions, the others with the latest.
+ * The compatibility that a new schema version must keep. BACKWARD: consumers with the new schema can read old
+ * records. FORWARD: consumers with the old schema can read new records. FULL: both. Transitive levels check against
+ * all earlier versions, the others against the latest only.
  */
 export const compatibilityLevels = [
   'NONE',
@@ -19,25 +20,24 @@ export type CompatibilityLevel = (typeof compatibilityLevels)[number];
 
 /** Why a new version is not compatible with an earlier one. */
 export interface VersionProblem extends Incompatibility {
-  /** `BACKWARD`: old records cannot be read with the new schema. `FORWARD`: new ones not with the old schema. */
+  /** `BACKWARD`: the new schema cannot read old records. `FORWARD`: the old schema cannot read new records. */
   readonly direction: 'BACKWARD' | 'FORWARD';
-  /** The position of the earlier version in the list. */
+  /** The index of the earlier version in `earlier`. */
   readonly version: number;
 }
 
-/** Options of {@link checkCompatibility}. */
 export interface CompatibilityOptions {
   /**
-   * Bounds the time of each comparison: 1000 steps take about a millisecond. Default 200,000, which only schemas need that were made
-   * to take long.
+   * Limits the time of each comparison: 1000 steps take about a millisecond. Default 200,000, which only
+   * pathological schemas reach.
    */
   readonly maxSteps?: number;
 }
 
 /**
- * Lists why a schema cannot be the next version. Empty: it can.
+ * Lists the reasons why a schema cannot be the next version. Empty if it is compatible.
  *
- * @param earlier - all versions before it, the latest one last
+ * @param earlier - all earlier versions, oldest first
  * @throws SchemaError SCHEMA_TOO_COMPLEX if a comparison exceeds a limit
  */
 export function checkCompatibility(

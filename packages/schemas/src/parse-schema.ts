@@ -13,7 +13,7 @@ const parsers: Readonly<Record<SchemaType, (text: string, references: readonly S
 /**
  * Parses a schema.
  *
- * @param references - the schemas that it uses. A schema comes behind those that it uses itself.
+ * @param references - the schemas that it depends on, each listed after its own dependencies
  * @throws SchemaError
  */
 export function parseSchema(type: SchemaType, text: string, references: readonly SchemaReference[] = []): Schema {

@@ -1,19 +1,19 @@
 import type { Schema, SchemaReference, SchemaType } from './base/schema.ts';
 import { parseSchema } from './parse-schema.ts';
 
-/** A schema as a registry has it. */
+/** A schema as a registry stores it. */
 export interface SchemaSource {
   readonly type: SchemaType;
   readonly text: string;
   readonly references: readonly SchemaReference[];
 }
 
-/** Parses schemas, and keeps the result for the next record with the same one. */
+/** A cache of parsed schemas. */
 export class ParsedSchemas {
   readonly #maxSchemas: number;
   readonly #parsed = new Map<string, Schema>();
 
-  /** @param maxSchemas - kept at most */
+  /** @param maxSchemas - the cache is cleared when it reaches this size */
   constructor(maxSchemas: number) {
     this.#maxSchemas = maxSchemas;
   }

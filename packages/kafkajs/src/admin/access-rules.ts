@@ -11,7 +11,7 @@ import type { AclEntry, AclFilter, Admin, MatchingAcl } from './admin-types.ts';
 import { askController } from './ask-controller.ts';
 import { checkList, checkMember, checkText } from './check.ts';
 
-/** The enumerations that entries and filters have. @throws KafkaJSNonRetriableError */
+/** Validates the enum fields that ACL entries and filters share. @throws KafkaJSNonRetriableError */
 function checkKinds(rule: Omit<AclEntry | AclFilter, 'resourceName' | 'principal' | 'host'>): void {
   checkMember(rule.operation, AclOperationTypes, 'operation type');
   checkMember(rule.resourcePatternType, ResourcePatternTypes, 'resource pattern type');

@@ -41,15 +41,15 @@ export interface IResourceConfigEntry {
 /** A topic to create. */
 export interface ITopicConfig {
   topic: string;
-  /** Default: that of the cluster. */
+  /** Default: the cluster's default. */
   numPartitions?: number;
-  /** Default: that of the cluster. */
+  /** Default: the cluster's default. */
   replicationFactor?: number;
   replicaAssignment?: ReplicaAssignment[];
   configEntries?: IResourceConfigEntry[];
 }
 
-/** How many partitions a topic shall have. */
+/** The new partition count of a topic. */
 export interface ITopicPartitionConfig {
   topic: string;
   count: number;
@@ -75,7 +75,7 @@ export interface ConfigSynonyms {
   configSource: ConfigSource;
 }
 
-/** A setting. */
+/** One config entry of a topic or broker. */
 export interface ConfigEntries {
   configName: string;
   configValue: string;
@@ -100,11 +100,11 @@ export interface DescribeConfigResponse {
 export interface IResourceConfig {
   type: ConfigResourceTypes;
   name: string;
-  /** All settings of the resource: others return to their defaults. */
+  /** The complete config of the resource. Entries that are left out revert to their defaults. */
   configEntries: IResourceConfigEntry[];
 }
 
-/** What a user may do, or may not do. */
+/** An ACL: allows or denies one operation to a principal. */
 export interface Acl {
   principal: string;
   host: string;
@@ -128,7 +128,7 @@ export interface DescribeAclResponse {
   resources: DescribeAclResource[];
 }
 
-/** Selects the access rules that have these fields. */
+/** Selects the ACLs that match these fields. */
 export interface AclFilter {
   resourceType: AclResourceTypes;
   resourceName?: string;
@@ -139,7 +139,7 @@ export interface AclFilter {
   permissionType: AclPermissionTypes;
 }
 
-/** An access rule that was deleted. */
+/** An ACL that was deleted. */
 export interface MatchingAcl {
   errorCode: number;
   errorMessage?: string;

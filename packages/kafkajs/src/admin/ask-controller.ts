@@ -2,7 +2,7 @@ import { type ClusterLink, protocolError } from '@streambus/client/parts';
 import { type Api, errorCodes, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
 
-/** An answer of the controller. */
+/** A response from the controller. */
 export interface ControllerAnswer<A extends Api> {
   readonly response: ResponseOf<A>;
   /** Whether an earlier attempt may have taken effect. */
@@ -10,10 +10,11 @@ export interface ControllerAnswer<A extends Api> {
 }
 
 /**
- * Asks the controller, again when it is another broker.
+ * Sends a request to the controller, and retries if the controller has moved to another broker.
  *
- * @param codesOf - the error codes in a response
- * @throws ClientError if there is no answer
+ * @param codesOf - returns the error codes in a response
+ *
+ * @throws ClientError if no response arrives
  */
 export async function askController<A extends Api>(
   link: ClusterLink,

@@ -11,7 +11,7 @@ interface Resource {
   readonly name: string;
 }
 
-/** Only a broker itself knows its settings. */
+/** Requests for a broker's config must go to that broker, because no other broker knows it. */
 function targetOf({ type, name }: Resource): Target {
   const isBroker = type === ConfigResourceTypes.BROKER || type === ConfigResourceTypes.BROKER_LOGGER;
   return isBroker ? { broker: Number(name) } : 'any';

@@ -22,7 +22,6 @@ import {
   fetchTopicOffsetsByTimestamp,
 } from './topics.ts';
 
-/** Dependencies of an admin. */
 export interface AdminParts {
   readonly session: Session;
   readonly emitter: Emitter;

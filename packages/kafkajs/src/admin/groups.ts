@@ -8,16 +8,16 @@ import type { FetchOffsetsPartition, SeekEntry } from '../types/topics.ts';
 import type { Admin, DeleteGroupsResult, GroupOverview } from './admin-types.ts';
 import { checkList, checkText } from './check.ts';
 
-/** Later versions name topics by their ids. */
+/** Later request versions identify topics by id instead of by name. */
 const lastVersionWithNames = 9;
-/** From this version on, a request has a list of groups. */
+/** From this version on, OffsetFetch takes an array of groups. */
 const groupsVersion = 8;
 const ends: ReadonlyMap<number, 'latest' | 'earliest'> = new Map([
   [-1, 'latest'],
   [-2, 'earliest'],
 ]);
 
-/** Repeats a request to the coordinator of a group, which may move. */
+/** Retries a request to the group coordinator, and looks the coordinator up again before each retry. */
 function atCoordinator<T>(link: ClusterLink, groupId: string, what: string, attempt: () => Promise<T>): Promise<T> {
   return link.retry(`${what} the group ${groupId}`, attempt, {
     onRetry: () => link.forgetCoordinator('group', groupId),
@@ -80,7 +80,7 @@ export async function fetchOffsets(
       partitionIndexes: (await link.topic(name)).partitions.map(({ index }) => index),
     })),
   );
-  // Null stands for all topics.
+  // Null requests all topics.
   const asked = wanted.length > 0 ? wanted : null;
   const answer = await atCoordinator(link, groupId, 'read the offsets of', async () => {
     const target = { coordinator: 'group', key: groupId } as const;
@@ -154,7 +154,7 @@ export async function resetOffsets(
   await setOffsets(link, { groupId, topic, partitions: partitions.map(({ index }) => ({ partition: index, offset })) });
 }
 
-/** Replaces the numbers that stand for the ends of a partition. */
+/** Resolves the special offsets -1 (latest) and -2 (earliest) to actual offsets. */
 async function resolveEnds<Entry extends SeekEntry | FetchOffsetsPartition>(
   link: ClusterLink,
   topic: string,

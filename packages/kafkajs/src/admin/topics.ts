@@ -53,7 +53,7 @@ function toCreation({
       throw new KafkaJSNonRetriableError(
         `Invalid configEntries for topic "${topic}": ${shown(entry)}; an entry has a name and a value, both texts`,
       );
-  // The assignment says how many there are.
+  // An explicit assignment determines the partition count and the replication factor.
   const isAssigned = replicaAssignment.length > 0;
   return {
     ...{ name: topic, numPartitions: isAssigned ? -1 : numPartitions },

@@ -6,7 +6,7 @@ import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import { KafkaJSNotImplemented } from '../errors/state-errors.ts';
 import type { enums } from '../types/enums.ts';
 
-/** A codec as kafkajs has it, and as its users write their own. */
+/** The kafkajs codec interface, which custom codecs implement. */
 export interface KafkaJSCodec {
   compress(encoder: { readonly buffer: Buffer }): Promise<Buffer>;
   decompress(buffer: Buffer): Promise<Buffer>;
@@ -21,7 +21,7 @@ const names: Readonly<Record<number, CompressionType>> = {
 };
 
 const compression = createCompression();
-/** Records larger than this are no records. */
+/** The protocol stores lengths as int32, so valid records never decompress to more than this. */
 const maxBytes = 2 ** 31 - 1;
 
 async function load(type: CompressionType): Promise<CompressionCodec> {
@@ -46,7 +46,7 @@ const builtIns: Readonly<Record<number, () => KafkaJSCodec>> = {
   [CompressionTypes.ZSTD]: builtIn('zstd'),
 };
 
-/** The codec of each type. An application may replace them. */
+/** The codec factory for each compression type. An application may replace entries. */
 export const CompressionCodecs: {
   // biome-ignore-start lint/suspicious/noExplicitAny: codecs written for kafkajs have no common type.
   [enums.CompressionTypes.GZIP]: () => any;
@@ -56,13 +56,13 @@ export const CompressionCodecs: {
   // biome-ignore-end lint/suspicious/noExplicitAny: see above.
 } = { ...builtIns } as typeof CompressionCodecs;
 
-/** The codec that the application has registered instead of the one that is built in. */
+/** The codec that the application registered in place of the built-in one, if any. */
 function replacement(type: number): KafkaJSCodec | undefined {
   const create = (CompressionCodecs as Readonly<Record<number, (() => KafkaJSCodec) | undefined>>)[type];
   return create === undefined || create === builtIns[type] ? undefined : create();
 }
 
-/** The codec to send with. @throws KafkaJSNotImplemented if its package is not installed */
+/** Returns the codec for producing. @throws KafkaJSNotImplemented if its package is not installed */
 export async function codecToSend(type: number = CompressionTypes.None): Promise<BatchCodec> {
   const name = names[type];
   if (name === undefined) {
@@ -78,7 +78,7 @@ export async function codecToSend(type: number = CompressionTypes.None): Promise
   return { type: name, compress: unused, decompress: unused, compressAhead };
 }
 
-/** The codec to read a batch with, whose compressed records are given. */
+/** Returns the codec for reading one batch. Custom codecs are asynchronous, so they decompress the records here. */
 export async function codecToRead(name: CompressionType, compressed: Uint8Array): Promise<CompressionCodec> {
   const type = Number(Object.keys(names).find((each) => names[Number(each)] === name));
   const own = replacement(type);

@@ -6,13 +6,13 @@ import type { Logger } from '../types/logger.ts';
 
 type BuiltIn<Name> = Extract<SASLOptions, { readonly mechanism: Name }>;
 
-/** Authenticators put the length before each message, and expect it there. */
+/** kafkajs authenticators write a length prefix before each request and expect one before each response. */
 const lengthBytes = 4;
 
-/** Converts the login of kafkajs. @throws KafkaJSNonRetriableError for a mechanism that nobody implements */
+/** Converts the kafkajs `sasl` option for the client. @throws KafkaJSNonRetriableError for an unknown mechanism */
 export function loginOf(sasl: NonNullable<KafkaConfig['sasl']>, logger: Logger): Login {
   if ('authenticationProvider' in sasl) return ownMechanism(sasl, logger);
-  // Applications write the names of mechanisms as they like.
+  // Mechanism names are case-insensitive.
   const mechanism = String(sasl.mechanism).toUpperCase();
   if (mechanism === 'PLAIN' || mechanism === 'SCRAM-SHA-256' || mechanism === 'SCRAM-SHA-512') {
     const { username, password } = sasl as BuiltIn<'plain'>;
@@ -59,7 +59,7 @@ function oauth({ oauthBearerProvider }: BuiltIn<'oauthbearer'>): Login {
       await oauthBearerProvider();
     if (!token?.value) throw new Error('oauthBearerProvider returned no token');
     const extensions = Object.entries(token.extensions ?? {}).map(([key, value]) => `${key}=${value}\u0001`);
-    // RFC 7628: an error is an answer of its own, and empty means success.
+    // RFC 7628: an empty response means success. Anything else is an error, which the client must acknowledge.
     const answer = await send(Buffer.from(`n,,\u0001auth=Bearer ${token.value}\u0001${extensions.join('')}\u0001`));
     if (answer.length > 0) await send(Buffer.from('\u0001'));
   };

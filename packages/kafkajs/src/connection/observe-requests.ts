@@ -2,14 +2,14 @@ import { apiByKey, readCommonRequestHeader } from '@streambus/kafka';
 import { type Clock, type Connection, observeConnection } from '@streambus/runtime';
 import type { Emitter } from '../events/emitter.ts';
 
-/** The names of the events about requests. */
+/** The names of the request events. */
 export interface RequestEvents {
   readonly REQUEST: string;
   readonly REQUEST_TIMEOUT: string;
   readonly REQUEST_QUEUE_SIZE: string;
 }
 
-/** What the events about requests need. */
+/** The context for emitting request events. */
 export interface RequestObserver {
   readonly clock: Clock;
   readonly emitter: Emitter;
@@ -19,7 +19,7 @@ export interface RequestObserver {
   readonly onRequest?: RequestListener | undefined;
 }
 
-/** Called when a request is sent, and again with its duration when it is answered. */
+/** Called when a request is sent, and again with its duration when the response arrives. */
 export type RequestListener = (apiName: string, broker: string, durationMs?: number) => void;
 
 interface Sent {
@@ -35,10 +35,10 @@ interface Sent {
 }
 
 const lengthBytes = 4;
-/** The length of a frame and the correlation id of its response. */
+/** A response starts with its frame length and its correlation id. */
 const responseHeadBytes = 8;
 
-/** Emits events about the requests of a connection. Reads the first bytes of each frame. */
+/** Emits request events for a connection. Only the header of each frame is parsed. */
 export function observeRequests(connection: Connection, broker: string, observer: RequestObserver): Connection {
   const { clock, emitter, events, clientId, requestTimeoutMs, onRequest } = observer;
   const waiting = new Map<number, Sent>();
@@ -80,7 +80,7 @@ export function observeRequests(connection: Connection, broker: string, observer
   });
 }
 
-/** Finds the responses in a stream, without keeping them. */
+/** Finds the response frames in a byte stream without buffering their bodies. */
 class ResponseFrames {
   readonly #onFrame: (correlationId: number, size: number) => void;
   readonly #head = Buffer.alloc(responseHeadBytes);
@@ -107,7 +107,7 @@ class ResponseFrames {
       if (this.#headBytes < responseHeadBytes) return;
       this.#headBytes = 0;
       const size = this.#head.readInt32BE(0);
-      // What is no response of the protocol is for the client to explain.
+      // An invalid size is tolerated here, because the client reports malformed responses.
       this.#left = Math.max(0, size - (responseHeadBytes - lengthBytes));
       this.#onFrame(this.#head.readInt32BE(lengthBytes), size);
     }

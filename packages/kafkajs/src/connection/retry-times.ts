@@ -1,17 +1,17 @@
 import type { RetryOptions } from '../types/connection.ts';
 
-/** kafkajs's own. */
+/** The retry defaults of kafkajs. */
 const defaults = { initialRetryTime: 300, maxRetryTime: 30_000, multiplier: 2, retries: 5 } as const;
-/** Beyond this, more attempts only add the longest pause each. */
+/** Every retry beyond this count is assumed to wait the maximum backoff. */
 const maxCounted = 100;
 
-/** The pause after the given number of failures in a row, from 1, in milliseconds. */
+/** The backoff in milliseconds after the given number of consecutive failures, counted from 1. */
 export function pauseAfter(failures: number, retry: RetryOptions = {}): number {
   const { initialRetryTime, maxRetryTime, multiplier } = { ...defaults, ...retry };
   return Math.min(maxRetryTime, initialRetryTime * multiplier ** Math.min(failures - 1, maxCounted));
 }
 
-/** How long all pauses together would be, in milliseconds. */
+/** The sum of the backoffs of all retries, in milliseconds. */
 export function totalPause(retry: RetryOptions = {}): number {
   const { retries, maxRetryTime } = { ...defaults, ...retry };
   const counted = Math.min(retries, maxCounted);
@@ -20,7 +20,7 @@ export function totalPause(retry: RetryOptions = {}): number {
   return total;
 }
 
-/** How often something is tried again. */
+/** The maximum number of retries. */
 export function retriesOf({ retries = defaults.retries }: RetryOptions = {}): number {
   return retries;
 }

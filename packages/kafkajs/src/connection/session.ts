@@ -17,10 +17,9 @@ import { loginOf } from './login.ts';
 import { observeRequests, type RequestEvents, type RequestListener } from './observe-requests.ts';
 import { totalPause } from './retry-times.ts';
 
-/** Dependencies of a {@link Session}. */
 export interface SessionParts {
   readonly config: KafkaConfig;
-  /** Of the producer, the consumer or the admin. */
+  /** The retry options of the producer, consumer or admin. */
   readonly retry: RetryOptions | undefined;
   readonly logger: Logger;
   readonly emitter: Emitter;
@@ -28,14 +27,14 @@ export interface SessionParts {
   readonly onRequest?: RequestListener;
 }
 
-/** Unless the application says how often to try. */
+/** Timeouts for an application that sets no retry or timeout options. */
 const defaults = { patienceMs: 120_000, contactMs: 10_000, connectionMs: 5000, requestMs: 30_000 } as const;
-/** Beside the pauses that the application has set, for attempts that fail at once. */
+/** Added to the configured backoffs, to leave time for the connection attempts themselves. */
 const minContactMs = 1000;
-/** The longest time that a timer can wait. */
+/** The longest delay that `setTimeout` supports. */
 const maxTimerMs = 2 ** 31 - 1;
 
-/** The connections of one producer, consumer or admin. They are opened when they are needed, and again after {@link close}. */
+/** The connections of one producer, consumer or admin. They open on first use, and reopen after {@link close}. */
 export class Session {
   readonly clock: Clock = nodeClock;
   readonly #parts: SessionParts;
@@ -51,7 +50,7 @@ export class Session {
     return this.#link !== undefined;
   }
 
-  /** @throws an error of kafkajs if the configuration is not valid */
+  /** @throws a kafkajs error if the configuration is invalid */
   link(): Promise<ClusterLink> {
     this.#opening ??= this.#open().catch((thrown) => {
       this.#opening = undefined;
@@ -60,7 +59,7 @@ export class Session {
     return this.#opening;
   }
 
-  /** Resolves when a broker has answered. */
+  /** Resolves when a broker has responded. */
   async connect(): Promise<void> {
     const link = await this.link();
     try {
@@ -106,7 +105,7 @@ export class Session {
       socketFactory === undefined
         ? ports.dial(address, connectionTimeoutMs)
         : connectWithSocket(address, connectionTimeoutMs, (onConnect) =>
-            // Without TLS, kafkajs passes what the application has set, too.
+            // As in kafkajs, the factory is also called without TLS; `ssl` is then undefined.
             socketFactory({ ...address, ssl: tlsOf(config) as object, onConnect }),
           );
     return {

@@ -1,6 +1,6 @@
 import type { enums } from '../types/enums.ts';
 
-/** How much is logged. */
+/** Log levels. */
 export type logLevel = enums.logLevel;
 export const logLevel: typeof enums.logLevel = values<typeof enums.logLevel>({
   NOTHING: 0,
@@ -10,7 +10,7 @@ export const logLevel: typeof enums.logLevel = values<typeof enums.logLevel>({
   DEBUG: 5,
 });
 
-/** How batches of messages are compressed. */
+/** Compression types of message batches. */
 export type CompressionTypes = enums.CompressionTypes;
 export const CompressionTypes: typeof enums.CompressionTypes = values<typeof enums.CompressionTypes>({
   None: 0,
@@ -20,7 +20,7 @@ export const CompressionTypes: typeof enums.CompressionTypes = values<typeof enu
   ZSTD: 4,
 });
 
-/** What has settings. */
+/** The types of resources that have a config. */
 export type ConfigResourceTypes = enums.ConfigResourceTypes;
 export const ConfigResourceTypes: typeof enums.ConfigResourceTypes = values<typeof enums.ConfigResourceTypes>({
   UNKNOWN: 0,
@@ -29,7 +29,7 @@ export const ConfigResourceTypes: typeof enums.ConfigResourceTypes = values<type
   BROKER_LOGGER: 8,
 });
 
-/** Where the value of a setting comes from. */
+/** The source of a config value. */
 export type ConfigSource = enums.ConfigSource;
 export const ConfigSource: typeof enums.ConfigSource = values<typeof enums.ConfigSource>({
   UNKNOWN: 0,
@@ -41,7 +41,7 @@ export const ConfigSource: typeof enums.ConfigSource = values<typeof enums.Confi
   DYNAMIC_BROKER_LOGGER_CONFIG: 6,
 });
 
-/** What an access rule is about. */
+/** The types of resources that an ACL can apply to. */
 export type AclResourceTypes = enums.AclResourceTypes;
 export const AclResourceTypes: typeof enums.AclResourceTypes = values<typeof enums.AclResourceTypes>({
   UNKNOWN: 0,
@@ -53,7 +53,7 @@ export const AclResourceTypes: typeof enums.AclResourceTypes = values<typeof enu
   DELEGATION_TOKEN: 6,
 });
 
-/** What an access rule allows or denies. */
+/** The operations that an ACL can allow or deny. */
 export type AclOperationTypes = enums.AclOperationTypes;
 export const AclOperationTypes: typeof enums.AclOperationTypes = values<typeof enums.AclOperationTypes>({
   UNKNOWN: 0,
@@ -71,7 +71,7 @@ export const AclOperationTypes: typeof enums.AclOperationTypes = values<typeof e
   IDEMPOTENT_WRITE: 12,
 });
 
-/** Whether an access rule allows or denies. */
+/** Whether an ACL allows or denies. */
 export type AclPermissionTypes = enums.AclPermissionTypes;
 export const AclPermissionTypes: typeof enums.AclPermissionTypes = values<typeof enums.AclPermissionTypes>({
   UNKNOWN: 0,
@@ -80,7 +80,7 @@ export const AclPermissionTypes: typeof enums.AclPermissionTypes = values<typeof
   ALLOW: 3,
 });
 
-/** Which names an access rule selects. */
+/** How an ACL matches resource names. */
 export type ResourcePatternTypes = enums.ResourcePatternTypes;
 export const ResourcePatternTypes: typeof enums.ResourcePatternTypes = values<typeof enums.ResourcePatternTypes>({
   UNKNOWN: 0,
@@ -90,7 +90,7 @@ export const ResourcePatternTypes: typeof enums.ResourcePatternTypes = values<ty
   PREFIXED: 4,
 });
 
-/** The members of an enum have the type of the enum, which plain numbers lack. */
+/** Casts plain numbers to the enum's member types, and checks that no member is missing. */
 function values<Enum>(members: { readonly [Name in keyof Enum]: number }): Enum {
   return members as Enum;
 }

@@ -1,20 +1,20 @@
 import type { PartitionFetch } from '@streambus/client/parts';
 
-/** A partition that this member has, in one generation of its group. */
+/** A partition that is assigned to this member for one generation of its group. */
 export class AssignedPartition {
   readonly topic: string;
   readonly partition: number;
-  /** Where its messages come from. Another one after each {@link seek}. */
+  /** The fetch that supplies its messages. Each {@link seek} replaces it. */
   fetch: PartitionFetch | undefined;
-  /** The offset to continue at; undefined until it is known. */
+  /** The offset of the next message to process; undefined until it is known. */
   position: number | undefined;
-  /** What the group has committed; undefined for nothing. */
+  /** The group's committed offset; undefined if there is none. */
   committed: number | undefined;
-  /** Whether a handler is at work on its messages. */
+  /** Whether a handler is processing its messages. */
   isBusy = false;
-  /** Whether what is being processed was fetched before the application went elsewhere. */
+  /** Whether the batch in progress was fetched before the application called `seek`. */
   isStale = false;
-  /** Handlers that have failed in a row. */
+  /** The number of consecutive handler failures. */
   failures = 0;
 
   constructor(topic: string, partition: number) {

@@ -6,10 +6,13 @@ import { partitionMetadataOf } from '../topics/partition-metadata.ts';
 import type { Cluster } from '../types/cluster.ts';
 import type { PartitionMetadata } from '../types/topics.ts';
 
-/** The timestamps that stand for the ends of a partition. */
+/** The special ListOffsets timestamps for the earliest and the latest offset. */
 const ends = { beginning: -2, end: -1 } as const;
 
-/** The cluster, as assigners see it. @param find - the connection, which an assigner gets before there is one */
+/**
+ * Builds the `cluster` object that partition assigners receive. Assigners are created before the consumer connects,
+ * so `find` returns undefined until then.
+ */
 export function assignerCluster(find: () => ClusterLink | undefined, connect: () => Promise<ClusterLink>): Cluster {
   const partitionsOf = (topic: string): PartitionMetadata[] => {
     const link = find();

@@ -1,6 +1,6 @@
 import type { ISerializer, MemberAssignment, MemberMetadata } from '../types/cluster.ts';
 
-/** Writes the few types that the messages between members of a group have. */
+/** Encodes the few primitive types that the consumer group protocol uses. */
 class Writer {
   readonly #parts: Buffer[] = [];
 
@@ -64,7 +64,7 @@ class Reader {
   }
 
   bytes(): Buffer {
-    // Members may leave out what comes last.
+    // Members may omit the trailing field.
     return this.#at < this.#buffer.length ? this.#take(this.int32()) : Buffer.alloc(0);
   }
 
@@ -114,7 +114,7 @@ const memberAssignment: ISerializer<MemberAssignment> = {
   },
 };
 
-/** How the members of a group and their leader write to each other. */
+/** Encodes and decodes the subscriptions and assignments that group members exchange with their leader. */
 export const AssignerProtocol: {
   MemberMetadata: ISerializer<MemberMetadata>;
   MemberAssignment: ISerializer<MemberAssignment>;

@@ -4,7 +4,7 @@ import type { TopicPartitionOffsetAndMetadata } from '../types/topics.ts';
 
 const ends: ReadonlySet<number> = new Set([-1, -2]);
 
-/** @returns names and patterns @throws KafkaJSNonRetriableError */
+/** @returns topic names and patterns @throws KafkaJSNonRetriableError */
 export function topicsOf(subscription: ConsumerSubscribeTopics | ConsumerSubscribeTopic): readonly (string | RegExp)[] {
   const { topic, topics } = subscription as Partial<ConsumerSubscribeTopics & ConsumerSubscribeTopic>;
   if (topics === undefined && topic === undefined)
@@ -28,7 +28,7 @@ export function checkPlace({ topic, partition }: { readonly topic: string; reado
     throw new KafkaJSNonRetriableError(`Invalid partition, expected a number received ${String(partition)}`);
 }
 
-/** @param allowsEnds - -1 stands for the end of the partition, and -2 for its beginning @throws KafkaJSNonRetriableError */
+/** @param allowsEnds - also accept -1 (latest) and -2 (earliest) @throws KafkaJSNonRetriableError */
 export function checkOffset(offset: string | number, allowsEnds: boolean): void {
   const value = Number(offset);
   if (!Number.isInteger(value) || String(offset).trim() === '')

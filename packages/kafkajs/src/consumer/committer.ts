@@ -6,7 +6,7 @@ import { type GroupOffsets, type OffsetToCommit, uncommittedOffsets } from './gr
 
 type TopicCommits = readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[];
 
-/** Decides when to commit, and remembers what is committed. */
+/** Decides when to commit, and tracks the committed offsets. */
 export class Committer {
   readonly #clock: Clock;
   readonly #config: ConsumerRunConfig;
@@ -27,7 +27,7 @@ export class Committer {
     this.#lastMs = clock.monotonicMs();
   }
 
-  /** Whether the application wants a commit in the middle of a batch. */
+  /** Whether `autoCommitInterval` or `autoCommitThreshold` calls for a commit in the middle of a batch. */
   isDue(partitions: readonly AssignedPartition[]): boolean {
     const { autoCommitInterval, autoCommitThreshold } = this.#config;
     if (typeof autoCommitInterval === 'number' && this.#clock.monotonicMs() - this.#lastMs >= autoCommitInterval)
@@ -44,7 +44,7 @@ export class Committer {
     return uncommittedOffsets(partitions);
   }
 
-  /** @param topics - default: what is processed @throws ClientError */
+  /** @param topics - default: the offsets that are processed but not committed @throws ClientError */
   async commit(
     partitions: readonly AssignedPartition[],
     topics: TopicCommits = this.uncommitted(partitions),

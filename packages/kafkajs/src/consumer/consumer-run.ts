@@ -22,7 +22,6 @@ import { type ProcessingContext, processBatch } from './process-batch.ts';
 import type { RunningMember } from './running-members.ts';
 import { TopicGrowth } from './topic-growth.ts';
 
-/** Dependencies of a {@link ConsumerRun}. */
 export interface ConsumerRunParts {
   readonly link: ClusterLink;
   readonly clock: Clock;
@@ -31,28 +30,28 @@ export interface ConsumerRunParts {
   readonly config: ConsumerRunConfig;
   readonly membership: MembershipSettings;
   readonly reader: ReaderSettings;
-  /** For each topic, whether to begin with its first message. */
+  /** The `fromBeginning` flag of each subscribed topic. */
   readonly topics: ReadonlyMap<string, boolean>;
   readonly paused: PausedPartitions;
   readonly retry: RetryOptions;
   readonly heartbeatMs: number;
   readonly metadataMaxAgeMs: number;
-  /** Called once, unless the application stops the consumer before. */
+  /** Called at most once, and not after the application has stopped the consumer. */
   onCrash(error: Error): void;
 }
 
 const rebalanceInProgress = 27;
-/** Mistakes in the code of the application, which no repetition mends. */
+/** These errors indicate a bug in the application, so retrying does not help. */
 const mistakes: ReadonlySet<string> = new Set(['RangeError', 'ReferenceError', 'SyntaxError', 'TypeError']);
 
-/** A consumer from `run` to `stop`: takes part in the group, and has its messages processed. */
+/** A consumer between `run` and `stop`: it is a member of the group and passes messages to the handlers. */
 export class ConsumerRun implements RunningMember {
   readonly #parts: ConsumerRunParts;
   readonly #membership: GroupMembership;
   readonly #committer: Committer;
   readonly #offsets: GroupOffsets;
   readonly #stopping = new AbortController();
-  /** Where to continue in partitions that this member did not have when the application said so. */
+  /** Pending seeks for partitions that were not assigned to this member when `seek` was called. */
   readonly #seeks = new Map<string, number>();
   #generation: Generation | undefined;
   #running: Promise<void> | undefined;
@@ -120,7 +119,7 @@ export class ConsumerRun implements RunningMember {
     this.#generation?.reader.heedPauses();
   }
 
-  /** @throws an error of kafkajs */
+  /** @throws a kafkajs error */
   async commit(topics: Parameters<GroupOffsets['commit']>[0]): Promise<void> {
     const generation = this.#generation;
     try {
@@ -155,7 +154,7 @@ export class ConsumerRun implements RunningMember {
     }
   }
 
-  /** The group may change again before this member has begun to read. */
+  /** Retries, because the group may rebalance again before this member has started to fetch. */
   async #join(): Promise<Generation> {
     for (;;) {
       try {
@@ -195,7 +194,7 @@ export class ConsumerRun implements RunningMember {
         await this.#membership.heartbeat();
         const { groupId, memberId, generation: groupGenerationId } = this.#membership.identity;
         emitter.emit(consumerEvents.HEARTBEAT, { groupId, memberId, groupGenerationId });
-        // The group has to assign new partitions.
+        // New partitions need a rebalance to be assigned.
         if (growth.check()) generation.end();
       } catch (thrown) {
         this.#heed(thrown, generation);
@@ -203,17 +202,17 @@ export class ConsumerRun implements RunningMember {
     });
   }
 
-  /** An error of the coordinator may say that the group has changed, or that another broker coordinates it. */
+  /** Handles a coordinator error, which may mean that the group is rebalancing or that the coordinator has moved. */
   #heed(thrown: unknown, generation: Generation | undefined): void {
     const problem = membershipProblem(thrown);
-    // The answer may be for a generation that is over.
+    // The error may belong to a generation that has already ended.
     if (generation?.isOver === true) return;
     if (problem === 'unknown member') this.#membership.forget();
     if (problem !== undefined) generation?.end();
     else this.#parts.link.forgetCoordinator('group', this.#parts.membership.groupId);
   }
 
-  /** Resolves when the generation is over, and all of its messages are processed or given up. */
+  /** Resolves when the generation has ended and each of its messages is processed or abandoned. */
   async #consume(generation: Generation): Promise<void> {
     const { partitionsConsumedConcurrently: workers = 1 } = this.#parts.config;
     const context = this.#contextOf(generation);
@@ -254,13 +253,13 @@ export class ConsumerRun implements RunningMember {
       await this.#commit();
       if (!generation.isOver) await this.#pauseAfter(partition, thrown);
     } finally {
-      // What is left of the batch comes again.
+      // Fetch the unprocessed rest of the batch again.
       if (!partition.isStale && partition.position !== batch.nextOffset) generation.reader.begin(partition);
       generation.reader.release(partition);
     }
   }
 
-  /** A handler has failed: its message comes again after a pause. @throws when that has happened too often */
+  /** Backs off after a handler failure, before the message is redelivered. @throws if no retry is left */
   async #pauseAfter(partition: AssignedPartition, thrown: unknown): Promise<void> {
     this.#requireHope(thrown, ++partition.failures);
     await delay(this.#parts.clock, pauseAfter(partition.failures, this.#parts.retry), this.#stopping.signal).catch(
@@ -268,7 +267,7 @@ export class ConsumerRun implements RunningMember {
     );
   }
 
-  /** Reading has failed: another generation begins after a pause. @throws when that has happened too often */
+  /** Backs off after a fetch failure, before the member rejoins the group. @throws if no retry is left */
   async #recover(thrown: unknown): Promise<void> {
     const error = convertError(thrown);
     if (error instanceof KafkaJSNumberOfRetriesExceeded || error instanceof KafkaJSNonRetriableError) throw error;
@@ -315,14 +314,14 @@ export class ConsumerRun implements RunningMember {
     };
   }
 
-  /** Commits what is processed, if the application leaves that to the consumer. */
+  /** Commits the processed offsets, unless `autoCommit` is false. */
   async #commit(): Promise<void> {
     if (this.#parts.config.autoCommit === false) return;
     const generation = this.#generation;
     try {
       await this.#committer.commit(this.assigned);
     } catch (thrown) {
-      // The messages come again, to this member or to another one.
+      // A failed commit loses nothing: the messages are redelivered to this member or to another one.
       this.#heed(thrown, generation);
       const { message } = toError(thrown);
       this.#parts.logger.warn(`Offsets could not be committed: ${message}`, { groupId: this.identity.groupId });

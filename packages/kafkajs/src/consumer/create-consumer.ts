@@ -20,7 +20,6 @@ import { PartitionAssigners } from './partition-assigners.ts';
 import { PausedPartitions } from './paused-partitions.ts';
 import type { RunningMembers } from './running-members.ts';
 
-/** Dependencies of a consumer. */
 export interface ConsumerParts {
   readonly session: Session;
   readonly emitter: Emitter;
@@ -135,12 +134,15 @@ class RunningConsumer {
       this.#parts.members.add(run);
       await run.start();
     } catch (thrown) {
-      // The application has stopped it meanwhile.
+      // A failure is not a crash if the application has stopped the consumer in the meantime.
       if (run === undefined || this.#run === run) await this.#crash(convertError(thrown), config);
     }
   }
 
-  /** A handler that stops its consumer must not wait for itself. The consumer stops when the handler is done. */
+  /**
+   * Stopping waits for running handlers, so a handler that awaited `stop()` would deadlock. Inside a handler this
+   * returns at once, and the consumer stops when the handler has finished.
+   */
   async outsideOfHandlers(stop: () => Promise<void>): Promise<void> {
     const isInside = this.#run !== undefined && isCalledByWork(this.#run);
     const stopped = stop();
@@ -233,7 +235,7 @@ class RunningConsumer {
     logger.info('Stopped', { groupId: config.groupId });
   }
 
-  /** The consumer cannot continue. It begins again after a pause, unless the error is final. */
+  /** Handles a crash: disconnects, and restarts after a backoff if the error is retriable. */
   async #crash(error: Error, config: ConsumerRunConfig): Promise<void> {
     const { logger, emitter, retry, session, config: consumer } = this.#parts;
     const { groupId } = consumer;

@@ -3,7 +3,7 @@ import { apis, errorCodes } from '@streambus/kafka';
 import { converting } from '../errors/convert-error.ts';
 import type { GroupDescription } from '../types/consumer.ts';
 
-/** Describes groups as kafkajs does. @throws an error of kafkajs */
+/** Describes groups in the kafkajs format. @throws a kafkajs error */
 export function describeGroups(link: ClusterLink, groupIds: readonly string[]): Promise<GroupDescription[]> {
   const describe = async (groupId: string): Promise<GroupDescription> => {
     const what = `describe the group ${groupId}`;
@@ -13,7 +13,7 @@ export function describeGroups(link: ClusterLink, groupIds: readonly string[]): 
         const request = { groups: [groupId], includeAuthorizedOperations: false };
         const { groups } = await link.call({ coordinator: 'group', key: groupId }, apis.describeGroups, request);
         const [group] = groups;
-        // Newer brokers say so of a group that has never been, and describe it as dead all the same.
+        // Newer brokers return GROUP_ID_NOT_FOUND for an unknown group, but still describe it as Dead.
         if (group !== undefined && (group.errorCode === 0 || group.errorCode === errorCodes.GROUP_ID_NOT_FOUND))
           return group;
         throw protocolError(`cannot ${what}`, group?.errorCode ?? -1, group?.errorMessage);

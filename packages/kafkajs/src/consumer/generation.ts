@@ -3,15 +3,15 @@ import type { JoinedGroup } from './group-membership.ts';
 import type { Heartbeats } from './heartbeats.ts';
 import type { PartitionReader } from './partition-reader.ts';
 
-/** The time from one assignment of a group's partitions to the next. */
+/** The state of a member between two rebalances. */
 export class Generation {
   readonly joined: JoinedGroup;
-  /** By their names. */
+  /** Keyed by `AssignedPartition.name`. */
   readonly partitions: ReadonlyMap<string, AssignedPartition>;
   readonly reader: PartitionReader;
   heartbeats: Heartbeats | undefined;
   isOver = false;
-  /** What ends the whole consumer. */
+  /** The error that ended the generation, if any. It may crash the consumer. */
   failure: unknown;
 
   constructor(joined: JoinedGroup, partitions: ReadonlyMap<string, AssignedPartition>, reader: PartitionReader) {
@@ -20,7 +20,7 @@ export class Generation {
     this.reader = reader;
   }
 
-  /** Handlers finish their message. Heartbeats continue until they have. */
+  /** Ends the generation. Handlers finish their current message, and heartbeats continue until they have. */
   end(failure?: unknown): void {
     this.failure ??= failure;
     if (this.isOver) return;

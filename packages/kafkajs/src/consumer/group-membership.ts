@@ -5,7 +5,6 @@ import type { Assigner } from '../types/cluster.ts';
 import type { Assignment } from '../types/topics.ts';
 import { AssignerProtocol } from './assigner-protocol.ts';
 
-/** Settings of a {@link GroupMembership}. Times are in milliseconds. */
 export interface MembershipSettings {
   readonly groupId: string;
   readonly topics: readonly string[];
@@ -14,7 +13,7 @@ export interface MembershipSettings {
   readonly rebalanceTimeoutMs: number;
 }
 
-/** What a member gets when the group has been formed. */
+/** The result of a completed rebalance for one member. */
 export interface JoinedGroup {
   readonly leaderId: string;
   readonly isLeader: boolean;
@@ -24,10 +23,10 @@ export interface JoinedGroup {
 
 const protocolType = 'consumer';
 
-/** Why a request of a member was refused. */
+/** Why the coordinator rejected a member's request. */
 export type MembershipProblem = 'rebalancing' | 'unknown member' | undefined;
 
-/** Whether the group has changed, so that the member has to join again. */
+/** Classifies an error that requires the member to rejoin; undefined for any other error. */
 export function membershipProblem(thrown: unknown): MembershipProblem {
   if (!(thrown instanceof ClientError) || thrown.kafkaError === undefined) return undefined;
   if (thrown.kafkaError === 'UNKNOWN_MEMBER_ID') return 'unknown member';
@@ -35,7 +34,7 @@ export function membershipProblem(thrown: unknown): MembershipProblem {
   return isRebalancing ? 'rebalancing' : undefined;
 }
 
-/** A member of a group whose members assign the partitions themselves. */
+/** A member of a group in the classic protocol, in which the group leader assigns the partitions. */
 export class GroupMembership {
   readonly #link: ClusterLink;
   readonly #lane;
@@ -53,7 +52,7 @@ export class GroupMembership {
     return { groupId: this.#settings.groupId, memberId: this.#memberId, generation: this.#generation };
   }
 
-  /** Joins the group, and waits until all members have. @throws ClientError when it does not accept this one */
+  /** Joins the group and waits for the rebalance to complete. @throws ClientError if the member is rejected */
   async join(signal: AbortSignal): Promise<JoinedGroup> {
     for (;;) {
       try {
@@ -69,7 +68,7 @@ export class GroupMembership {
     }
   }
 
-  /** The group has removed this member, which gets another id when it joins again. */
+  /** Resets the identity after the group has removed this member. It gets a new id when it rejoins. */
   forget(): void {
     this.#memberId = '';
     this.#generation = -1;
@@ -83,7 +82,7 @@ export class GroupMembership {
     this.#require(errorCode);
   }
 
-  /** The others get the partitions at once. */
+  /** Leaves the group, so that the other members take over its partitions without waiting for the session timeout. */
   async leave(): Promise<void> {
     const { groupId, memberId } = this.identity;
     if (memberId !== '') {
@@ -113,7 +112,7 @@ export class GroupMembership {
     return { leaderId: leader, isLeader, groupProtocol: protocolName ?? '', assignment: decoded?.assignment ?? {} };
   }
 
-  /** The answer comes when all members have joined. */
+  /** The coordinator responds only when all members have joined, so the timeout includes the rebalance timeout. */
   get #patience() {
     const timeoutMs = this.#settings.rebalanceTimeoutMs + this.#link.settings.requestTimeoutMs;
     return { lane: this.#lane, timeoutMs };
@@ -128,13 +127,13 @@ export class GroupMembership {
     };
     const answer = await this.#link.call(this.#target, apis.joinGroup, request, this.#patience);
     this.#memberId = answer.memberId || this.#memberId;
-    // Brokers give an id first, so that a lost answer leaves no member behind (KIP-394).
+    // The coordinator assigns a member id first, so that a lost response leaves no orphaned member (KIP-394).
     if (answer.errorCode === errorCodes.MEMBER_ID_REQUIRED) return this.#requestJoin();
     this.#require(answer.errorCode);
     return answer;
   }
 
-  /** As the leader of the group. */
+  /** Computes the assignment. Only the group leader does this. */
   async #assign({ members, protocolName }: JoinGroupResponse) {
     const assigner = this.#settings.assigners.find(({ name }) => name === protocolName);
     if (assigner === undefined) throw new KafkaJSNonRetriableError(`there is no partition assigner ${protocolName}`);
@@ -142,7 +141,7 @@ export class GroupMembership {
     const topics = new Set(this.#settings.topics);
     for (const { memberMetadata } of joined)
       for (const topic of AssignerProtocol.MemberMetadata.decode(memberMetadata)?.topics ?? []) topics.add(topic);
-    // A topic that was deleted must not keep the others from being assigned.
+    // A deleted topic must not prevent the assignment of the other topics.
     await this.#link.refresh();
     for (const topic of topics) if (this.#link.view.topic(topic) === undefined) await this.#find(topic, topics);
     const assigned = await assigner.assign({ members: joined, topics: [...topics] });

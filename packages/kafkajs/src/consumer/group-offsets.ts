@@ -4,23 +4,22 @@ import type { TopicOffsets } from '../types/topics.ts';
 import { type AssignedPartition, partitionName } from './assigned-partition.ts';
 import type { GroupMembership } from './group-membership.ts';
 
-/** Later versions name topics by their ids. */
+/** Later request versions identify topics by id instead of by name. */
 const lastVersionWithNames = 9;
-/** From this version on, a request has a list of groups. */
+/** From this version on, OffsetFetch takes an array of groups. */
 const groupsVersion = 8;
 
-/** An offset to commit. */
 export interface OffsetToCommit {
   readonly partition: number;
   readonly offset: string | number;
   readonly metadata?: string | null;
 }
 
-/** Reads and commits the offsets of the group, in the name of its member. */
+/** Fetches and commits the group's offsets on behalf of one member. */
 export class GroupOffsets {
   readonly #link: ClusterLink;
   readonly #membership: GroupMembership;
-  /** Where this consumer began to read partitions for which the group had committed nothing. */
+  /** The start offsets that this consumer chose for partitions without a committed offset. */
   readonly #beginnings = new Map<string, number>();
 
   constructor(link: ClusterLink, membership: GroupMembership) {
@@ -28,7 +27,7 @@ export class GroupOffsets {
     this.#membership = membership;
   }
 
-  /** Learns what the group has committed. @throws ClientError */
+  /** Fetches the group's committed offsets into the partitions. @throws ClientError */
   async load(partitions: readonly AssignedPartition[]): Promise<void> {
     if (partitions.length === 0) return;
     const { groupId } = this.#membership.identity;
@@ -36,7 +35,7 @@ export class GroupOffsets {
       Map.groupBy(partitions, ({ topic }) => topic),
       ([name, own]) => ({ name, partitionIndexes: own.map(({ partition }) => partition) }),
     );
-    // With transactions that are not over yet, the offset is not known yet (KIP-447).
+    // Wait for open transactions that may still commit an offset (KIP-447).
     const requireStable = true;
     const what = `cannot read the offsets of the group ${groupId}`;
     const answer = await this.#retry('read the offsets of', async () => {
@@ -69,8 +68,8 @@ export class GroupOffsets {
   }
 
   /**
-   * Where to begin in a partition for which the group has committed nothing. What has arrived since this consumer was first asked is not
-   * skipped when partitions are assigned again.
+   * The start offset for a partition without a committed offset. The first result is cached, so that messages that
+   * arrive in the meantime are not skipped after a rebalance.
    */
   async beginningOf({ name, topic, partition }: AssignedPartition, fromBeginning: boolean): Promise<number> {
     const known = this.#beginnings.get(name);
@@ -81,7 +80,7 @@ export class GroupOffsets {
     return offset;
   }
 
-  /** @throws ClientError if an offset was refused; the others may be committed */
+  /** @throws ClientError if an offset was rejected; the others may still be committed */
   async commit(
     topics: readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[],
   ): Promise<void> {
@@ -118,7 +117,7 @@ export class GroupOffsets {
   }
 }
 
-/** What is processed and not committed yet. */
+/** The offsets that are processed but not committed yet. */
 export function uncommittedOffsets(partitions: Iterable<AssignedPartition>): TopicOffsets[] {
   const uncommitted = [...partitions].filter(({ isUncommitted }) => isUncommitted);
   return Array.from(

@@ -1,6 +1,6 @@
 import { type Clock, delay } from '@streambus/runtime';
 
-/** Repeats heartbeats for as long as a member has its partitions, whatever its handlers do. */
+/** Sends heartbeats in the background while a member owns its partitions, however long its handlers take. */
 export class Heartbeats {
   readonly #clock: Clock;
   readonly #intervalMs: number;
@@ -17,7 +17,7 @@ export class Heartbeats {
     void this.#run();
   }
 
-  /** Sends one if the interval has passed. */
+  /** Sends a heartbeat if the interval has elapsed. */
   async now(): Promise<void> {
     if (this.#clock.monotonicMs() - this.#lastMs < this.#intervalMs) return;
     this.#lastMs = this.#clock.monotonicMs();

@@ -7,7 +7,7 @@ export class MessageBatch implements Batch {
   readonly partition: number;
   readonly highWatermark: string;
   readonly messages: KafkaMessage[];
-  /** The offset after the last one, with those that are not for applications. */
+  /** The offset after the batch, including records that applications never see, such as transaction markers. */
   readonly nextOffset: number;
   readonly #endOffset: number;
 

@@ -4,11 +4,11 @@ import { AssignerProtocol } from './assigner-protocol.ts';
 
 const { MemberAssignment, MemberMetadata } = AssignerProtocol;
 
-/** kafkajs's members know it by this name, so that both can be in one group. */
+/** This must equal the name in kafkajs, so that members that use either package can share a group. */
 const name = 'RoundRobinAssigner';
 const version = 0;
 
-/** Each partition goes to the next member that reads its topic. */
+/** Assigns each partition to the next member that subscribes to its topic. */
 const roundRobin: PartitionAssigner = ({ cluster }) => ({
   name,
   version,
@@ -46,5 +46,5 @@ function topicsOf({ memberMetadata }: GroupMember): readonly string[] {
   return MemberMetadata.decode(memberMetadata)?.topics ?? [];
 }
 
-/** Ways to divide the partitions among the members of a group. */
+/** The built-in partition assigners. */
 export const PartitionAssigners: { roundRobin: PartitionAssigner } = { roundRobin };

@@ -11,7 +11,6 @@ import { MessageBatch } from './message-batch.ts';
 import type { PausedPartitions } from './paused-partitions.ts';
 import { readMessages } from './read-messages.ts';
 
-/** Settings of a {@link PartitionReader}. */
 export interface ReaderSettings {
   readonly maxBytes: number;
   readonly maxBytesPerPartition: number;
@@ -20,13 +19,13 @@ export interface ReaderSettings {
   readonly rack: string;
 }
 
-/** Messages to process, and the partition that they are from. */
+/** A batch to process, with its partition. */
 export interface TakenBatch {
   readonly partition: AssignedPartition;
   readonly batch: MessageBatch;
 }
 
-/** Reads the partitions that a member has. Of each, one batch is processed at a time. */
+/** Fetches a member's assigned partitions, and hands out at most one batch per partition at a time. */
 export class PartitionReader {
   readonly #link: ClusterLink;
   readonly #settings: ReaderSettings;
@@ -43,7 +42,7 @@ export class PartitionReader {
     this.#fetcher = new Fetcher(link, { maxAheadBytes: maxBytes, isCommittedOnly, checkCrcs, rack });
   }
 
-  /** Reads a partition from its position on, again if it is read already. */
+  /** Starts fetching a partition from its position, and discards any earlier fetch. */
   begin(partition: AssignedPartition): void {
     this.#drop(partition);
     if (this.#isOver) return;
@@ -53,7 +52,7 @@ export class PartitionReader {
     if (this.#paused.has(partition.topic, partition.partition)) this.#fetcher.pause(fetch);
   }
 
-  /** Continues elsewhere. @param offset - -1 for the end of the partition, -2 for its beginning */
+  /** Moves the position of a partition. @param offset - -1 for the latest offset, -2 for the earliest */
   async seek(partition: AssignedPartition, offset: number): Promise<void> {
     partition.isStale = partition.isBusy;
     if (offset >= 0) {
@@ -66,7 +65,7 @@ export class PartitionReader {
     this.begin(partition);
   }
 
-  /** Heeds what was paused and resumed. */
+  /** Applies the application's `pause` and `resume` calls to the fetcher. */
   heedPauses(): void {
     for (const [fetch, { topic, partition }] of this.#partitions) {
       const isPaused = this.#paused.has(topic, partition);
@@ -75,7 +74,11 @@ export class PartitionReader {
     }
   }
 
-  /** The next messages of a partition that is not being processed. @returns undefined after {@link end} @throws ClientError or KafkaError */
+  /**
+   * Waits for the next batch of a partition that is not busy. Returns undefined after {@link end}.
+   *
+   * @throws ClientError or KafkaError
+   */
   async take(): Promise<TakenBatch | undefined> {
     while (!this.#isOver) {
       const first = this.#fetcher.take((fetch) => this.#partitions.get(fetch)?.isBusy === false);
@@ -92,7 +95,7 @@ export class PartitionReader {
     return undefined;
   }
 
-  /** The batch of a partition is processed, or given up. */
+  /** Marks a partition as free again after its batch was processed or abandoned. */
   release(partition: AssignedPartition): void {
     partition.isBusy = false;
     partition.isStale = false;

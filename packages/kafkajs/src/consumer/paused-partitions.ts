@@ -5,9 +5,9 @@ interface Selection {
   readonly partitions?: number[];
 }
 
-/** What the application has paused. It stays paused when the partitions move and come back. */
+/** The topics and partitions that the application has paused. They stay paused across rebalances. */
 export class PausedPartitions {
-  /** Topics that are paused as a whole, with the partitions that are not. */
+  /** Topics that are paused as a whole, each with the partitions that were resumed individually. */
   readonly #topics = new Map<string, Set<number>>();
   readonly #partitions = new Map<string, Set<number>>();
 
@@ -45,7 +45,7 @@ export class PausedPartitions {
     }
   }
 
-  /** Those of the given partitions that are paused. */
+  /** Filters the given partitions down to the paused ones. */
   among(assigned: Iterable<{ readonly topic: string; readonly partition: number }>): TopicPartitions[] {
     const paused = [...assigned].filter(({ topic, partition }) => this.has(topic, partition));
     return Array.from(

@@ -9,14 +9,13 @@ import type { GroupOffsets } from './group-offsets.ts';
 import { PartitionReader, type ReaderSettings } from './partition-reader.ts';
 import type { PausedPartitions } from './paused-partitions.ts';
 
-/** Dependencies of {@link prepareGeneration}. */
 export interface GenerationParts {
   readonly link: ClusterLink;
   readonly joined: JoinedGroup;
   readonly identity: GroupMembership['identity'];
   readonly topics: ReadonlyMap<string, boolean>;
   readonly offsets: GroupOffsets;
-  /** Emptied of what this member has now. */
+  /** Pending seeks. Those of the newly assigned partitions are applied and removed. */
   readonly seeks: Map<string, number>;
   readonly reader: ReaderSettings;
   readonly paused: PausedPartitions;
@@ -24,7 +23,7 @@ export interface GenerationParts {
   readonly emitter: Emitter;
 }
 
-/** Finds out where to continue in the partitions that the group has assigned, and begins to read them. @throws ClientError */
+/** Determines the position of each assigned partition and starts fetching. @throws ClientError */
 export async function prepareGeneration(parts: GenerationParts): Promise<Generation> {
   const { link, joined, topics, offsets, seeks } = parts;
   tellUnsubscribed(parts);
@@ -44,7 +43,10 @@ export async function prepareGeneration(parts: GenerationParts): Promise<Generat
   return new Generation(joined, new Map(partitions.map((partition) => [partition.name, partition])), reader);
 }
 
-/** The group has committed nothing. The end of a partition moves, so that where this member has found it is committed soon. */
+/**
+ * Chooses the position of a partition without a committed offset. The latest offset keeps moving, so it is left
+ * marked as uncommitted, and the next commit stores it.
+ */
 async function begin({ offsets, topics }: GenerationParts, partition: AssignedPartition): Promise<number> {
   const fromBeginning = topics.get(partition.topic) === true;
   const offset = await offsets.beginningOf(partition, fromBeginning);
@@ -52,7 +54,7 @@ async function begin({ offsets, topics }: GenerationParts, partition: AssignedPa
   return offset;
 }
 
-/** A topic may have been deleted since the leader has assigned it. */
+/** A topic may have been deleted after the leader assigned it. */
 async function exists(link: ClusterLink, topic: string, partition: number): Promise<boolean> {
   try {
     await link.topic(topic, { partition });
@@ -73,7 +75,7 @@ async function resolveSeek(
   return found.find((one) => one.partition === partition)?.offset ?? 0;
 }
 
-/** Another client may lead the group, and assign topics that this member did not ask for. */
+/** The group leader may be another client, which can assign topics that this member did not subscribe to. */
 function tellUnsubscribed({ joined, identity, topics, logger, emitter }: GenerationParts): void {
   const assignedTopics = Object.keys(joined.assignment);
   const topicsNotSubscribed = assignedTopics.filter((topic) => !topics.has(topic));

@@ -7,24 +7,24 @@ import type { Offsets, TopicOffsets } from '../types/topics.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
 import type { TakenBatch } from './partition-reader.ts';
 
-/** What handlers can do, and what ends their work. */
+/** The operations that handlers can call, and the conditions that stop processing. */
 export interface ProcessingContext {
   readonly logger: Logger;
-  /** What waits for handlers when it is stopped. */
+  /** Identifies the consumer, so that `stop` can detect that it is called from one of its own handlers. */
   readonly consumer: object;
   readonly handlers: Pick<ConsumerRunConfig, 'eachMessage' | 'eachBatch' | 'eachBatchAutoResolve'>;
-  /** False when the consumer stops or the group assigns its partitions again. */
+  /** False once the consumer is stopping or the group is rebalancing. */
   isRunning(): boolean;
   isPaused(partition: AssignedPartition): boolean;
   heartbeat(): Promise<void>;
   pause(partition: AssignedPartition): () => void;
   commit(offsets: Offsets): Promise<void>;
-  /** If the interval or the threshold of the application is reached. */
+  /** Commits if `autoCommitInterval` or `autoCommitThreshold` is reached. */
   commitIfNecessary(): Promise<void>;
   uncommitted(): TopicOffsets[];
 }
 
-/** Calls the handler of the application. @throws what the handler throws */
+/** Passes a batch to the application's handler. @throws any error that the handler throws */
 export async function processBatch(context: ProcessingContext, taken: TakenBatch): Promise<void> {
   const { eachMessage, eachBatch } = context.handlers;
   const { partition, batch } = taken;
@@ -53,7 +53,7 @@ async function eachOfBatch(
       log(context, 'eachMessage', partition, message.offset, thrown);
       throw thrown;
     }
-    // The application may have gone elsewhere meanwhile.
+    // The handler may have called `seek`.
     if (partition.isStale) return;
     partition.position = at === messages.length - 1 ? batch.nextOffset : Number(message.offset) + 1;
     partition.failures = 0;
@@ -73,7 +73,7 @@ async function wholeBatch(
   try {
     const payload: EachBatchPayload = {
       batch,
-      // What comes after the last message is not for applications.
+      // Resolving the last message also skips the records after it that applications never see.
       resolveOffset: (offset) => resolve(String(offset) === last ? batch.nextOffset : Number(offset) + 1),
       heartbeat: () => context.heartbeat(),
       pause: () => context.pause(partition),
@@ -98,7 +98,7 @@ function log(
   offset: string | null,
   thrown: unknown,
 ): void {
-  // That the group assigns its partitions again is no error of the handler.
+  // An error of this package, such as a rebalance reported by `heartbeat()`, is not the handler's fault.
   if (thrown instanceof KafkaJSError) return;
   const error = toError(thrown);
   logger.error(`Error when calling ${handler}`, { topic, partition, offset, stack: error.stack, error });

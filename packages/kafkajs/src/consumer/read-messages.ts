@@ -15,7 +15,7 @@ import {
 import { codecToRead } from '../compression/codecs.ts';
 import type { IHeaders, KafkaMessage } from '../types/messages.ts';
 
-/** Takes a record batch apart, without the messages before the offset that was asked for. */
+/** Decodes a record batch, skipping the messages before the requested offset. */
 export async function readMessages({ bytes, fromOffset }: FetchedBatch): Promise<KafkaMessage[]> {
   if (bytes === undefined) return [];
   const compression = batchCompression(bytes) ?? 'none';
@@ -38,7 +38,7 @@ export async function readMessages({ bytes, fromOffset }: FetchedBatch): Promise
       offset: String(offset),
       headers: readHeaders(section, cursor),
     };
-    // kafkajs has these too, without types.
+    // kafkajs also sets these fields, although its types omit them.
     messages.push(Object.assign(fields, { magicByte: 2, isControlRecord: false }));
   }
   return messages;
@@ -54,7 +54,7 @@ function readHeaders(section: Buffer, cursor: RecordCursor): IHeaders {
     const bytes = value as Buffer;
     const earlier = Object.hasOwn(headers, key) ? headers[key] : undefined;
     const all = earlier === undefined ? bytes : [earlier, bytes].flat();
-    // A header may have any name, such as __proto__.
+    // Plain assignment would mishandle a header named __proto__.
     Object.defineProperty(headers, key, { value: all, enumerable: true, configurable: true, writable: true });
   }
   return headers;

@@ -8,11 +8,14 @@ export interface RunningMember {
   readonly identity: GroupMember;
   owns(topic: string, partition: number): boolean;
   reads(topic: string): boolean;
-  /** Offsets were committed by a transaction. */
+  /** Records offsets that a transaction has committed. */
   noteCommitted(offsets: Offsets): void;
 }
 
-/** The consumers of one `Kafka` object, so that a transaction can commit offsets in the name of the member that has read the messages. */
+/**
+ * The running consumers of one `Kafka` instance. A transaction uses them to commit offsets on behalf of the member
+ * that read the messages.
+ */
 export class RunningMembers {
   readonly #members = new Set<RunningMember>();
 
@@ -25,9 +28,10 @@ export class RunningMembers {
   }
 
   /**
-   * The member that has all of these partitions. Undefined if several have, or none reads their topic: then anybody may commit.
+   * Finds the member that owns all of these partitions. Returns undefined if they are spread over several members
+   * or if no member subscribes to their topic; the commit then carries no member identity.
    *
-   * @throws KafkaJSProtocolError when a rebalance has taken partitions away from the members, and another one may have committed
+   * @throws KafkaJSProtocolError if a rebalance has revoked a partition, because its new owner may have committed
    */
   find(groupId: string, { topics }: Offsets): RunningMember | undefined {
     const members = [...this.#members].filter(({ identity }) => identity.groupId === groupId);

@@ -1,10 +1,10 @@
 import type { ClusterLink } from '@streambus/client/parts';
 import type { Clock } from '@streambus/runtime';
 
-/** How often to look for topics that do not exist, in milliseconds. They may be created again. */
+/** How often to check whether a missing topic has been created, in milliseconds. */
 const missingMs = 5000;
 
-/** Notices new partitions, and topics that were created after the group has assigned its partitions. */
+/** Detects partitions and topics that were created after the last rebalance. */
 export class TopicGrowth {
   readonly #link: ClusterLink;
   readonly #clock: Clock;
@@ -22,7 +22,7 @@ export class TopicGrowth {
     this.#lookedMs = clock.monotonicMs();
   }
 
-  /** Looks again when it is time, without waiting for the answer. @returns whether there are more partitions than before */
+  /** Refreshes stale metadata in the background. @returns whether the partition count has grown */
   check(): boolean {
     const missing = this.#topics.filter((topic) => this.#link.view.topic(topic) === undefined);
     const ageMs = this.#clock.monotonicMs() - this.#lookedMs;

@@ -10,7 +10,7 @@ import {
 } from './errors.ts';
 import { KafkaJSSASLAuthenticationError } from './state-errors.ts';
 
-/** Errors that kafkajs knows by their names of before Kafka 2.6. */
+/** kafkajs uses older names for these error codes. */
 const olderNames: { readonly [Name in ErrorName]?: string } = {
   UNKNOWN_SERVER_ERROR: 'UNKNOWN',
   NOT_LEADER_OR_FOLLOWER: 'NOT_LEADER_FOR_PARTITION',
@@ -19,7 +19,7 @@ const olderNames: { readonly [Name in ErrorName]?: string } = {
   NOT_COORDINATOR: 'NOT_COORDINATOR_FOR_GROUP',
 };
 
-/** The properties with which kafkajs describes an error code of the protocol. */
+/** Returns the properties that kafkajs sets on an error for a protocol error code. */
 export function describeCode(
   code: number,
   detail?: string | null,
@@ -34,16 +34,16 @@ export function protocolErrorOf(code: number, detail?: string | null): KafkaJSPr
   return new KafkaJSProtocolError(describeCode(code, detail));
 }
 
-/** Converts an error of the client to one that an application written for kafkajs expects. */
+/** Converts an error of `@streambus/client` to the error that a kafkajs application expects. */
 export function convertError(thrown: unknown): Error {
   if (!(thrown instanceof ClientError)) return toError(thrown);
   const converted = convertOne(thrown);
-  // Attempts were repeated until the time was over.
+  // A retriable error with a cause means that the client retried until its deadline.
   const isGivenUp = thrown.retriable && thrown.cause instanceof ClientError;
   return isGivenUp ? new KafkaJSNumberOfRetriesExceeded(converted, { retryCount: 0, retryTime: 0 }) : converted;
 }
 
-/** What kafkajs has an error of the protocol for, and the client finds out by itself. */
+/** Conditions that the client detects locally, but that kafkajs reports as protocol errors. */
 const codesOfClient: { readonly [Code in ClientError['code']]?: number } = {
   CLIENT_TOPIC_MISSING: errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   CLIENT_CORRUPT: errorCodes.CORRUPT_MESSAGE,
@@ -52,7 +52,7 @@ const codesOfClient: { readonly [Code in ClientError['code']]?: number } = {
 
 function convertOne(error: ClientError): KafkaJSError {
   const { kafkaError, retriable, code } = error;
-  // The option has another name in kafkajs.
+  // kafkajs calls the `tls` option `ssl`.
   const message = error.message.replaceAll('option tls', 'option ssl');
   const kafkaCode = kafkaError === undefined ? codesOfClient[code] : errorCodes[kafkaError];
   if (kafkaCode !== undefined)
@@ -67,14 +67,14 @@ function convertOne(error: ClientError): KafkaJSError {
     : new KafkaJSNonRetriableError(message, { cause: error });
 }
 
-/** The code of the operating system, such as ECONNREFUSED. */
+/** Finds the system error code, such as ECONNREFUSED, in the chain of causes. */
 function systemCodeOf(error: Error): string | undefined {
   for (let cause: unknown = error; cause instanceof Error; cause = cause.cause)
     if ('code' in cause && typeof cause.code === 'string' && /^E[A-Z]+$/.test(cause.code)) return cause.code;
   return undefined;
 }
 
-/** Calls a function of the client, and converts its errors. */
+/** Calls into the client and converts its errors to kafkajs errors. */
 export async function converting<T>(run: () => Promise<T>): Promise<T> {
   try {
     return await run();

@@ -1,11 +1,11 @@
 import type { PartitionMetadata } from '../types/topics.ts';
 
-/** A message that was not written, or may not be. */
+/** A message that was not written, or whose outcome is unknown. */
 export interface FailedMessage<Message = unknown> {
   readonly topic: string;
-  /** As it was passed to `send`. */
+  /** The message object that was passed to `send`. */
   readonly message: Message;
-  /** `rejected`: it is certainly not written. `unknown`: it may be, because a broker took it and did not answer. */
+  /** `rejected`: definitely not written. `unknown`: possibly written, because the broker did not respond. */
   readonly outcome: 'rejected' | 'unknown';
 }
 
@@ -24,7 +24,7 @@ export class KafkaJSError extends Error {
   readonly retriable: boolean;
   readonly helpUrl?: string;
   declare readonly cause?: Error;
-  /** For `send` and `sendBatch`: the messages that are not written, or may not be. All others are written. */
+  /** For `send` and `sendBatch`: the messages that were, or may have been, not written. All others were written. */
   declare readonly failedMessages?: readonly FailedMessage[];
 
   constructor(e: Error | string, { retriable = true, cause }: KafkaJSErrorMetadata & { cause?: unknown } = {}) {
@@ -43,7 +43,7 @@ export class KafkaJSNonRetriableError extends KafkaJSError {
   }
 }
 
-/** An error of a broker: `type` is its name, and `code` its number. */
+/** An error returned by a broker. `type` is the error's name and `code` its number. */
 export class KafkaJSProtocolError extends KafkaJSError {
   override readonly name: string = 'KafkaJSProtocolError';
   readonly code: number;
@@ -135,7 +135,7 @@ export interface KafkaJSConnectionErrorMetadata {
   code?: string;
 }
 
-/** No broker answers, or not the one that is needed. */
+/** No broker is reachable, or the required broker is not. */
 export class KafkaJSConnectionError extends KafkaJSError {
   override readonly name: string = 'KafkaJSConnectionError';
   readonly broker: string;
@@ -187,7 +187,6 @@ export class KafkaJSRequestTimeoutError extends KafkaJSError {
   }
 }
 
-/** The message of an error, or the text itself. */
 function textOf(e: Error | string): string {
   return typeof e === 'string' ? e : e.message;
 }

@@ -29,7 +29,7 @@ export interface KafkaJSStaleTopicMetadataAssignmentMetadata {
   unknownPartitions: PartitionNumbers;
 }
 
-/** kafkajs says `number` and passes a list. */
+/** kafkajs declares this as `number` but passes an array. */
 // biome-ignore lint/suspicious/noExplicitAny: it has to fit both.
 type PartitionNumbers = any;
 
@@ -78,7 +78,7 @@ export class KafkaJSPartialMessageError extends KafkaJSNonRetriableError {
   }
 }
 
-/** A broker requires a login, or refused it. */
+/** A broker requires authentication, or rejected the credentials. */
 export class KafkaJSSASLAuthenticationError extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSSASLAuthenticationError';
 
@@ -168,7 +168,7 @@ export class KafkaJSDeleteTopicRecordsError extends KafkaJSError {
   }
 }
 
-/** Several things have failed. */
+/** Wraps the errors of several failed operations. */
 export class KafkaJSAggregateError extends Error {
   override readonly name: string = 'KafkaJSAggregateError';
   readonly errors: (Error | string)[];

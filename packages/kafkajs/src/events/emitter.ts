@@ -7,27 +7,27 @@ type Listener = (event: AnyEvent) => unknown;
 
 let lastId = 0;
 
-/** Hands events of a producer, a consumer or an admin to the application. */
+/** Delivers the instrumentation events of a producer, consumer or admin to the application. */
 export class Emitter {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #events: Readonly<Record<string, string>>;
   readonly #listeners = new Map<string, Set<Listener>>();
 
-  /** @param events - all events that there are */
+  /** @param events - the valid event names */
   constructor(clock: Clock, logger: Logger, events: Readonly<Record<string, string>>) {
     this.#clock = clock;
     this.#logger = logger;
     this.#events = events;
   }
 
-  /** @returns a function that removes the listener @throws KafkaJSNonRetriableError for an event that there is not */
+  /** @returns a function that removes the listener @throws KafkaJSNonRetriableError for an unknown event */
   on(type: string, listener: Listener): () => void {
     if (!Object.values(this.#events).includes(type)) {
       const allowed = Object.values(this.#events).join(', ');
       throw new KafkaJSNonRetriableError(`there is no event ${JSON.stringify(type)}; the events are ${allowed}`);
     }
-    // A function that is added twice is called twice.
+    // The wrapper makes a listener that is added twice run twice.
     const own: Listener = (event) => listener(event);
     const listeners = this.#listeners.get(type) ?? new Set();
     this.#listeners.set(type, listeners.add(own));

@@ -1,7 +1,7 @@
 import { type LogFields, type Logger as RuntimeLogger, toError } from '@streambus/runtime';
 import type { Logger } from '../types/logger.ts';
 
-/** Passes on what the client below logs. */
+/** Forwards the log lines of `@streambus/client` to the kafkajs logger. */
 export function clientLogger(logger: Logger, common: LogFields = {}): RuntimeLogger {
   const extraOf = ({ err, ...fields }: LogFields): object => ({
     ...common,

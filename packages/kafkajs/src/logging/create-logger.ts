@@ -5,7 +5,7 @@ import { logToConsole } from './log-to-console.ts';
 
 type Label = 'ERROR' | 'WARN' | 'INFO' | 'DEBUG';
 
-/** The variable overrides the level of the application. */
+/** KAFKAJS_LOG_LEVEL overrides the level that the application sets. */
 function effectiveLevel(level: logLevel): logLevel {
   const wanted = (process.env['KAFKAJS_LOG_LEVEL'] ?? '').toUpperCase();
   return Object.hasOwn(logLevel, wanted) ? logLevel[wanted as keyof typeof logLevel] : level;

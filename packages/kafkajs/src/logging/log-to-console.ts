@@ -1,7 +1,7 @@
 import { logLevel } from '../constants/constants.ts';
 import type { logCreator } from '../types/logger.ts';
 
-/** Writes lines as JSON with the functions of `console`, which some applications replace. */
+/** Writes JSON lines through `console`, because some applications replace its methods. */
 export const logToConsole: logCreator =
   () =>
   ({ namespace, level, label, log }) => {

@@ -4,7 +4,7 @@ import type { ProducerBatch, TopicMessages } from '../types/producer.ts';
 
 const allAcks = -1;
 
-/** Checks what an application passes to `send`. @throws KafkaJSNonRetriableError that names the value */
+/** Validates the arguments of `send`. @throws KafkaJSNonRetriableError that names the invalid value */
 export function checkBatch({ topicMessages = [], acks = allAcks }: ProducerBatch, isIdempotent: boolean): void {
   if (isIdempotent && acks !== allAcks)
     throw new KafkaJSNonRetriableError(

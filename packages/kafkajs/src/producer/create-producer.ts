@@ -14,7 +14,6 @@ import { OpenTransaction } from './open-transaction.ts';
 import { Partitioners } from './partitioners.ts';
 import { SendWindow } from './send-window.ts';
 
-/** Dependencies of a producer. */
 export interface ProducerParts {
   readonly session: Session;
   readonly emitter: Emitter;
@@ -23,7 +22,7 @@ export interface ProducerParts {
   readonly config: ProducerConfig;
 }
 
-/** What a producer has while it is connected. */
+/** The state of a connected producer. */
 interface Connected {
   readonly link: ClusterLink;
   readonly producer: ClientProducer;
@@ -31,7 +30,7 @@ interface Connected {
   readonly sender: MessageSender;
 }
 
-/** Sets the compression of what is sent from now on. */
+/** Switches the compression codec for subsequent sends. */
 class Compressor {
   readonly #producer: Pick<ClientProducer, 'compressWith'>;
   #type = 0;
@@ -40,7 +39,7 @@ class Compressor {
     this.#producer = producer;
   }
 
-  /** @returns undefined if there is nothing to wait for, so that no later call overtakes this one */
+  /** @returns undefined if the codec is unchanged; the caller then need not await, so no later send overtakes it */
   use({ compression = 0 }: ProducerBatch): Promise<void> | undefined {
     return compression === this.#type ? undefined : this.#change(compression);
   }
@@ -102,7 +101,7 @@ class RunningProducer {
     emitter.emit(producerEvents.CONNECT);
   }
 
-  /** Waits for the answers of what was sent. */
+  /** Waits for the responses to all pending sends. */
   async disconnect(): Promise<void> {
     const { session, emitter } = this.#parts;
     this.#isDisconnecting = true;

@@ -2,8 +2,9 @@ const seed = 0x9747b28c;
 const multiplier = 0x5bd1e995;
 
 /**
- * The hash of kafkajs 1. It is not MurmurHash2: products are floating-point numbers that lose their lowest bits, and the last bytes of a
- * key count twice. Topics whose keys were placed by it need it for as long as they exist.
+ * The hash function of kafkajs 1. It differs from MurmurHash2: multiplications are done in floating point and lose
+ * their low bits, and the last bytes of a key are mixed in twice. A topic that was partitioned with it needs it for
+ * as long as the topic exists.
  */
 export function legacyMurmur2(bytes: Uint8Array): number {
   const { length } = bytes;

@@ -8,10 +8,9 @@ import type { Message } from '../types/messages.ts';
 import type { ICustomPartitioner, ProducerBatch, RecordMetadata, TopicMessages } from '../types/producer.ts';
 import type { SendWindow } from './send-window.ts';
 
-/** What a message costs beside its bytes. */
+/** The estimated memory use of a message in addition to its key and value. */
 const overheadBytes = 512;
 
-/** Dependencies of a {@link MessageSender}. */
 export interface MessageSenderParts {
   readonly link: ClusterLink;
   readonly logger: Logger;
@@ -21,17 +20,17 @@ export interface MessageSenderParts {
   send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
 }
 
-/** A message on its way. */
+/** A message in flight. */
 interface Sending {
   readonly topic: string;
   readonly message: Message;
   readonly result: Promise<SentRecord>;
 }
 
-/** Sends the messages of one call, each to its partition, and waits for all of them. */
+/** Partitions and sends the messages of one call, and waits for all results. */
 export class MessageSender {
   readonly #parts: MessageSenderParts;
-  /** Calls that wait for the metadata of a topic continue in their order. */
+  /** Pending metadata lookups by topic. Calls share one lookup, so that they resume in their original order. */
   readonly #introductions = new Map<string, Promise<void>>();
 
   constructor(parts: MessageSenderParts) {
@@ -130,7 +129,7 @@ function headersOf(headers: NonNullable<Message['headers']>): NonNullable<Outgoi
 }
 
 function sizeOf({ key, value }: Message): number {
-  // A character takes up to three bytes.
+  // A UTF-16 code unit takes up to three bytes in UTF-8.
   const bytesOf = (content: Buffer | string | null | undefined): number =>
     typeof content === 'string' ? 3 * content.length : (content?.length ?? 0);
   return bytesOf(key) + bytesOf(value) + overheadBytes;

@@ -3,10 +3,10 @@ import { convertError } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Offsets } from '../types/topics.ts';
 
-/** Thrown in the transaction of the client to abort it. */
+/** Thrown inside the client's transaction callback to abort the transaction. */
 const aborted = new Error('the application has aborted the transaction');
 
-/** A transaction that the application ends when it likes. That of the client ends with a function. */
+/** Adapts the client's callback-scoped transaction to the explicit `commit` and `abort` of kafkajs. */
 export class OpenTransaction {
   readonly #transaction: ClientTransaction;
   readonly #work: PromiseWithResolvers<void>;
@@ -65,7 +65,7 @@ export class OpenTransaction {
     }
   }
 
-  /** After a commit that has failed, the transaction is aborted already. */
+  /** Only updates the state after a failed commit, which has already aborted the transaction. */
   async abort(): Promise<void> {
     if (this.#state === 'failed') {
       this.#state = 'over';

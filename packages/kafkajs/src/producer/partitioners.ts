@@ -5,7 +5,7 @@ import { legacyMurmur2 } from './legacy-murmur2.ts';
 
 const maxStart = 2 ** 31;
 
-/** By the key, or in turn among the partitions that have a leader. */
+/** Partitions by the hash of the key or, without a key, round-robin over the partitions that have a leader. */
 const partitionerWith =
   (hash: (key: Uint8Array) => number): ICustomPartitioner =>
   () => {
@@ -27,11 +27,11 @@ const partitionerWith =
 
 const DefaultPartitioner = partitionerWith(murmur2);
 
-/** Ways to choose the partition of a message. */
+/** The built-in partitioners. */
 export const Partitioners: {
-  /** As Kafka's clients for Java choose it. */
+  /** Compatible with Kafka's Java client. */
   DefaultPartitioner: KeyPartitioner;
-  /** As kafkajs 1 chose it. */
+  /** Compatible with kafkajs 1. */
   LegacyPartitioner: ICustomPartitioner;
   /** @deprecated the same as `DefaultPartitioner` */
   JavaCompatiblePartitioner: KeyPartitioner;

@@ -1,19 +1,19 @@
-/** Half of what the client takes before it refuses more. */
+/** Half of the client's buffer limit, at which it rejects further sends. */
 const maxBytes = 64 * 1024 * 1024;
 
-/** Lets large calls of `send` wait until earlier messages have their answers, so that memory stays within its limit. */
+/** Applies backpressure: large `send` calls wait until earlier messages are acknowledged, which bounds memory use. */
 export class SendWindow {
   #bytes = 0;
   readonly #waiting: (() => void)[] = [];
 
-  /** @returns whether there is room; otherwise {@link wait} for it */
+  /** Reserves the bytes if they fit. @returns false if the caller has to {@link wait} */
   take(bytes: number): boolean {
     if (this.#waiting.length > 0 || !this.#hasRoom(bytes)) return false;
     this.#bytes += bytes;
     return true;
   }
 
-  /** Waits behind earlier callers, and takes the room. */
+  /** Queues behind earlier callers, then reserves the bytes. */
   async wait(bytes: number): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#waiting.push(resolve);
@@ -33,7 +33,7 @@ export class SendWindow {
     this.#waiting[0]?.();
   }
 
-  /** A message that is larger than everything allowed goes alone. */
+  /** A message that is larger than the whole window is sent when the window is empty. */
   #hasRoom(bytes: number): boolean {
     return this.#bytes === 0 || this.#bytes + bytes <= maxBytes;
   }

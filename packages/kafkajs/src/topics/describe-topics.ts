@@ -2,7 +2,7 @@ import type { ClusterLink } from '@streambus/client/parts';
 import { apis } from '@streambus/kafka';
 import type { BrokerMetadata } from '../types/cluster.ts';
 
-/** All topics and brokers, as kafkajs describes them. */
+/** Fetches the metadata of topics (all of them for null) and brokers, in the kafkajs format. */
 export async function describeTopics(link: ClusterLink, topics: readonly string[] | null): Promise<BrokerMetadata> {
   const request = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation: false };
   const answer = await link.retry('read the metadata', () => link.call('any', apis.metadata, request));

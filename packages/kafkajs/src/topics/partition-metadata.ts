@@ -9,7 +9,10 @@ interface Described {
 
 const known = new WeakMap<readonly PartitionView[], Described>();
 
-/** Describes the partitions of a topic as kafkajs does. The result is the same until something has changed; empty for an unknown topic. */
+/**
+ * Returns a topic's partition metadata in the kafkajs format, or an empty array for an unknown topic. The result is
+ * cached until the metadata changes.
+ */
 export function partitionMetadataOf({ view }: ClusterLink, topic: string): PartitionMetadata[] {
   const partitions = view.topic(topic)?.partitions ?? [];
   const found = known.get(partitions);

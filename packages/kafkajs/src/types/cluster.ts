@@ -9,7 +9,7 @@ export interface BrokerMetadata {
   topicMetadata: Array<{ topicErrorCode: number; topic: string; partitionMetadata: PartitionMetadata[] }>;
 }
 
-/** The versions of each API that a broker has. */
+/** The version range that a broker supports for each API. */
 export interface ApiVersions {
   [apiKey: number]: { minVersion: number; maxVersion: number };
 }
@@ -38,7 +38,7 @@ export interface ListPartitionReassignmentsResponse {
 // biome-ignore lint/suspicious/noExplicitAny: kafkajs does not say more of these answers.
 type Answer = Promise<any>;
 
-/** One broker. This package passes none to assigners. */
+/** Declared for type compatibility. This package never passes a broker to assigners. */
 export type Broker = {
   isConnected(): boolean;
   connect(): Promise<void>;
@@ -89,7 +89,7 @@ type WantedOffsets =
   | { fromBeginning: boolean; fromTimestamp?: never }
   | { fromTimestamp: number; fromBeginning?: never };
 
-/** The cluster, as an assigner sees it. */
+/** The view of the cluster that a partition assigner receives. */
 export type Cluster = {
   getNodeIds(): number[];
   metadata(): Promise<BrokerMetadata>;
@@ -133,8 +133,8 @@ export interface ISerializer<T> {
   decode(buffer: Buffer): T | null;
 }
 
-/** What a member tells the leader of its group. */
+/** The subscription that a member sends to the group leader. */
 export type MemberMetadata = { version: number; topics: string[]; userData: Buffer };
 
-/** What the leader tells a member. */
+/** The assignment that the group leader sends to a member. */
 export type MemberAssignment = { version: number; assignment: Assignment; userData: Buffer };

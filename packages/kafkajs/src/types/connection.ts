@@ -3,31 +3,31 @@ import type * as tls from 'node:tls';
 import type { logLevel } from './enums.ts';
 import type { Logger, logCreator } from './logger.ts';
 
-/** Returns the addresses of the first brokers, for example from a registry of services. */
+/** Returns the bootstrap broker addresses, for example from service discovery. */
 export type BrokersFunction = () => string[] | Promise<string[]>;
 
-/** How often, and with which pauses, something is tried again. Times are in milliseconds. */
+/** Retry count and backoff. Times are in milliseconds. */
 export interface RetryOptions {
-  /** The longest pause. Default 30,000. */
+  /** The maximum backoff. Default 30,000. */
   maxRetryTime?: number;
-  /** The first pause. Default 300. */
+  /** The initial backoff. Default 300. */
   initialRetryTime?: number;
-  /** By which part of itself a pause is longer or shorter at random. Default 0.2. */
+  /** The jitter, as a fraction of the backoff. Accepted for compatibility; it has no effect. */
   factor?: number;
-  /** How many times as long the next pause is. Default 2. */
+  /** The factor by which the backoff grows with each retry. Default 2. */
   multiplier?: number;
-  /** Default 5. */
+  /** The maximum number of retries. Default 5. */
   retries?: number;
-  /** Whether a consumer that cannot continue begins again. Default: it does, unless the error is final. */
+  /** Decides whether a crashed consumer restarts. By default it does if the error is retriable. */
   restartOnFailure?: (e: Error) => Promise<boolean>;
 }
 
-/** Opens a socket to a broker. */
+/** The arguments of a custom socket factory. */
 export interface ISocketFactoryArgs {
   host: string;
   port: number;
   ssl: tls.ConnectionOptions;
-  /** To be called when the socket can be used. */
+  /** Call this when the socket is connected. */
   onConnect: () => void;
 }
 
@@ -39,16 +39,16 @@ type SaslAuthenticationResponse<ParseResult> = {
   parse: (data: Buffer) => ParseResult;
 };
 
-/** Logs in on one connection. */
+/** Authenticates one connection. */
 export type Authenticator = { authenticate: () => Promise<void> };
 
-/** A message of a login, and how its answer is read. */
+/** One SASL request, and the decoder of its response. */
 export type SaslAuthenticateArgs<ParseResult> = {
   request: SaslAuthenticationRequest;
   response?: SaslAuthenticationResponse<ParseResult>;
 };
 
-/** What an authenticator works with. */
+/** The arguments of a custom authentication provider. */
 export type AuthenticationProviderArgs = {
   host: string;
   port: number;
@@ -59,13 +59,13 @@ export type AuthenticationProviderArgs = {
   ) => Promise<ParseResult | void>;
 };
 
-/** A mechanism of the application. */
+/** A custom SASL mechanism. */
 export type Mechanism = {
   mechanism: string;
   authenticationProvider: (args: AuthenticationProviderArgs) => Authenticator;
 };
 
-/** A token of OAuth. */
+/** An OAuth bearer token. */
 export interface OauthbearerProviderResponse {
   value: string;
 }
@@ -83,23 +83,23 @@ export type SASLMechanism = keyof SASLMechanismOptionsMap;
 type SASLMechanismOptions<T> = T extends SASLMechanism ? { mechanism: T } & SASLMechanismOptionsMap[T] : never;
 export type SASLOptions = SASLMechanismOptions<SASLMechanism>;
 
-/** How to reach the cluster. Times are in milliseconds. */
+/** Connection options. Times are in milliseconds. */
 export interface KafkaConfig {
-  /** `HOST:PORT` of one or more brokers. The others are found through them. */
+  /** `HOST:PORT` of one or more bootstrap brokers, from which the others are discovered. */
   brokers: string[] | BrokersFunction;
   ssl?: tls.ConnectionOptions | boolean;
   sasl?: SASLOptions | Mechanism;
-  /** Names this program in the logs and quotas of brokers. */
+  /** Identifies the application in broker logs and quotas. */
   clientId?: string;
   /** How long a broker may take to accept a connection. */
   connectionTimeout?: number;
-  /** Has no effect: `requestTimeout` is for logins too. */
+  /** Has no effect: `requestTimeout` also applies to authentication. */
   authenticationTimeout?: number;
-  /** Has no effect: logins are renewed when four fifths of their time have passed. */
+  /** Has no effect: connections reauthenticate after 80% of the session lifetime. */
   reauthenticationThreshold?: number;
-  /** How long a broker may take for a response. Default 30,000. */
+  /** How long to wait for a response. Default 30,000. */
   requestTimeout?: number;
-  /** Has no effect: requests always have a limit. */
+  /** Has no effect: the request timeout is always enforced. */
   enforceRequestTimeout?: boolean;
   retry?: RetryOptions;
   socketFactory?: ISocketFactory;

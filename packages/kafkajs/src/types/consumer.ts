@@ -20,23 +20,23 @@ import type {
   TopicPartitions,
 } from './topics.ts';
 
-/** Options of a consumer. Times are in milliseconds. */
+/** Times are in milliseconds. */
 export interface ConsumerConfig {
   groupId: string;
   partitionAssigners?: PartitionAssigner[];
-  /** How often to look for new partitions. Default 300,000. */
+  /** How often to refresh metadata to discover new partitions. Default 300,000. */
   metadataMaxAge?: number;
-  /** After which the group gives the partitions of a silent member to others. Default 30,000. */
+  /** How long the group waits for a heartbeat before it reassigns this member's partitions. Default 30,000. */
   sessionTimeout?: number;
-  /** How long a handler may take when partitions are assigned again. Default 60,000. */
+  /** How long a handler may delay a rebalance. Default 60,000. */
   rebalanceTimeout?: number;
   /** Default 3000. */
   heartbeatInterval?: number;
-  /** The size of a batch for `eachBatch`, unless a single batch of the topic is larger. Default 1 MiB. */
+  /** The target size of a batch for `eachBatch`. A larger record batch is delivered whole. Default 1 MiB. */
   maxBytesPerPartition?: number;
-  /** Has no effect: messages are delivered as they come. */
+  /** Has no effect: messages are delivered as soon as they arrive. */
   minBytes?: number;
-  /** The size of all messages that are fetched ahead. Default 10 MiB. */
+  /** The maximum total size of prefetched messages. Default 10 MiB. */
   maxBytes?: number;
   /** Has no effect. */
   maxWaitTimeInMs?: number;
@@ -45,11 +45,11 @@ export interface ConsumerConfig {
   allowAutoTopicCreation?: boolean;
   /** Has no effect. */
   maxInFlightRequests?: number;
-  /** True to receive messages of transactions that are open or aborted. */
+  /** Set to true to also receive messages of open and aborted transactions. */
   readUncommitted?: boolean;
   /** Not in kafkajs: verifies the checksum of each batch. Default true. */
   checkCrcs?: boolean;
-  /** Where this program runs, to read from the closest replica. */
+  /** The rack of this application, for fetching from the closest replica. */
   rackId?: string;
 }
 
@@ -63,34 +63,34 @@ export type Batch = {
   isEmpty(): boolean;
   firstOffset(): string | null;
   lastOffset(): string;
-  /** How many messages are behind the batch. */
+  /** The number of messages after the last one of this batch. */
   offsetLag(): string;
-  /** How many are behind its first one. */
+  /** The number of messages after the first one of this batch. */
   offsetLagLow(): string;
 };
 
-/** What a handler of messages works with. */
+/** The argument of `eachMessage`. */
 export interface EachMessagePayload {
   topic: string;
   partition: number;
   message: KafkaMessage;
-  /** Throws when the group assigns its partitions again. */
+  /** Throws if the group is rebalancing. */
   heartbeat(): Promise<void>;
-  /** Pauses the partition. The result resumes it. */
+  /** Pauses the partition and returns a function that resumes it. */
   pause(): () => void;
 }
 
-/** What a handler of batches works with. */
+/** The argument of `eachBatch`. */
 export interface EachBatchPayload {
   batch: Batch;
-  /** The message with this offset, and all before it, are processed. */
+  /** Marks all messages up to and including this offset as processed. */
   resolveOffset(offset: string): void;
   heartbeat(): Promise<void>;
   pause(): () => void;
   commitOffsetsIfNecessary(offsets?: Offsets): Promise<void>;
   uncommittedOffsets(): OffsetsByTopicPartition;
   isRunning(): boolean;
-  /** Whether the partition was moved or sought, so that the rest of the batch must not be processed. */
+  /** Whether the batch is outdated, for example by a `seek`. If so, do not process the rest of it. */
   isStale(): boolean;
 }
 
@@ -103,14 +103,13 @@ export type ConsumerEachBatchPayload = EachBatchPayload;
 export type EachBatchHandler = (payload: EachBatchPayload) => Promise<void>;
 export type EachMessageHandler = (payload: EachMessagePayload) => Promise<void>;
 
-/** Options of `run`. */
 export type ConsumerRunConfig = {
   autoCommit?: boolean;
-  /** Commit also in the middle of a batch, after this time. */
+  /** Also commit in the middle of a batch, after this many milliseconds. */
   autoCommitInterval?: number | null;
-  /** Commit also in the middle of a batch, after so many messages. */
+  /** Also commit in the middle of a batch, after this many messages. */
   autoCommitThreshold?: number | null;
-  /** Whether a batch is processed when `eachBatch` resolves. Default true. */
+  /** Whether the whole batch is marked as processed when `eachBatch` resolves. Default true. */
   eachBatchAutoResolve?: boolean;
   partitionsConsumedConcurrently?: number;
   eachBatch?: EachBatchHandler;
@@ -121,7 +120,7 @@ export type ConsumerRunConfig = {
 export type ConsumerSubscribeTopic = { topic: string | RegExp; fromBeginning?: boolean };
 export type ConsumerSubscribeTopics = { topics: (string | RegExp)[]; fromBeginning?: boolean };
 
-/** The member of a group that a consumer is. */
+/** A consumer's membership in its group. */
 export type ConsumerGroup = { groupId: string; generationId: number; memberId: string; coordinator: Broker };
 
 export type MemberDescription = {

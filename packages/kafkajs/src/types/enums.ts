@@ -1,10 +1,10 @@
 /**
- * The enumerations as types alone. `constants.ts` has their values: the sources of this repository are run without a compiler, which enums
- * would need. They are in a namespace because TypeScript accepts one enum for another only if both have the same name, and bundling renames
- * what is outside.
+ * The enums as types only; `constants.ts` has their values. The sources of this repository run without a compiler,
+ * which real enums would need. They are in a namespace because TypeScript treats two enums as compatible only if
+ * they have the same name, and the bundler renames top-level declarations.
  */
 export declare namespace enums {
-  /** How much is logged: everything up to a level. */
+  /** Log levels. Each level includes the lower ones. */
   enum logLevel {
     NOTHING = 0,
     ERROR = 1,
@@ -13,7 +13,7 @@ export declare namespace enums {
     DEBUG = 5,
   }
 
-  /** How batches of messages are compressed. */
+  /** Compression types of message batches. */
   enum CompressionTypes {
     None = 0,
     GZIP = 1,
@@ -22,7 +22,7 @@ export declare namespace enums {
     ZSTD = 4,
   }
 
-  /** What has settings. */
+  /** The types of resources that have a config. */
   enum ConfigResourceTypes {
     UNKNOWN = 0,
     TOPIC = 2,
@@ -30,7 +30,7 @@ export declare namespace enums {
     BROKER_LOGGER = 8,
   }
 
-  /** Where the value of a setting comes from. */
+  /** The source of a config value. */
   enum ConfigSource {
     UNKNOWN = 0,
     TOPIC_CONFIG = 1,
@@ -41,7 +41,7 @@ export declare namespace enums {
     DYNAMIC_BROKER_LOGGER_CONFIG = 6,
   }
 
-  /** What an access rule is about. */
+  /** The types of resources that an ACL can apply to. */
   enum AclResourceTypes {
     UNKNOWN = 0,
     ANY = 1,
@@ -52,7 +52,7 @@ export declare namespace enums {
     DELEGATION_TOKEN = 6,
   }
 
-  /** What an access rule allows or denies. */
+  /** The operations that an ACL can allow or deny. */
   enum AclOperationTypes {
     UNKNOWN = 0,
     ANY = 1,
@@ -69,7 +69,7 @@ export declare namespace enums {
     IDEMPOTENT_WRITE = 12,
   }
 
-  /** Whether an access rule allows or denies. */
+  /** Whether an ACL allows or denies. */
   enum AclPermissionTypes {
     UNKNOWN = 0,
     ANY = 1,
@@ -77,7 +77,7 @@ export declare namespace enums {
     ALLOW = 3,
   }
 
-  /** Which names an access rule selects. */
+  /** How an ACL matches resource names. */
   enum ResourcePatternTypes {
     UNKNOWN = 0,
     ANY = 1,

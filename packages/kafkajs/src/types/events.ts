@@ -1,9 +1,9 @@
-/** Something that a producer, a consumer or an admin reports. */
+/** An event emitted by a producer, consumer or admin. */
 export interface InstrumentationEvent<T> {
-  /** Counts the events of an object. */
+  /** A sequence number that increases with each event. */
   id: string;
   type: string;
-  /** In milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   timestamp: number;
   payload: T;
 }
@@ -14,7 +14,6 @@ export type RemoveInstrumentationEventListener<_T> = () => void;
 export type ConnectEvent = InstrumentationEvent<null>;
 export type DisconnectEvent = InstrumentationEvent<null>;
 
-/** A request. */
 interface SentRequest {
   apiKey: number;
   apiName: string;
@@ -29,14 +28,14 @@ interface SentRequest {
   sentAt: number;
 }
 
-/** A request has its response: `duration` in milliseconds, and the `size` of the response in bytes. */
+/** Emitted when a response arrives. `duration` is in milliseconds, and `size` is the response size in bytes. */
 export type RequestEvent = InstrumentationEvent<SentRequest & { duration: number; size: number }>;
-/** A request has no response in time. */
+/** Emitted when a request times out. */
 export type RequestTimeoutEvent = InstrumentationEvent<SentRequest>;
-/** The number of requests to a broker that wait for their response has changed. */
+/** Emitted when the number of in-flight requests to a broker changes. */
 export type RequestQueueSizeEvent = InstrumentationEvent<{ broker: string; clientId: string; queueSize: number }>;
 
-/** One form of `on`. */
+/** One overload of `on`. */
 export type Listen<Name extends string, Event> = (
   eventName: Name,
   listener: (event: Event) => void,

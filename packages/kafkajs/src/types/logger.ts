@@ -1,6 +1,6 @@
 import type { logLevel } from './enums.ts';
 
-/** What a log line says. */
+/** The fields of a log line. */
 export interface LoggerEntryContent {
   readonly timestamp: string;
   readonly message: string;
@@ -10,7 +10,7 @@ export interface LoggerEntryContent {
 
 /** A log line. */
 export interface LogEntry {
-  /** The part that writes it, such as `Consumer`. */
+  /** The component that wrote the line, such as `Consumer`. */
   namespace: string;
   level: logLevel;
   /** The name of the level. */
@@ -18,16 +18,15 @@ export interface LogEntry {
   log: LoggerEntryContent;
 }
 
-/** Makes the function that receives log lines. */
+/** Creates the function that receives log lines. */
 export type logCreator = (logLevel: logLevel) => (entry: LogEntry) => void;
 
-/** Writes log lines. */
 export type Logger = {
   info: (message: string, extra?: object) => void;
   error: (message: string, extra?: object) => void;
   warn: (message: string, extra?: object) => void;
   debug: (message: string, extra?: object) => void;
-  /** A logger for a part, with a level of its own if one is given. */
+  /** Creates a child logger for a component, optionally with its own level. */
   namespace: (namespace: string, logLevel?: logLevel) => Logger;
   setLogLevel: (logLevel: logLevel) => void;
 };

@@ -1,4 +1,4 @@
-/** Headers of a message; a list where a name is repeated. */
+/** Message headers. A repeated header name has an array of values. */
 export interface IHeaders {
   [key: string]: Buffer | string | (Buffer | string)[] | undefined;
 }
@@ -7,15 +7,15 @@ export interface IHeaders {
 export interface Message {
   /** Messages with the same key keep their order. */
   key?: Buffer | string | null;
-  /** Null deletes the key on a compacted topic. */
+  /** Null is a tombstone: it deletes the key from a compacted topic. */
   value: Buffer | string | null;
   partition?: number;
   headers?: IHeaders;
-  /** In milliseconds since 1970. Default: now. */
+  /** Unix time in milliseconds. Default: now. */
   timestamp?: string;
 }
 
-/** What all received messages have. */
+/** The fields that all received messages have. */
 interface ReceivedMessage {
   key: Buffer | null;
   value: Buffer | null;

@@ -13,33 +13,32 @@ import type { Logger } from './logger.ts';
 import type { Message } from './messages.ts';
 import type { Offsets, PartitionMetadata } from './topics.ts';
 
-/** What a partitioner decides by. */
+/** The input of a partitioner. */
 export interface PartitionerArgs {
   topic: string;
   partitionMetadata: PartitionMetadata[];
   message: Message;
 }
 
-/** Makes a function that chooses the partition of a message. */
+/** Creates a function that chooses the partition of a message. */
 export type ICustomPartitioner = () => (args: PartitionerArgs) => number;
 export type DefaultPartitioner = ICustomPartitioner;
 export type LegacyPartitioner = ICustomPartitioner;
 
-/** Options of a producer. */
 export interface ProducerConfig {
   createPartitioner?: ICustomPartitioner;
-  /** How long a message may wait for its answer follows from it. Default: two minutes. */
+  /** Determines the delivery timeout of a message. Default: two minutes. */
   retry?: RetryOptions;
-  /** Has no effect: the client knows when its metadata is old. */
+  /** Has no effect: the client detects stale metadata automatically. */
   metadataMaxAge?: number;
   /** Default true. */
   allowAutoTopicCreation?: boolean;
-  /** Every producer writes each message once. With `true`, `acks` other than -1 are refused. */
+  /** Producers are always idempotent. Setting this to true only rejects `acks` other than -1. */
   idempotent?: boolean;
   transactionalId?: string;
-  /** After which the cluster aborts a transaction, in milliseconds. Default 60,000. */
+  /** The time in milliseconds after which the cluster aborts an open transaction. Default 60,000. */
   transactionTimeout?: number;
-  /** Has no effect: messages of a partition keep their order in any case. */
+  /** Has no effect: order within a partition is always preserved. */
   maxInFlightRequests?: number;
 }
 
@@ -47,7 +46,10 @@ export interface ProducerConfig {
 export interface ProducerRecord {
   topic: string;
   messages: Message[];
-  /** 0 waits for no answer. With any other value, all in-sync replicas have the messages when `send` resolves. */
+  /**
+   * 0 does not wait for a response. With any other value, `send` resolves when all in-sync replicas have the
+   * messages.
+   */
   acks?: number;
   /** Has no effect. */
   timeout?: number;
@@ -67,7 +69,7 @@ export interface ProducerBatch {
   topicMessages?: TopicMessages[];
 }
 
-/** Where the messages of one partition were written. */
+/** The result of a send for one partition. */
 export type RecordMetadata = {
   topicName: string;
   partition: number;
@@ -109,7 +111,7 @@ export type Producer = Sender & {
 
 /** Consumers see all messages of a transaction, or none. */
 export type Transaction = Sender & {
-  /** Commits offsets of a consumer group with the transaction. */
+  /** Commits a consumer group's offsets as part of the transaction. */
   sendOffsets(offsets: Offsets & { consumerGroupId: string }): Promise<void>;
   commit(): Promise<void>;
   abort(): Promise<void>;

@@ -2,7 +2,7 @@
 export type PartitionMetadata = {
   partitionErrorCode: number;
   partitionId: number;
-  /** The id of the broker; -1 during an election. */
+  /** The leader's broker id; -1 during an election. */
   leader: number;
   replicas: number[];
   isr: number[];
@@ -33,7 +33,7 @@ export type TopicPartitionOffsetAndMetadata = TopicPartitionOffset & { metadata?
 /** The partitions of each topic. */
 export type Assignment = { [topic: string]: number[] };
 
-/** Which brokers have the records of a partition; the first one is preferred as the leader. */
+/** The replicas of a partition. The first one is the preferred leader. */
 export interface ReplicaAssignment {
   partition: number;
   replicas: Array<number>;

@@ -15,10 +15,10 @@ import { formatAvroTypes } from './types.ts';
 export class AvroSchema implements Schema {
   readonly type = 'AVRO';
   private readonly root: AvroType;
-  /** Names of the types that references define. */
+  /** Names of the types that are defined in referenced schemas. */
   private readonly external: ReadonlySet<string>;
   private encoder: ((value: unknown) => Uint8Array) | undefined;
-  /** Decoders for records of other schemas, and of this one. */
+  /** Cached decoders by writer schema, which may be this schema. */
   private readonly decoders = new WeakMap<AvroSchema, (bytes: Uint8Array) => unknown>();
 
   /** @throws SchemaError */
@@ -44,7 +44,7 @@ export class AvroSchema implements Schema {
     return formatType(this.root, { external: this.external, sorted: true });
   }
 
-  /** The schema with the types of its references inside. */
+  /** The schema text with all referenced types inlined. */
   get resolved(): string {
     return formatType(this.root);
   }

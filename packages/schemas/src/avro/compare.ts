@@ -14,7 +14,7 @@ import {
   type UnionType,
 } from './model.ts';
 
-/** The kinds that each kind can read besides itself. */
+/** Type promotion: the other writer kinds that each reader kind can read. */
 const promotions: Partial<Record<AvroType['kind'], readonly AvroType['kind'][]>> = {
   long: ['int'],
   float: ['int', 'long'],
@@ -23,7 +23,7 @@ const promotions: Partial<Record<AvroType['kind'], readonly AvroType['kind'][]>>
   string: ['bytes'],
 };
 
-/** The writer's field that a field of the reader gets, by its name or one of its aliases. */
+/** Finds the writer's field that matches the name or an alias of a reader's field. */
 export function findWriterField(writer: ReadonlyMap<string, Field>, reader: Field): Field | undefined {
   for (const name of [reader.name, ...reader.aliases]) {
     const field = writer.get(name);
@@ -36,12 +36,12 @@ export function fieldsByName({ fields }: RecordType): ReadonlyMap<string, Field>
   return new Map(fields.map((field) => [field.name, field]));
 }
 
-/** Names match without their namespaces, as in Avro's own library. Aliases of the reader match with them. */
+/** As in the Apache Avro library, names are compared without their namespaces, but the reader's aliases with them. */
 export function namesMatch(reader: NamedType, writer: NamedType): boolean {
   return simpleName(reader.name) === simpleName(writer.name) || reader.aliases.includes(writer.name);
 }
 
-/** Unions may have thousands of records. Types without a name are together under ''. */
+/** Indexes the branches by name, because a union may have thousands of records. Unnamed types have the key ''. */
 function branchesByName({ branches }: UnionType): ReadonlyMap<string, readonly AvroType[]> {
   const byName = new Map<string, AvroType[]>();
   for (const branch of branches) {
@@ -56,11 +56,11 @@ function branchesByName({ branches }: UnionType): ReadonlyMap<string, readonly A
 }
 
 /**
- * Finds out whether a reader's types can read those of a writer. It may be asked about several pairs, and answers the same
- * one quickly.
+ * Checks whether a reader's types can read a writer's types. One instance can check many pairs; results are
+ * memoized.
  */
 export class Comparison {
-  /** Reasons why the pairs so far are incompatible. */
+  /** The incompatibilities found so far. */
   readonly problems: Incompatibility[] = [];
   private readonly roles: Roles;
   private readonly maxSteps: number;
@@ -76,7 +76,7 @@ export class Comparison {
   canRead(reader: AvroType, writer: AvroType, path = '', depth = 0): boolean {
     if (++this.steps > this.maxSteps) refuseComparison(this.maxSteps);
     if (writer.kind === 'union') {
-      // Not every(): each branch that cannot be read is a problem of its own.
+      // every() would stop at the first unreadable branch, and all of them must be reported.
       return writer.branches.filter((branch) => !this.canRead(reader, branch, path, deeper(depth))).length === 0;
     }
     if (reader.kind === 'union') return this.readAsUnion(reader, writer, path, depth);
@@ -97,7 +97,7 @@ export class Comparison {
     return !isNamed(reader) || this.readNamed(reader, writer as NamedType, path, depth);
   }
 
-  /** The branches that may be able to read a type: of named types, those with its name or an alias. */
+  /** Returns the branches that might read the writer's type. For a named type, they must match by name or alias. */
   candidates(union: UnionType, writer: AvroType): readonly AvroType[] {
     let branches = this.branches.get(union);
     if (branches === undefined) {
@@ -114,7 +114,7 @@ export class Comparison {
       const canRead = this.canRead(branch, writer, path, depth);
       const problems = this.problems.splice(start);
       if (canRead) return true;
-      // Only the reasons of the branch that was meant are of interest.
+      // Report only the problems of the branch of the same kind, which is most likely the intended one.
       if (branch.kind === writer.kind) reasons = problems;
     }
     pushAll(this.problems, reasons);

@@ -1,10 +1,10 @@
 import { show } from '../base/json.ts';
 import { refuseData } from '../base/schema-error.ts';
 
-/** Converting a number between binary and decimal takes more than linear time. */
+/** The size is limited because conversion between binary and decimal takes superlinear time. */
 const maxBytes = 4096;
 
-/** A decimal as text, which has all of its digits: `12.50`. */
+/** Formats a decimal as a string with all of its digits, such as `12.50`. */
 export function formatDecimal(bytes: Uint8Array, scale: number): string {
   if (bytes.length > maxBytes) refuseData(`a decimal has ${bytes.length} bytes; at most ${maxBytes} are supported`);
   const unscaled =
@@ -14,7 +14,7 @@ export function formatDecimal(bytes: Uint8Array, scale: number): string {
   return `${unscaled < 0n ? '-' : ''}${digits.slice(0, -scale)}.${digits.slice(-scale)}`;
 }
 
-/** @param size - of a fixed type @throws SchemaError INVALID_DATA if digits would be lost */
+/** @param size - the size in bytes, for a fixed type @throws SchemaError INVALID_DATA if digits would be lost */
 export function parseDecimal(value: unknown, precision: number, scale: number, size: number | undefined): Uint8Array {
   const text = typeof value === 'number' || typeof value === 'bigint' ? String(value) : value;
   const [, sign = '', whole = '', fraction = ''] =
@@ -29,7 +29,7 @@ export function parseDecimal(value: unknown, precision: number, scale: number, s
   return toBytes(unscaled, size ?? leastBytes(unscaled));
 }
 
-/** The length of the shortest two's complement. */
+/** The length in bytes of the shortest two's complement encoding. */
 function leastBytes(value: bigint): number {
   const bits = (value < 0n ? -value - 1n : value).toString(2).length + 1;
   return value === 0n || value === -1n ? 1 : Math.ceil(bits / 8);

@@ -22,12 +22,12 @@ import { isTagged } from './unions.ts';
 type Decode = (input: ByteReader) => unknown;
 
 /**
- * Lists and maps may have elements without any byte, such as null. A record may have this many more elements than bytes, so that a few
- * bytes cannot fill the memory.
+ * Array and map elements such as null take no bytes. A record may have at most this many more elements than bytes,
+ * so that a tiny record cannot exhaust memory.
  */
 const maxEmptyElements = 100_000;
 
-/** Creates the function that decodes records of the writer's type as values of the reader's. */
+/** Creates a function that decodes records of the writer's type into values of the reader's type. */
 export function createDecoder(writer: AvroType, reader: AvroType): (bytes: Uint8Array) => unknown {
   const decode = new DecoderFactory().decoderOf(writer, reader);
   return (bytes) => {
@@ -46,7 +46,7 @@ class DecoderFactory {
 
   decoderOf(writer: AvroType, reader: AvroType): Decode {
     if (writer.kind === 'union') {
-      // Created at first use: one branch may be unreadable while no record has it.
+      // Branch decoders are created lazily, because an unreadable branch is harmless until a record uses it.
       const decoders: Decode[] = [];
       return (input) => {
         const index = Number(input.zigzag());
@@ -70,7 +70,7 @@ class DecoderFactory {
     return (input) => ({ [name]: decode(input) });
   }
 
-  /** The writer's own type comes first, then the one with its full name, then any that can read it. */
+  /** Prefers the writer's own type, then a branch with the same full name, then any branch that can read it. */
   private findBranch(writer: AvroType, union: UnionType): AvroType | undefined {
     const sameName = (branch: AvroType): boolean =>
       branch.kind === writer.kind && typeName(branch) === typeName(writer);
@@ -105,7 +105,7 @@ class DecoderFactory {
     }
     const existing = known.get(reader);
     if (existing !== undefined) return existing;
-    // Created at first use: a record may contain itself.
+    // The plan is created lazily, because the record type may be recursive.
     let plan: RecordPlan | undefined;
     const decode: Decode = (input) => {
       plan ??= this.planRecord(writer, reader);
@@ -147,7 +147,7 @@ class DecoderFactory {
 }
 
 interface RecordPlan {
-  /** For each field of the writer, the reader's fields that get its value. One with the index -1 is read and dropped. */
+  /** For each writer field, the reader fields that receive its value. Index -1 means read and discard. */
   readonly steps: readonly {
     readonly name: string;
     readonly targets: readonly { readonly index: number; readonly decode: Decode }[];
@@ -177,7 +177,7 @@ function runPlan(input: ByteReader, { steps, missing }: RecordPlan, reader: Reco
   return record;
 }
 
-/** A writer's unit of time or scale of a decimal is the one that its numbers have. */
+/** Prefers the writer's logical type, because the encoded numbers are in the writer's time unit or decimal scale. */
 function chooseLogicalType(writer: AvroType, reader: AvroType): LogicalType | undefined {
   const wanted = logicalTypeOf(reader);
   const written = logicalTypeOf(writer);
@@ -198,7 +198,7 @@ const readBytes = (input: ByteReader): Uint8Array => input.copy(readLength(input
 const readText = (input: ByteReader): string => input.text(readLength(input));
 const readFloat = (input: ByteReader): number => Math.fround(Number(input.zigzag()));
 
-/** By the kinds of writer and reader, or by the one that both have. */
+/** Keyed by "writerKind readerKind" for promotions, and by a single kind when both are the same. */
 const primitives: Readonly<Record<string, Decode>> = {
   null: () => null,
   boolean: (input) => {
@@ -253,7 +253,10 @@ function mapDecoder(decode: Decode): Decode {
   };
 }
 
-/** Lists and maps come in blocks, each with its number of elements, and if that is negative with its size. */
+/**
+ * Arrays and maps are encoded in blocks. Each starts with its element count; a negative count is followed by a
+ * size.
+ */
 function forEachElement(input: ByteReader, read: () => void): void {
   for (;;) {
     const count = input.zigzag();

@@ -6,7 +6,7 @@ import { integerBounds } from './integers.ts';
 import { type AvroType, type Field, type RecordType, typeName } from './model.ts';
 
 /**
- * Checks that defaults fit the types of their fields.
+ * Checks that each default matches the type of its field.
  *
  * @throws SchemaError INVALID_SCHEMA
  */
@@ -19,14 +19,14 @@ export function checkDefaults(fields: readonly { readonly field: Field; readonly
   }
 }
 
-/** The default of a field, encoded. Undefined if it has none, or one that does not fit. */
+/** Encodes the default of a field. Returns undefined if it has none or an invalid one. */
 export function encodeDefault(field: Field): Uint8Array | undefined {
   if (field.default === undefined) return undefined;
   const encoder = new DefaultEncoder();
   return encoder.encode(field.type, field.default, 0) ? encoder.writer.finish() : undefined;
 }
 
-/** Encodes JSON in the form of defaults, in which texts stand for bytes, and unions have no names of types. */
+/** Encodes Avro's JSON notation for defaults, in which bytes are strings and union values have no type name. */
 class DefaultEncoder {
   readonly writer = new ByteWriter();
   private steps = 0;
@@ -37,7 +37,7 @@ class DefaultEncoder {
     return this;
   }
 
-  /** @returns whether the value fits the type. What was written of a value that does not is to be taken back. */
+  /** @returns whether the value matches the type; if not, the caller must discard the partial output */
   encode(type: AvroType, value: Json, depth: number): boolean {
     if (++this.steps > maxComparisons || this.writer.length > maxDefaultBytes) {
       throw new SchemaError(
@@ -127,7 +127,7 @@ class DefaultEncoder {
   }
 }
 
-/** Each character stands for the byte with its number. */
+/** In a default, each character from U+0000 to U+00FF stands for one byte. */
 function isBytes(value: Json): value is string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: all bytes are allowed.
   return typeof value === 'string' && /^[\u0000-\u00ff]*$/.test(value);

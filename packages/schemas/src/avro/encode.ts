@@ -86,7 +86,7 @@ class EncoderFactory {
     };
   }
 
-  /** Encoders of fields are created when the first record is encoded: a record may contain itself. */
+  /** Field encoders are created lazily, because the record type may be recursive. */
   private recordEncoder(type: RecordType): Encode {
     const known = this.records.get(type);
     if (known !== undefined) return known;

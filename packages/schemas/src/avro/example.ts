@@ -7,10 +7,10 @@ import { logicalTypeOf } from './logical-types.ts';
 import { type AvroType, type Field, type RecordType, typeName, type UnionType } from './model.ts';
 import { isTagged } from './unions.ts';
 
-/** Undefined: every value of the type contains another one of it. */
+/** Undefined means that the type has no finite value, because it always contains itself. */
 type Example = unknown;
 
-/** A value that fits a type, with the defaults of its fields. @throws SchemaError if there is none, or only a large one */
+/** Creates an example value that uses the field defaults. @throws SchemaError if none exists or it is too large */
 export function createAvroExample(type: AvroType): unknown {
   const found = new ExampleFactory().create(type);
   return found === undefined ? refuseData(`every ${typeName(type)} contains another one`) : found;

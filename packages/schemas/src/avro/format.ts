@@ -10,7 +10,7 @@ export interface FormatOptions {
   readonly external?: ReadonlySet<string>;
 }
 
-/** A type as JSON, in the form that Avro's own library writes: short names, and each attribute at its place. */
+/** Formats a type as the Apache Avro library does: with short names, and attributes in a fixed order. */
 export function formatType(type: AvroType, options: FormatOptions = {}): string {
   return formatExactly(new Formatter(options).format(type, '', 0));
 }
@@ -80,8 +80,8 @@ function formatAliases(aliases: readonly string[], namespace: string): JsonObjec
 }
 
 /**
- * The parsing canonical form of Avro's specification: only what a decoder needs. Schemas with the same form have the same
- * fingerprint.
+ * Formats a type in the Parsing Canonical Form of the Avro specification, which keeps only what a decoder needs.
+ * Schemas with the same canonical form have the same fingerprint.
  */
 export function formatCanonically(type: AvroType): string {
   const written = new Set<string>();

@@ -4,17 +4,17 @@ import { formatDate, formatTime, formatTimestamp, parseDate, parseTime, parseTim
 import { formatDecimal, parseDecimal } from './decimal.ts';
 import type { AvroType } from './model.ts';
 
-/** What a value of a type looks like in JavaScript. */
+/** The JavaScript representation of a value. */
 export type ValueKind = 'null' | 'boolean' | 'number' | 'string' | 'bytes' | 'list' | 'object';
 
-/** A type with a meaning beyond its encoding. */
+/** An Avro logical type, such as a date or a decimal. */
 export interface LogicalType {
-  /** Logical types of one family say the same in different units, so that the writer's unit is what counts. */
+  /** Logical types of one family differ only in their unit. Decoding uses the writer's unit. */
   readonly family: string;
   readonly shows: ValueKind;
-  /** What an application gets for a decoded value. */
+  /** Converts a decoded raw value to the value that the application receives. */
   format(raw: unknown): unknown;
-  /** @returns the value to encode, which still has to fit the type @throws SchemaError INVALID_DATA */
+  /** @returns the raw value, which the encoder still has to validate @throws SchemaError INVALID_DATA */
   parse(value: unknown): unknown;
 }
 
@@ -52,7 +52,7 @@ function timestamp(family: 'timestamp' | 'local-timestamp', digits: number): Log
 const duration: LogicalType = { family: 'duration', shows: 'object', format: formatDuration, parse: parseDuration };
 const uuidOfBytes: LogicalType = { family: 'uuid', shows: 'string', format: formatUuid, parse: parseUuid };
 
-/** The logical type of a type. Unknown and invalid ones do not count, as Avro's specification wants it. */
+/** Returns the logical type, if any. Unknown and invalid ones are ignored, as the Avro specification requires. */
 export function logicalTypeOf(type: AvroType): LogicalType | undefined {
   if (type.kind === 'union') return undefined;
   const name = type.properties['logicalType'];

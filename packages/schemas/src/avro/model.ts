@@ -14,9 +14,9 @@ export interface PrimitiveType extends Described {
 }
 
 interface Named extends Described {
-  /** With the namespace: `com.acme.Order`. */
+  /** The full name, such as `com.acme.Order`. */
   readonly name: string;
-  /** With their namespaces. */
+  /** Full names, including the namespace. */
   readonly aliases: readonly string[];
   readonly doc?: string;
 }
@@ -24,14 +24,14 @@ interface Named extends Described {
 export interface RecordType extends Named {
   readonly kind: 'record';
   readonly isError: boolean;
-  /** Filled after the record is known by its name, since its fields may refer to it. */
+  /** Filled in after the record's name is registered, because fields may refer to it. */
   readonly fields: Field[];
 }
 
 export interface EnumType extends Named {
   readonly kind: 'enum';
   readonly symbols: readonly string[];
-  /** What a reader gets for a symbol that it does not know. */
+  /** The symbol that a reader substitutes for unknown symbols. */
   readonly default?: string;
 }
 
@@ -63,7 +63,7 @@ export interface Field extends Described {
   readonly type: AvroType;
   readonly aliases: readonly string[];
   readonly doc?: string;
-  /** Undefined: there is none. */
+  /** Undefined if the field has no default. */
   readonly default?: Json;
   readonly order?: string;
 }
@@ -81,7 +81,7 @@ export function namespaceOf(name: string): string {
   return name.slice(0, Math.max(0, name.lastIndexOf('.')));
 }
 
-/** What error messages and the keys of ambiguous unions call a type. */
+/** The name of a type in error messages and in the keys of tagged union values. */
 export function typeName(type: AvroType): string {
   return isNamed(type) ? type.name : type.kind;
 }

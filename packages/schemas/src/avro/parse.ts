@@ -17,7 +17,7 @@ import {
 const validName = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const orders = ['ascending', 'descending', 'ignore'];
 
-/** Attributes that Avro defines for each kind of type. Logical types are kept with the others. */
+/** The attributes that Avro defines for each kind of type. All others, including `logicalType`, go to `properties`. */
 const attributes = {
   record: new Set(['type', 'name', 'namespace', 'aliases', 'doc', 'fields']),
   enum: new Set(['type', 'name', 'namespace', 'aliases', 'doc', 'symbols', 'default']),
@@ -29,7 +29,7 @@ const attributes = {
 };
 
 /**
- * Parses an Avro schema. References come first: each one may use the types of those before it.
+ * Parses an Avro schema. The references are parsed first, in order, so each may use the types of earlier ones.
  *
  * @throws SchemaError
  */
@@ -46,13 +46,13 @@ export function parseAvro(text: string, references: readonly SchemaReference[]):
 
 interface ParsedAvro {
   readonly type: AvroType;
-  /** Names of the types that references define. */
+  /** Names of the types that are defined in referenced schemas. */
   readonly external: ReadonlySet<string>;
 }
 
-/** Where a type is in the schema. */
+/** The location of a type in the schema. */
 interface Place {
-  /** For messages: `Order.lines`. */
+  /** The path for error messages, such as `Order.lines`. */
   readonly path: string;
   readonly namespace: string;
   readonly depth: number;
@@ -74,7 +74,7 @@ class Parser {
     if (!isObject(json)) return refuseSchema(place.path, `${show(json)} is no type`);
     const type = own(json, 'type');
     if (type === undefined) return refuseSchema(place.path, 'a type needs the attribute "type"');
-    // {"type": {"type": "string"}} says no more than what is inside.
+    // A wrapper such as {"type": {"type": "string"}} is equivalent to the type inside it.
     if (typeof type !== 'string') return this.parseType(type, inner);
     if (isPrimitive(type)) return { kind: type, properties: otherAttributes(json, attributes.primitive) };
     switch (type) {
@@ -227,7 +227,7 @@ function fullName(name: string, namespace: string): string {
 function checkName(name: Json | undefined, path: string, what: string, mayHaveNamespace = false): string {
   if (name === undefined) return refuseSchema(path, `${what} needs a name`);
   if (typeof name !== 'string') return refuseSchema(path, `${show(name)} is no name`);
-  // Namespaces are not checked, as in Avro's own library: some have a hyphen.
+  // Like the Apache Avro library, do not validate namespaces: some real ones contain hyphens.
   if (validName.test(mayHaveNamespace ? name.slice(name.lastIndexOf('.') + 1) : name)) return name;
   return refuseSchema(path, `the name ${show(name)} is not allowed: names have letters from A to Z, digits and _`);
 }

@@ -9,7 +9,7 @@ const primitives: Readonly<Record<string, string>> = {
 };
 const duration = '{ readonly months: number; readonly days: number; readonly milliseconds: number }';
 
-/** TypeScript for decoded values of a type. */
+/** Generates TypeScript declarations for the decoded values of a type. */
 export function formatAvroTypes(root: AvroType, name: string): string {
   const writer = new TypeWriter();
   if (root.kind === 'record' || root.kind === 'enum') typeOf(root, writer);

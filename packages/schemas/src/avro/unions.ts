@@ -24,8 +24,8 @@ function kindOfType(type: AvroType): ValueKind {
 }
 
 /**
- * Whether values of a union have the name of their type around them, as in Avro's JSON encoding: `{"com.acme.Card": {...}}`. That is so
- * only if several branches look alike in JavaScript, such as two records. Null never has a name.
+ * Whether the values of a union are wrapped in their type name, as in Avro's JSON encoding: `{"com.acme.Card":
+ * {...}}`. They are only if several branches look alike in JavaScript, such as two records. Null is never wrapped.
  */
 export function isTagged({ branches }: UnionType): boolean {
   return new Set(branches.map(kindOfType)).size < branches.length;
@@ -54,7 +54,7 @@ export function createBranchFinder(
     };
   }
   const byKind = new Map(branches.map((branch, index) => [kindOfType(branch), index]));
-  // Values in another form than decoded ones have, such as a Date for a timestamp.
+  // A logical type also accepts inputs that differ from its decoded form, such as a Date for a timestamp.
   const flexible = branches.findIndex((branch) => logicalTypeOf(branch) !== undefined);
   return (value) => {
     const kind = kindOfValue(value);

@@ -2,7 +2,7 @@ import { SchemaError } from './schema-error.ts';
 
 const maxParts = 10_000;
 
-/** Bounds an example: types that use others twice each, and these again, have values of exponential size. */
+/** Limits the size of an example, which is exponential if each of a chain of types uses the next one twice. */
 export class ExampleBudget {
   #left = maxParts;
 

@@ -1,14 +1,14 @@
-/** Why records of one schema cannot be read with another one. */
+/** A reason why records written with one schema cannot be read with another. */
 export interface Incompatibility {
   /** The kind of change, one of a fixed set for each format. */
   readonly code: string;
-  /** Where it is in a record: `lines[].sku`. Empty for the whole record. */
+  /** The path within a record, such as `lines[].sku`. Empty for the record itself. */
   readonly path: string;
-  /** One clause, without the path. */
+  /** A one-clause description that does not repeat the path. */
   readonly message: string;
 }
 
-/** What messages call the two schemas. */
+/** The names of the two schemas in problem messages. */
 export interface Roles {
   readonly reader: string;
   readonly writer: string;

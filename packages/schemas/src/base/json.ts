@@ -1,32 +1,32 @@
 import { parseExactly, toError } from '@streambus/runtime';
 import { SchemaError, type SchemaErrorCode } from './schema-error.ts';
 
-/** A value of a JSON text. Integers that a `number` would round are `bigint`. */
+/** A parsed JSON value. Integers that a `number` would round are `bigint`. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
 
-/** An object of a JSON text. */
+/** A parsed JSON object. */
 export interface JsonObject {
   readonly [key: string]: Json;
 }
 
-/** Lists and objects inside of each other: twice as many as types, and a few for what is not a type. */
+/** The nesting limit for arrays and objects: two levels for each nested type, plus a margin for other content. */
 const maxJsonDepth = 1000;
 
-/** @param code - of the error, `INVALID_SCHEMA` by default @throws SchemaError with the position of a syntax error */
+/** @param code - the error code to throw @throws SchemaError with the position of a syntax error */
 export function parseJson(text: string, code: SchemaErrorCode = 'INVALID_SCHEMA'): Json {
   if (depthOf(text) > maxJsonDepth) {
     const tooDeep = code === 'INVALID_SCHEMA' ? 'SCHEMA_TOO_COMPLEX' : code;
     throw new SchemaError(tooDeep, `more than ${maxJsonDepth} lists and objects inside of each other`);
   }
   try {
-    // Reading numbers exactly takes several times as long, and few schemas have large ones.
+    // Lossless number parsing is several times slower, so use it only if the text may contain a large integer.
     return (/\d{16}/.test(text) ? parseExactly(text) : JSON.parse(text)) as Json;
   } catch (error) {
     throw new SchemaError(code, `not JSON: ${toError(error).message}`);
   }
 }
 
-/** What walks through a JSON value calls itself, so the depth is checked first. */
+/** Measures nesting without recursion. The code that walks JSON values is recursive and could overflow the stack. */
 function depthOf(text: string): number {
   let depth = 0;
   let deepest = 0;
@@ -42,24 +42,24 @@ function depthOf(text: string): number {
   return deepest;
 }
 
-/** Whether a value is an object, and not a list or null. */
+/** Whether a value is an object other than an array or null. */
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The value of an object's own property: `constructor` is no property of `{}`. */
+/** Reads an own property, ignoring inherited ones such as `constructor`. */
 export function own<T>(object: { readonly [key: string]: T }, key: string): T | undefined {
   return Object.hasOwn(object, key) ? object[key] : undefined;
 }
 
-/** Sets a property. An assignment of `__proto__` would replace the prototype instead. */
+/** Sets an own property. Plain assignment to `__proto__` would replace the prototype instead. */
 export function setOwn(object: Record<string, unknown>, key: string, value: unknown): void {
   if (key === '__proto__')
     Object.defineProperty(object, key, { value, enumerable: true, writable: true, configurable: true });
   else object[key] = value;
 }
 
-/** The same value with the keys of all objects in order. */
+/** Returns a copy with the keys of all objects sorted. */
 export function sortKeys(value: Json): Json {
   if (Array.isArray(value)) return (value as readonly Json[]).map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
@@ -67,7 +67,7 @@ export function sortKeys(value: Json): Json {
   return Object.fromEntries(entries.map(([key, item]) => [key, sortKeys(item)]));
 }
 
-/** A value in an error message: cut, and on one line. */
+/** Formats a value for an error message, on one line and truncated. */
 export function show(value: unknown): string {
   const text = typeof value === 'bigint' ? String(value) : showObject(value);
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;

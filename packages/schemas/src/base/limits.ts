@@ -1,9 +1,9 @@
 import { SchemaError } from './schema-error.ts';
 
-/** Types inside of types, in a schema and in a record. Each level takes a few frames of the stack. */
+/** The nesting limit for types in a schema and for values in a record. Each level uses a few stack frames. */
 export const maxDepth = 250;
 
-/** Pairs of types that one comparison of two schemas looks at, and steps that are as long. */
+/** The step limit for comparing two schemas. A step is one pair of types, or a similar amount of work. */
 export const maxComparisons = 200_000;
 
 /** @throws SchemaError SCHEMA_TOO_COMPLEX */
@@ -11,7 +11,7 @@ export function refuseComparison(maxSteps: number): never {
   throw new SchemaError('SCHEMA_TOO_COMPLEX', `the comparison of the schemas takes more than ${maxSteps} steps`);
 }
 
-/** Bytes of the defaults of one field: defaults of records contain those of their fields, and grow exponentially. */
+/** The size limit of one field's encoded default. Record defaults include field defaults and can grow exponentially. */
 export const maxDefaultBytes = 1_048_576;
 
 /** @returns the next depth @throws SchemaError SCHEMA_TOO_COMPLEX at the limit */
@@ -21,7 +21,11 @@ export function deeper(depth: number): number {
   return depth + 1;
 }
 
-/** Counts a record inside of another one; the caller counts down behind it. @throws SchemaError INVALID_DATA at the limit */
+/**
+ * Increments the record nesting depth, which the caller decrements afterwards.
+ *
+ * @throws SchemaError INVALID_DATA at the limit
+ */
 export function enterRecord(bytes: { depth: number }): void {
   if (++bytes.depth > maxDepth)
     throw new SchemaError('INVALID_DATA', `more than ${maxDepth} records inside of each other`);

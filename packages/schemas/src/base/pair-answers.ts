@@ -1,8 +1,9 @@
 /**
- * Answers of a comparison that may reach the same pair again, also while it compares that pair: types can contain themselves.
+ * Memoizes the comparison of pairs of types. Types can be recursive, so a comparison may reach the pair that it is
+ * still comparing.
  *
- * A pair that is being compared counts as compatible, which is right unless it turns out not to be. Then the positive answers that
- * may have relied on it are forgotten. Negative ones stay right.
+ * Such a pair is assumed to be compatible. If that turns out to be wrong, the positive results that may have relied
+ * on the assumption are discarded. Negative results remain valid.
  */
 export class PairAnswers<T extends object> {
   private readonly answers = new Map<T, Map<T, boolean>>();

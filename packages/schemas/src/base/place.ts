@@ -1,11 +1,11 @@
 import { SchemaError } from './schema-error.ts';
 
-/** The way from a record to one of its parts: names of fields and keys, and indexes of lists. */
+/** The path to a value within a record: field names, map keys and array indexes. */
 export type Place = (string | number)[];
 
 /**
- * Runs what decodes or encodes a record and keeps `place` up to date. An error then names the place where it happened, which costs
- * nothing as long as there is none.
+ * Runs a decoder or encoder that keeps `place` up to date, and prefixes any error with that path. The path is
+ * formatted only when an error occurs.
  */
 export function withPlace<T>(place: Place, run: () => T): T {
   try {
@@ -16,7 +16,7 @@ export function withPlace<T>(place: Place, run: () => T): T {
   }
 }
 
-/** `lines[3].sku`; long ones are cut in the middle. */
+/** Formats a path such as `lines[3].sku`. Long paths are shortened in the middle. */
 function formatPlace(place: Place): string {
   const shown = place.length > 20 ? [...place.slice(0, 10), '...', ...place.slice(-10)] : place;
   return shown

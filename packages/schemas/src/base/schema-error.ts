@@ -1,13 +1,13 @@
 import { StreamBusError } from '@streambus/runtime';
 
 /**
- * - `INVALID_SCHEMA`: the text is no schema of its format.
+ * - `INVALID_SCHEMA`: the text is not a valid schema in its format.
  * - `SCHEMA_TOO_COMPLEX`: the schema is valid, but exceeds a limit of this package.
- * - `INVALID_DATA`: bytes that do not fit the schema, or a value that cannot be encoded with it.
+ * - `INVALID_DATA`: bytes that do not match the schema, or a value that cannot be encoded with it.
  */
 export type SchemaErrorCode = 'INVALID_SCHEMA' | 'SCHEMA_TOO_COMPLEX' | 'INVALID_DATA';
 
-/** A schema or a record is wrong. The message names the place and what is allowed there. */
+/** An invalid schema or record. The message gives the location and what is expected there. */
 export class SchemaError extends StreamBusError<SchemaErrorCode> {
   static override readonly classId: string = '@streambus/schemas/SchemaError';
   override readonly name = 'SchemaError';

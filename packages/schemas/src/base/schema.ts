@@ -1,17 +1,16 @@
 import type { Incompatibility, Roles } from './incompatibility.ts';
 
-/** The formats, by the names that schema registries have for them. */
+/** The schema formats, named as in schema registries. */
 export type SchemaType = 'AVRO' | 'JSON' | 'PROTOBUF';
 
-/** A schema that another one uses: types of Avro, a file that Protobuf imports, a document for `$ref`. */
+/** A schema that another schema depends on: Avro types, an imported .proto file, or a `$ref` document. */
 export interface SchemaReference {
-  /** As the other schema writes it: `com.acme.Place`, `acme/place.proto`, `https://acme.com/place.json`. */
+  /** The name that the other schema uses: `com.acme.Place`, `acme/place.proto` or `https://acme.com/place.json`. */
   readonly name: string;
   /** The text of the schema. */
   readonly text: string;
 }
 
-/** How a record is decoded. */
 export interface DecodeOptions {
   /** The schema that the record was written with, if it is not this one. */
   readonly writer?: Schema;
@@ -20,34 +19,38 @@ export interface DecodeOptions {
 /** A parsed schema of any format. */
 export interface Schema {
   readonly type: SchemaType;
-  /** What its records are called: the full name of an Avro type or of the first Protobuf message, or the title of a JSON Schema. */
+  /** The full name of the Avro type or of the first Protobuf message, or the title of the JSON Schema. */
   readonly typeName: string;
   /**
-   * The schema without what never matters: whitespace, comments, other spellings of the same type. Registries treat
-   * schemas with the same text and references as one.
+   * The schema without insignificant differences: whitespace, comments and alternative spellings of a type.
+   * Registries treat schemas with equal text and references as the same schema.
    */
   readonly text: string;
-  /** The same with a fixed order of everything that has no order. */
+  /** Like `text`, with everything sorted whose order is insignificant. */
   readonly normalized: string;
-  /** Equal for schemas that differ in their spelling only, also in that of names of types. */
+  /** Like `text`, but also equal for schemas that spell type names differently, such as with or without the package. */
   readonly identity: string;
   /**
-   * Lists why records written with another schema cannot be read with this one. Empty: all of them can be.
+   * Lists the reasons why records written with another schema cannot be read with this one. Empty if all can be read.
    *
    * @param maxSteps - see `CompatibilityOptions`
    * @throws SchemaError SCHEMA_TOO_COMPLEX if the comparison exceeds a limit
    */
   findReadProblems(writer: Schema, roles?: Roles, maxSteps?: number): Incompatibility[];
-  /** @throws SchemaError INVALID_DATA if the bytes do not fit */
+  /** @throws SchemaError INVALID_DATA if the bytes do not match the schema */
   decode(bytes: Uint8Array, options?: DecodeOptions): unknown;
-  /** @throws SchemaError INVALID_DATA if the value does not fit; the message has the path of the wrong part */
+  /** @throws SchemaError INVALID_DATA if the value does not match; the message has the path of the invalid part */
   encode(value: unknown): Uint8Array;
   /**
-   * A value with all fields, to begin with when a record is written by hand.
+   * Creates a value with all fields, as a template for writing a record by hand.
    *
-   * @throws SchemaError if the schema has no value, or only large ones
+   * @throws SchemaError if the schema allows no value, or the example would be too large
    */
   createExample(): unknown;
-  /** Declarations of TypeScript for decoded records; the first one is that of the record. @param name - where the schema has none */
+  /**
+   * Generates TypeScript declarations for decoded records, starting with the record's own type.
+   *
+   * @param name - the type name to use if the schema has none
+   */
   formatTypes(name?: string): string;
 }

@@ -2,8 +2,8 @@ import { show } from './json.ts';
 import { refuseData } from './schema-error.ts';
 
 /*
- * Dates and times are texts in the form of ISO 8601, because Date has milliseconds only. Numbers are passed through, in both
- * directions: they are what the record has. Date cannot show numbers beyond its range either.
+ * Dates and times are ISO 8601 strings, because Date has only millisecond precision. Raw numbers are accepted as
+ * input, and are returned for values outside the range of Date.
  */
 
 const msPerDay = 86_400_000;
@@ -20,7 +20,7 @@ export function parseDate(value: unknown): unknown {
   return readUtc(value, `${value}T00:00:00Z`, 'a date such as "2027-02-28"') / msPerDay;
 }
 
-/** @param digits - of the fraction of a second */
+/** @param digits - the number of fractional-second digits */
 export function formatTime(raw: unknown, digits: number): unknown {
   const perDay = 86_400 * 10 ** digits;
   if (typeof raw !== 'number' || raw < 0 || raw >= perDay) return raw;
@@ -38,7 +38,7 @@ export function parseTime(value: unknown, digits: number): unknown {
   return (ms / 1000) * 10 ** digits + Number(readFraction(value, fraction, digits));
 }
 
-/** @param digits - of the fraction of a second @param zone - `Z`, or nothing for the time of an unknown place */
+/** @param digits - the number of fractional-second digits @param zone - `Z` for UTC, or empty for local time */
 export function formatTimestamp(raw: unknown, digits: number, zone: string): unknown {
   const unit = 10 ** digits;
   let seconds: number;
@@ -74,7 +74,7 @@ function scale(value: bigint, from: number, to: number): bigint {
   return value * 10n ** BigInt(to - from);
 }
 
-/** @throws SchemaError INVALID_DATA also for days that do not exist, which Date would move into the next month */
+/** @throws SchemaError INVALID_DATA, also for nonexistent days, which Date would roll over into the next month */
 function readUtc(value: string, text: string, expected: string): number {
   const date = new Date(text);
   const isReal = !Number.isNaN(date.getTime()) && date.toISOString().startsWith(text.replace(/Z$/, ''));

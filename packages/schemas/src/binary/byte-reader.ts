@@ -3,14 +3,14 @@ import { refuseData } from '../base/schema-error.ts';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Reads a record from its start to its end. Numbers are little-endian, as in Avro and Protobuf. */
+/** Reads a record sequentially. Numbers are little-endian, as in Avro and Protobuf. */
 export class ByteReader {
-  /** The part of the record that is at work, for messages. */
+  /** The path of the value being read, for error messages. */
   readonly place: Place = [];
   position = 0;
-  /** Elements of lists and maps so far. */
+  /** The number of array and map elements read so far. */
   elements = 0;
-  /** How many records the current one is inside of. */
+  /** The current record nesting depth. */
   depth = 0;
   private readonly bytes: Uint8Array;
   private readonly view: DataView;
@@ -32,13 +32,13 @@ export class ByteReader {
     return this.bytes[this.take(1)] as number;
   }
 
-  /** A view of the record's bytes. */
+  /** Returns the next bytes as a view, without copying. */
   raw(length: number): Uint8Array {
     const start = this.take(length);
     return this.bytes.subarray(start, start + length);
   }
 
-  /** The same in memory of its own. `slice()` of a Buffer would be a view too. */
+  /** Returns a copy of the next bytes. `slice()` would not copy if the input is a Buffer. */
   copy(length: number): Uint8Array {
     return new Uint8Array(this.raw(length));
   }
@@ -53,7 +53,7 @@ export class ByteReader {
     }
   }
 
-  /** Up to 64 bits without a sign. A `bigint` where a `number` would be rounded. */
+  /** Reads an unsigned varint of up to 64 bits. Returns a `bigint` if a `number` would lose precision. */
   varint(): number | bigint {
     const start = this.position;
     let value = 0;
@@ -74,7 +74,7 @@ export class ByteReader {
     return refuseData(`the number at byte ${start} has more than 64 bits`);
   }
 
-  /** Up to 64 bits with a sign. */
+  /** Reads a signed, zigzag-encoded varint of up to 64 bits. */
   zigzag(): number | bigint {
     const value = this.varint();
     if (typeof value === 'number') return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
@@ -107,7 +107,7 @@ export class ByteReader {
   }
 }
 
-/** A `number` where that is exact. */
+/** Converts to a `number` if that loses no precision. */
 export function exact(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;

@@ -1,16 +1,16 @@
 import { type Place, withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
 
-/** A writer that became larger than this is not used again. */
+/** A writer that has grown beyond this size is not reused. */
 const maxKeptBytes = 65_536;
 
-/** Encodes one record after the other, mostly with the same memory. */
+/** Creates an encoding function that reuses its buffer between records. */
 export function createRecordWriter(
   write: (value: unknown, output: ByteWriter) => void,
 ): (value: unknown) => Uint8Array {
   let idle: ByteWriter | undefined;
   return (value) => {
-    // Not idle while it writes: a getter of the value may encode a record too.
+    // Take the writer out while it is in use, because a getter on the value may encode another record.
     const output = idle ?? new ByteWriter();
     idle = undefined;
     const record = withPlace(output.place, () => {
@@ -23,11 +23,11 @@ export function createRecordWriter(
   };
 }
 
-/** A buffer that grows. Numbers are little-endian, as in Avro and Protobuf. */
+/** A growable buffer. Numbers are little-endian, as in Avro and Protobuf. */
 export class ByteWriter {
-  /** The part of the record that is at work, for messages. */
+  /** The path of the value being written, for error messages. */
   readonly place: Place;
-  /** How many records the current one is inside of. */
+  /** The current record nesting depth. */
   depth = 0;
   private bytes = new Uint8Array(256);
   private view = new DataView(this.bytes.buffer);
@@ -41,12 +41,12 @@ export class ByteWriter {
     return this.end;
   }
 
-  /** What was written, in memory of its own. */
+  /** Returns a copy of the bytes written. */
   finish(): Uint8Array {
     return this.bytes.slice(0, this.end);
   }
 
-  /** Takes back what was written behind a position. */
+  /** Discards the bytes written after the given length. */
   rewind(length: number): void {
     this.end = length;
   }
@@ -62,7 +62,7 @@ export class ByteWriter {
     this.end += bytes.length;
   }
 
-  /** Up to 64 bits, without a sign, 7 bits in each byte. */
+  /** Writes an unsigned varint of up to 64 bits. */
   varint(value: number | bigint): void {
     this.reserve(10);
     let small: number;
@@ -78,7 +78,7 @@ export class ByteWriter {
     this.bytes[this.end++] = small;
   }
 
-  /** Up to 64 bits; numbers near zero are short, also negative ones. */
+  /** Writes a signed varint of up to 64 bits. Zigzag encoding keeps small negative numbers short. */
   zigzag(value: number | bigint): void {
     if (typeof value === 'number' && Math.abs(value) <= 2 ** 51) this.varint(value < 0 ? -2 * value - 1 : 2 * value);
     else {
@@ -121,7 +121,7 @@ export class ByteWriter {
   }
 }
 
-/** @throws SchemaError INVALID_DATA if a text has half of a character, which UTF-8 cannot express */
+/** @throws SchemaError INVALID_DATA if the string has a lone surrogate, which UTF-8 cannot encode */
 export function encodeText(text: string): Uint8Array {
   if (!text.isWellFormed()) refuseData('the text has a surrogate without its other half');
   return Buffer.from(text);

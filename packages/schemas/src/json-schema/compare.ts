@@ -10,17 +10,17 @@ import { findRangeProblem } from './ranges.ts';
 import { fits } from './validate.ts';
 
 const anything: JsonNode = {};
-/** A step of the check of a value is shorter. */
+/** A validation step is cheaper than a comparison step by about this factor. */
 const valueStepsPerStep = 20;
 
-/** Finds out whether every value that fits the writer's schema fits the reader's too. */
+/** Checks whether every value that is valid under the writer's schema is also valid under the reader's. */
 export class JsonComparison {
   readonly problems: Incompatibility[] = [];
   private readonly roles: Roles;
   private readonly maxSteps: number;
   private steps = 0;
   private readonly answers = new PairAnswers<JsonNode>();
-  /** Where to begin the search in a list of options: new versions mostly keep their order. */
+  /** The index at which to start searching each array of options. New versions usually keep the order of options. */
   private readonly nextOptions = new Map<readonly JsonNode[], number>();
 
   constructor(roles: Roles, maxSteps: number = maxComparisons) {
@@ -33,29 +33,29 @@ export class JsonComparison {
     return this.answers.ask(reader, writer, () => this.fits(conjunctionOf(writer), reader, path, deeper(depth)));
   }
 
-  /** Counts work that grows faster than the schemas. @throws SchemaError SCHEMA_TOO_COMPLEX at the limit */
+  /** Charges work that grows faster than the schema size. @throws SchemaError SCHEMA_TOO_COMPLEX at the limit */
   private spend(steps: number): void {
     this.steps += steps;
     if (this.steps > this.maxSteps) refuseComparison(this.maxSteps);
   }
 
-  /** Whether all values of a conjunction fit a schema. */
+  /** Whether all values of a conjunction are valid under a schema. */
   private fits(writer: Conjunction, reader: JsonNode, path: string, depth: number): boolean {
     this.spend(1 + writer.bases.length);
     const values = writer.bases.find((base) => base.enum !== undefined)?.enum;
     if (values !== undefined) return this.readValues(values, writer, reader, path);
     const { bases, choices } = conjunctionOf(reader);
     const wrong = [
-      // Not every(): each wrong keyword is a problem of its own.
+      // every() would stop at the first incompatible keyword, and all of them must be reported.
       ...bases.filter((base) => !this.readBase(base, writer, path, depth)),
       ...choices.filter((choice) => !this.readChoice(choice, writer, path, depth)),
     ];
     return wrong.length === 0;
   }
 
-  /** The few values of an enum are simply tried. */
+  /** An enum has a finite set of values, so validate each of them against the reader. */
   private readValues(values: readonly unknown[], writer: Conjunction, reader: JsonNode, path: string): boolean {
-    // Each value is looked for among all others.
+    // The cost is quadratic, because each value is looked up among all the others.
     this.spend(values.length ** 2 / 1000);
     const possible = values.filter((value) => writer.bases.every((base) => this.allows({ ...base, allOf: [] }, value)));
     const refused = possible.filter((value) => !this.allows(reader, value));
@@ -73,10 +73,11 @@ export class JsonComparison {
   private readChoice(choice: Choice, writer: Conjunction, path: string, depth: number): boolean {
     const start = this.problems.length;
     const options = split(writer);
-    // Values that fit several schemas of an anyOf do not fit a oneOf.
+    // A value that matches several schemas of an anyOf is invalid under a oneOf.
     const mayOverlap = choice.isExclusive && options !== undefined && !options.isExclusive && options.parts.length > 1;
     const parts = mayOverlap ? [] : (options?.parts ?? []);
-    // If all values fit the same option, then those of each part do too, and parts are compared faster.
+    // If one option accepts all values, it also accepts those of each part. Parts are faster to compare, so try the
+    // whole conjunction only when splitting does not help.
     if (parts.length < 2 || choice.options.length === 1) {
       if (this.readOption(choice, writer, path, depth)) return true;
     }
@@ -93,7 +94,7 @@ export class JsonComparison {
     );
   }
 
-  /** Whether all values of a conjunction fit the same option. */
+  /** Whether a single option accepts all values of a conjunction. */
   private readOption({ options }: Choice, writer: Conjunction, path: string, depth: number): boolean {
     const start = this.problems.length;
     const first = this.nextOptions.get(options) ?? 0;
@@ -116,12 +117,12 @@ export class JsonComparison {
     const isCovered =
       bases.some(test) ||
       choices.some(({ options }) => options.every((option) => this.isCovered(conjunctionOf(option), test)));
-    // Some of them failing is no problem; all of them is one, with the reasons of the first.
+    // Failed attempts do not count if another one succeeded, so discard their problems.
     if (isCovered) this.problems.length = start;
     return isCovered;
   }
 
-  /** Reports a part that cannot be read, also if the reasons were found earlier. */
+  /** Reports an unreadable part, also when the result was memoized and so added no problem. */
   private readPart(writer: Conjunction, test: (base: JsonNode) => boolean, path: string): void {
     const start = this.problems.length;
     if (this.isCovered(writer, test) || this.problems.length > start) return;
@@ -198,7 +199,7 @@ export class JsonComparison {
     }
     let places = reader.prefixItems?.length ?? 0;
     for (const { prefixItems = [] } of this.partsOf(writer)) places = Math.max(places, prefixItems.length);
-    // The last one stands for all items without a schema of their own.
+    // The last iteration covers all items after `prefixItems`.
     for (let place = 0; place <= places; place++) {
       const wanted = reader.prefixItems?.[place] ?? reader.items;
       if (wanted === undefined) continue;
@@ -242,7 +243,7 @@ export class JsonComparison {
     const isRequired = (name: string): boolean =>
       this.isCovered(writer, ({ required }) => required?.has(name) === true);
     for (const name of reader.required ?? []) {
-      // A reader with a default can do without the property.
+      // The property may be missing if the reader has a default for it.
       if (reader.properties?.get(name)?.hasDefault || isRequired(name)) continue;
       this.report(
         'required',
@@ -267,7 +268,10 @@ export class JsonComparison {
     }
   }
 
-  /** Compares the schemas that each property has on both sides: its own, those of patterns, or the one for all others. */
+  /**
+   * Compares the schemas that apply to each property: from `properties`, `patternProperties` or
+   * `additionalProperties`.
+   */
   private readProperties(reader: JsonNode, writer: Conjunction, path: string, depth: number): void {
     const parts = [...this.partsOf(writer)];
     const hasOthers = reader.patternProperties !== undefined || otherProperties(reader) !== undefined;
@@ -309,7 +313,7 @@ export class JsonComparison {
   private readConditions(reader: JsonNode, writer: Conjunction, path: string, depth: number): void {
     const { not: excluded } = reader;
     if (excluded !== undefined) {
-      // What the writer excludes has to contain what the reader excludes.
+      // The writer must exclude at least the values that the reader excludes.
       const test = (base: JsonNode): boolean => base.not !== undefined && this.canRead(base.not, excluded, path, depth);
       const start = this.problems.length;
       const isCovered = this.isCovered(writer, test);
@@ -338,10 +342,10 @@ export class JsonComparison {
   }
 }
 
-/** The schemas that a property has to fit. None: anything is allowed. */
+/** The schemas that a property must match. An empty result allows any value. */
 function schemasOf(node: JsonNode, name: string): readonly JsonNode[] {
   const property = node.properties?.get(name);
-  // A pattern that cannot be checked may match.
+  // Assume that an unsupported pattern matches.
   const matching = (node.patternProperties ?? [])
     .filter(({ pattern }) => pattern.matches(name) !== false)
     .map((one) => one.node);

@@ -1,19 +1,19 @@
 import { pushAll } from '../base/push-all.ts';
 import type { JsonKind, JsonNode } from './model.ts';
 
-/** Schemas of which a value has to fit one. */
+/** The options of an `anyOf` or a `oneOf`. */
 export interface Choice {
   readonly options: readonly JsonNode[];
   readonly isExclusive: boolean;
 }
 
-/** What a value has to fit: every one of the bases by its own keywords, and one option of each choice. */
+/** A flattened schema: a value must match the direct keywords of every base, and one option of each choice. */
 export interface Conjunction {
   readonly bases: readonly JsonNode[];
   readonly choices: readonly Choice[];
 }
 
-/** A schema with those of its `allOf`, and with a choice for each `anyOf` and `oneOf` in them. */
+/** Flattens a schema and its `allOf` schemas, with one choice for each `anyOf` and `oneOf` in them. */
 export function conjunctionOf(node: JsonNode): Conjunction {
   const bases = new Set<JsonNode>();
   const open = [node];
@@ -29,7 +29,7 @@ export function conjunctionOf(node: JsonNode): Conjunction {
   return { bases: [...bases], choices };
 }
 
-/** The bases with those of all options: what a value may be described by. */
+/** All schemas that may apply to a value: the bases, and recursively those of all options. */
 export function everyBase({ bases, choices }: Conjunction): ReadonlySet<JsonNode> {
   const found = new Set(bases);
   const open = choices.flatMap(({ options }) => options);
@@ -41,7 +41,7 @@ export function everyBase({ bases, choices }: Conjunction): ReadonlySet<JsonNode
   return found;
 }
 
-/** One conjunction for each option of the first choice, or for each type of a list. Undefined if there is neither. */
+/** Splits a conjunction by the options of its first choice, or else by its types. Undefined if it cannot be split. */
 export function split({
   bases,
   choices,
@@ -62,7 +62,7 @@ export function split({
 
 const allKinds: readonly JsonKind[] = ['null', 'boolean', 'number', 'string', 'array', 'object'];
 
-/** The types that all of the schemas allow. `integer` only without `number`. */
+/** The types that all of the schemas allow. `integer` is listed only if `number` is not. */
 export function typesOf(bases: readonly JsonNode[]): ReadonlySet<JsonKind> {
   let kinds: readonly JsonKind[] = allKinds;
   for (const { types } of bases) {

@@ -2,19 +2,19 @@ import { isObject, type Json, type JsonObject, own, parseJson } from '../base/js
 import type { SchemaReference } from '../base/schema.ts';
 import { refuseSchema } from '../base/schema-error.ts';
 
-/** Keywords whose values are no schemas, though they may look like some. */
+/** Keywords whose values are data, even if they look like schemas. */
 const data = new Set(['enum', 'const', 'default', 'examples']);
 
-/** For references without a scheme, in documents without an address. */
+/** The base URI for relative references in documents that have no URI. */
 const root = 'schema:///';
 
-/** A place in a document: the JSON there, and the address that references in it begin at. */
+/** A location in a document: its JSON value, and the base URI for references inside it. */
 export interface Located {
   readonly json: Json;
   readonly base: string;
 }
 
-/** The document of a schema and those that it refers to, by their addresses. */
+/** A schema document and the documents that it references, indexed by URI. */
 export class Documents {
   private readonly places = new Map<string, Located>();
 
@@ -23,7 +23,7 @@ export class Documents {
     for (const { name, text } of references) this.add(parseJson(text), resolve(name, root));
   }
 
-  /** Makes a document known by its address, and the schemas in it by their `$id` and anchors. */
+  /** Registers a document under its URI, and its subschemas under their `$id`s and anchors. */
   add(json: Json, address: string): Located {
     const start = { json, base: isObject(json) ? addressOf(json, address) : address };
     this.places.set(address, start);
@@ -43,10 +43,10 @@ export class Documents {
     return start;
   }
 
-  /** Finds what a `$ref` refers to. @throws SchemaError INVALID_SCHEMA */
+  /** Resolves a `$ref`. @throws SchemaError INVALID_SCHEMA */
   find(reference: string, base: string, path: string): Located {
     const [document = '', fragment = ''] = reference.split(/#(.*)/s);
-    // The name of a reference counts as it is written too, wherever the schema says that it is.
+    // Also try the reference name as written, regardless of the base URI that the schema declares.
     const addresses = document === '' ? [base] : [resolve(document, base), resolve(document, root)];
     for (const address of addresses) {
       const place = this.places.get(fragment === '' ? address : `${address}#${fragment}`);
@@ -88,7 +88,7 @@ function decode(token: string): string {
 }
 
 function idOf(json: JsonObject): string | undefined {
-  // Draft 4 has `id`. A property may be called that too, and has an object then.
+  // Draft 4 uses `id`. A property can also be named `id`, but its value is then an object, not a string.
   const id = own(json, '$id') ?? (own(json, '$schema')?.toString().includes('draft-04') ? own(json, 'id') : undefined);
   return typeof id === 'string' ? id : undefined;
 }
@@ -99,7 +99,7 @@ function anchorOfId(json: JsonObject): string | undefined {
   return id?.startsWith('#') ? id.slice(1) : undefined;
 }
 
-/** The address of a schema, from which its references begin. */
+/** The base URI of a schema, against which its references are resolved. */
 export function addressOf(json: JsonObject, base: string): string {
   const id = idOf(json);
   return id === undefined || id.startsWith('#') ? base : resolve(id.replace(/#$/, ''), base);
@@ -113,5 +113,5 @@ function resolve(reference: string, base: string): string {
   }
 }
 
-/** The address of a document that does not say its own. */
+/** The URI of a document that declares none. */
 export const unnamed: string = root;

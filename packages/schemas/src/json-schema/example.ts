@@ -4,8 +4,8 @@ import { conjunctionOf } from './conjunction.ts';
 import type { JsonKind, JsonNode } from './model.ts';
 
 /**
- * A value with all properties that a schema describes. It fits most schemas, but not those with patterns or conditions, which nobody
- * can find values for in general.
+ * Creates a value with all properties that a schema describes. It is valid for most schemas, but patterns and
+ * conditions are ignored, because they cannot be solved in general.
  */
 export function createJsonExample(node: JsonNode): unknown {
   return createValue(node, new ExampleBudget(), new Set());
@@ -35,7 +35,7 @@ function basesOf(node: JsonNode): readonly JsonNode[] {
 function chooseKind(bases: readonly JsonNode[]): JsonKind {
   const types = bases.find((base) => base.types !== undefined)?.types;
   const kinds = types === undefined ? [] : [...types];
-  // An optional value is more useful than none.
+  // A non-null value makes a more useful example.
   const kind = kinds.find((each) => each !== 'null') ?? kinds[0];
   if (kind !== undefined) return kind;
   return bases.some((base) => base.items !== undefined || base.prefixItems !== undefined) ? 'array' : 'object';

@@ -11,7 +11,7 @@ import { parseJsonSchema } from './parse.ts';
 import { formatJsonTypes } from './types.ts';
 import { validate } from './validate.ts';
 
-/** A JSON Schema. Records are JSON texts. */
+/** A JSON Schema. Records are JSON documents. */
 export class JsonSchema implements Schema {
   readonly type = 'JSON';
   private readonly json: Json;
@@ -49,7 +49,7 @@ export class JsonSchema implements Schema {
     return comparison.problems;
   }
 
-  /** Decodes a JSON text and checks it against this schema, whichever it was written with. */
+  /** Parses a record and validates it against this schema, regardless of the schema it was written with. */
   decode(bytes: Uint8Array): unknown {
     const value = parseJson(decodeText(bytes), 'INVALID_DATA');
     validate(this.root, value, bytes.length);
@@ -59,7 +59,7 @@ export class JsonSchema implements Schema {
   encode(value: unknown): Uint8Array {
     const text = formatExactly(value) as string | undefined;
     if (text === undefined) return refuseData('JSON cannot express the value');
-    // What is written is what gets checked: toJSON() may have changed the value.
+    // Validate the serialized form, because toJSON() may have changed the value.
     validate(this.root, parseJson(text, 'INVALID_DATA'), text.length);
     return encodeText(text);
   }

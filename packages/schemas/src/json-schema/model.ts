@@ -3,12 +3,12 @@ import type { Pattern } from './pattern.ts';
 
 export type JsonKind = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'array' | 'object';
 
-/** One schema, with the keywords of all drafts in the form of the newest one. A keyword that is absent is undefined. */
+/** One schema, with the keywords of all drafts converted to the newest draft. Absent keywords are undefined. */
 export interface JsonNode {
-  /** The schema `false`: no value fits. */
+  /** Set for the schema `false`, which rejects every value. */
   never?: true;
   types?: ReadonlySet<JsonKind>;
-  /** With one value for `const`. */
+  /** `const` is stored as an enum with one value. */
   enum?: readonly Json[];
   minimum?: number | bigint;
   maximum?: number | bigint;
@@ -37,7 +37,7 @@ export interface JsonNode {
   maxProperties?: number;
   dependentRequired?: ReadonlyMap<string, readonly string[]>;
   dependentSchemas?: ReadonlyMap<string, JsonNode>;
-  /** With the target of `$ref`. */
+  /** Includes the target of `$ref`. */
   allOf?: readonly JsonNode[];
   anyOf?: readonly JsonNode[];
   oneOf?: readonly JsonNode[];

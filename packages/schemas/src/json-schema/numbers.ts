@@ -1,4 +1,4 @@
-/** A number without rounding: `digits` times ten to the power of `exponent`. */
+/** An exact decimal number: `digits` times ten to the power of `exponent`. */
 interface Decimal {
   readonly digits: bigint;
   readonly exponent: number;
@@ -10,7 +10,7 @@ function toDecimal(value: number | bigint): Decimal {
   return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length };
 }
 
-/** Whether a number is a multiple of another one, as they are written: 0.07 is one of 0.01. */
+/** Tests divisibility in decimal instead of floating point, so that 0.07 is a multiple of 0.01. */
 export function isMultiple(value: number | bigint, of: number | bigint): boolean {
   const [one, other] = [toDecimal(value), toDecimal(of)];
   const exponent = Math.min(one.exponent, other.exponent);

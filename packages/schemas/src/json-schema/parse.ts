@@ -29,9 +29,9 @@ const schemas = [
   'unevaluatedProperties',
 ] as const;
 
-/** What the draft of a schema changes. */
+/** The behavior that differs between drafts. */
 interface Draft {
-  /** Drafts 4 to 7 ignore everything beside a `$ref`. */
+  /** Drafts 4 to 7 ignore all sibling keywords of a `$ref`. */
   readonly refStandsAlone: boolean;
   /** Draft 4 has booleans for exclusive limits. */
   readonly exclusiveIsFlag: boolean;
@@ -50,9 +50,9 @@ export function parseJsonSchema(json: Json, references: readonly SchemaReference
 
 class Parser {
   private readonly documents: Documents;
-  /** By the JSON, since references can lead to the same schema again and again. */
+  /** Parsed nodes by their JSON object, because many references can lead to the same schema. */
   private readonly nodes = new Map<JsonObject, JsonNode>();
-  /** References are followed after what they are in: they can form circles. */
+  /** References are resolved after their containing schema is parsed, because they can form cycles. */
   private readonly pending: (() => void)[] = [];
 
   constructor(documents: Documents) {
@@ -159,7 +159,7 @@ class Parser {
   }
 }
 
-/** Where a schema is. */
+/** The location of a schema, and the draft that applies there. */
 interface Context {
   readonly base: string;
   readonly path: string;
@@ -233,7 +233,7 @@ function parsePattern(source: Json, { path }: Context): Pattern {
   try {
     if (typeof source === 'string') return new Pattern(source);
   } catch {
-    // Named below.
+    // The error is reported below.
   }
   return refuseSchema(path, `${show(source)} is no regular expression`);
 }

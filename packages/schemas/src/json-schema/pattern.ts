@@ -1,22 +1,22 @@
 import { RE2JS } from 're2js';
 
 /**
- * A regular expression of a schema. It is matched in linear time, since a schema may come from anyone. That excludes lookaheads, back
- * references and more than 1000 repetitions: patterns with them are not checked.
+ * A regular expression in a schema. Schemas are untrusted, so it is matched in linear time. That rules out
+ * lookaheads, backreferences and more than 1000 repetitions; patterns that use them are not enforced.
  */
 export class Pattern {
   readonly source: string;
   private readonly matcher: RE2JS | undefined;
 
-  /** @throws Error if the pattern is none of JavaScript */
+  /** @throws Error if the pattern is not a valid JavaScript regular expression */
   constructor(source: string) {
-    // JSON Schema has the patterns of JavaScript; this one only reads it.
+    // JSON Schema uses JavaScript's pattern syntax. This RegExp only checks the syntax and is never executed.
     new RegExp(source, 'u');
     this.source = source;
     this.matcher = compile(source);
   }
 
-  /** Undefined if the pattern cannot be checked. */
+  /** Returns undefined if the pattern is not supported. */
   matches(text: string): boolean | undefined {
     return this.matcher?.test(text);
   }

@@ -17,7 +17,7 @@ const counts: readonly (readonly [
 ];
 
 /**
- * Finds a limit of the reader that the writer does not keep.
+ * Finds a bound in the reader's schema that the writer's schema does not guarantee.
  *
  * @param isCovered - whether a schema of the writer passes the test
  */

@@ -5,14 +5,14 @@ const kindTypes: Readonly<Partial<Record<JsonKind, string>>> = {
   ...{ null: 'null', boolean: 'boolean', integer: 'number | bigint', number: 'number | bigint', string: 'string' },
 };
 
-/** TypeScript for decoded records. Conditions and patterns have no types. */
+/** Generates TypeScript declarations for decoded records. Conditions and patterns are not represented. */
 export function formatJsonTypes(root: JsonNode, name: string): string {
   const writer = new TypeWriter();
   writer.declare({}, name, 'type', () => ` = ${typeOf(root, `${name}Record`, writer)};`);
   return writer.text;
 }
 
-/** @param name - for an object */
+/** @param name - the interface name, if the schema describes an object */
 function typeOf(node: JsonNode, name: string, writer: TypeWriter): string {
   if (node.never === true) return 'never';
   if (node.enum !== undefined) return unionOf(node.enum.map((value) => (isPlain(value) ? literal(value) : 'unknown')));

@@ -6,21 +6,24 @@ import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { allows, type JsonNode, kindOf } from './model.ts';
 import { isMultiple } from './numbers.ts';
 
-/** Schemas can apply each other in ways that take exponential time. A document may take this many steps, and some for each byte. */
+/**
+ * Nested schemas can take exponential time to validate. A document may use this many steps, plus `stepsPerByte` for
+ * each of its bytes.
+ */
 const freeSteps = 100_000;
 const stepsPerByte = 20;
 
-/** Which properties and items of a value a schema has looked at, for `unevaluatedProperties` and `unevaluatedItems`. */
+/** The properties and items that a schema has evaluated, for `unevaluatedProperties` and `unevaluatedItems`. */
 interface Seen {
   readonly properties: Set<string>;
   readonly items: Set<number>;
 }
 
 /**
- * Checks a value.
+ * Validates a value.
  *
- * @param bytes - of its JSON text
- * @throws SchemaError INVALID_DATA with the place and the reason
+ * @param bytes - the size of its JSON text
+ * @throws SchemaError INVALID_DATA with the path and the reason
  */
 export function validate(schema: JsonNode, value: Json, bytes: number): void {
   const validator = new Validator(freeSteps + stepsPerByte * bytes);
@@ -32,7 +35,7 @@ export function validate(schema: JsonNode, value: Json, bytes: number): void {
   });
 }
 
-/** Whether a value fits. @throws SchemaError SCHEMA_TOO_COMPLEX */
+/** Whether a value is valid. @throws SchemaError SCHEMA_TOO_COMPLEX */
 export function fits(schema: JsonNode, value: Json): { readonly isFitting: boolean; readonly steps: number } {
   const validator = new Validator(freeSteps);
   const isFitting = validator.check(schema, value) === undefined;
@@ -58,7 +61,7 @@ class Validator {
     if (++this.steps > this.maxSteps)
       throw new SchemaError('SCHEMA_TOO_COMPLEX', `checking the record takes more than ${this.maxSteps} steps`);
     if (++this.depth > 2 * maxDepth) refuseData(`more than ${2 * maxDepth} schemas inside of each other`);
-    // Only schemas that ask for it pay for it.
+    // Track evaluated properties and items only for schemas that need them.
     const own =
       (schema.unevaluatedProperties ?? schema.unevaluatedItems)
         ? { properties: new Set<string>(), items: new Set<number>() }
@@ -75,7 +78,7 @@ class Validator {
     return problem;
   }
 
-  /** Checks a part of the value. */
+  /** Validates a property or an item of the value. */
   private inside(key: string | number, schema: JsonNode, value: Json): Problem | undefined {
     const problem = this.check(schema, value);
     return problem === undefined ? undefined : { place: [key, ...problem.place], message: problem.message };
@@ -190,12 +193,12 @@ class Validator {
     }
     if (fitting === 1 || (fitting > 1 && !isOne)) return undefined;
     if (fitting > 1) return { place: [], message: `${show(value)} fits ${fitting} schemas of "oneOf"` };
-    // The choice that fits most is the one that was meant.
+    // Report the option that matched deepest, which is most likely the intended one.
     const [best] = problems.sort((one, other) => other.place.length - one.place.length);
     return best ?? { place: [], message: 'no value is allowed' };
   }
 
-  /** Properties count as seen only if the schema fits. */
+  /** Tries a schema, and marks its properties and items as evaluated only if the value is valid. */
   private attempt(schema: JsonNode, value: Json, seen: Seen | undefined): Problem | undefined {
     const own = seen === undefined ? undefined : { properties: new Set<string>(), items: new Set<number>() };
     const problem = this.check(schema, value, own);
@@ -230,7 +233,7 @@ function addTo(seen: Seen, more: Seen): void {
   for (const index of more.items) seen.items.add(index);
 }
 
-/** What concerns the value alone, without its parts. */
+/** Checks the keywords that apply to the value itself, not to its properties or items. */
 function checkValue(schema: JsonNode, value: Json): string | undefined {
   if (schema.never) return `${show(value)} is not allowed`;
   if (!allows(schema.types, kindOf(value)))
@@ -280,7 +283,7 @@ function isAmong(values: readonly Json[], value: Json): boolean {
   return values.some((other) => typeof other === 'object' && keyOf(other) === key);
 }
 
-/** The same text for equal values. */
+/** Returns the same string for equal values. */
 function keyOf(value: Json): string {
   return typeof value === 'object' ? formatExactly(sortKeys(value)) : `${typeof value} ${value}`;
 }

@@ -3,7 +3,7 @@ import { deeper, maxComparisons, refuseComparison } from '../base/limits.ts';
 import { PairAnswers } from '../base/pair-answers.ts';
 import { canBePacked, type Field, type FieldType, isMessage, type Message, type ProtoFile, scalars } from './model.ts';
 
-/** Finds out whether messages of a writer's file can be read with a reader's file. */
+/** Checks whether messages written with one .proto file can be read with another. */
 export class ProtoComparison {
   readonly problems: Incompatibility[] = [];
   private readonly roles: Roles;
@@ -26,7 +26,7 @@ export class ProtoComparison {
     this.compareMessages(reader.messages, writer.messages, 0);
   }
 
-  /** Any message may be that of a record, so none may go. */
+  /** A record can use any message of the file, so no message may be removed. */
   private compareMessages(readers: readonly Message[], writers: readonly Message[], depth: number): void {
     const byName = new Map(readers.map((message) => [message.name, message]));
     for (const writer of writers) {
@@ -71,7 +71,7 @@ export class ProtoComparison {
     }
     if (reader.keyType !== undefined && writer.keyType !== undefined)
       this.compareTypes(reader, reader.keyType, writer.keyType, `${path}{}`, depth);
-    // Lists of numbers are packed, and single ones are not.
+    // Repeated numbers are packed and single numbers are not, so their encodings are incompatible.
     const isRepeated = reader.label === 'repeated';
     if (isRepeated !== (writer.label === 'repeated') && canBePacked(reader.type)) {
       this.report(
@@ -108,7 +108,10 @@ export class ProtoComparison {
     }
   }
 
-  /** Fields of a oneof exclude each other. Those that did not before may both be in a record, of which one would get lost. */
+  /**
+   * The fields of a oneof are mutually exclusive. If they were not in the writer's schema, a record may set several
+   * of them, and the reader would keep only one.
+   */
   private compareOneofs(reader: Message, writer: Message, written: ReadonlyMap<number, Field>, path: string): void {
     const existing = new Set(writer.fields.map(({ oneof }) => oneof));
     const moved = new Map<string, Field[]>();
@@ -138,7 +141,7 @@ function describe(type: FieldType): string {
   return typeof type === 'string' ? type : type.fullName;
 }
 
-/** Types with the same encoding can read each other. */
+/** Types with the same wire encoding are compatible. */
 function encodingOf(type: FieldType): string {
   return typeof type === 'string' ? scalars[type] : 'varint';
 }

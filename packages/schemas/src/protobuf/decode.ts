@@ -25,7 +25,7 @@ function fieldsByNumber(message: Message): ReadonlyMap<number, Field> {
   return fields;
 }
 
-/** @param end - the position behind it; none for a group, which has a tag at its end */
+/** @param end - the position after the message; undefined for a group, which ends with a tag */
 function readMessage(input: ByteReader, message: Message, end?: number): unknown {
   enterRecord(input);
   const fields = fieldsByNumber(message);
@@ -43,7 +43,7 @@ function readMessage(input: ByteReader, message: Message, end?: number): unknown
   return fromMessage(message, collect(message, values));
 }
 
-/** The values in the order of the schema, with defaults for those that are not written when they have them. */
+/** Builds the record in schema order, and fills in defaults for fields that are omitted when they have that value. */
 function collect(message: Message, values: ReadonlyMap<Field, unknown>): Record<string, unknown> {
   const record: Record<string, unknown> = {};
   for (const field of message.fields) {
@@ -63,7 +63,7 @@ export function defaultOf(type: FieldType): unknown {
   return type === 'bool' ? false : 0;
 }
 
-/** @returns false for a value in another form than the schema has, which counts as an unknown field */
+/** @returns false if the wire type differs from the schema's; the field is then treated as unknown */
 function readField(input: ByteReader, field: Field, wireType: number, values: Map<Field, unknown>): boolean {
   const expected = field.isGroup ? 3 : field.keyType === undefined ? wireTypeOf(field.type) : 2;
   const isBlock = field.label === 'repeated' && wireType === 2 && expected !== 2 && expected !== 3;
@@ -77,7 +77,7 @@ function readField(input: ByteReader, field: Field, wireType: number, values: Ma
     list.push(readValue(input, field));
     input.place.pop();
   } else {
-    // Of a oneof only the last value counts.
+    // The last field of a oneof wins.
     if (field.oneof !== undefined)
       for (const other of values.keys()) if (other.oneof === field.oneof) values.delete(other);
     values.set(field, readValue(input, field));
@@ -119,7 +119,7 @@ function readValue(input: ByteReader, { type, isGroup }: Field): unknown {
   return nameOf(type, readScalar('int32', input) as number);
 }
 
-/** Numbers that the schema does not know stay numbers. */
+/** Returns the name of an enum value, or the number if the schema does not define it. */
 function nameOf(type: ProtoEnum, number: number): string | number {
   return namesOf(type).get(number) ?? number;
 }

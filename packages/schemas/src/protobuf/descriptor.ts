@@ -1,8 +1,8 @@
 import { type Field, isScalar, type Message, type ProtoEnum, type ProtoFile, type Scalar } from './model.ts';
 
 /**
- * The parts of google/protobuf/descriptor.proto that say what records have. Serializers without the text of a schema send one
- * of these messages.
+ * The parts of google/protobuf/descriptor.proto that determine the record format. Serializers that lack the schema
+ * text send a descriptor instead.
  */
 export const descriptorFile = `
   syntax = "proto2";
@@ -65,7 +65,7 @@ interface EnumDescriptor {
   readonly value: readonly { readonly name: string; readonly number: number }[];
 }
 
-/** Types by their numbers in a descriptor. Groups, messages and enums have names. */
+/** Field types, indexed by their descriptor number. Groups, messages and enums are identified by `type_name`. */
 export const fieldTypes: readonly string[] = [
   '',
   'double',
@@ -89,10 +89,10 @@ export const fieldTypes: readonly string[] = [
 ];
 export const fieldLabels = ['', 'optional', 'required', 'repeated'] as const;
 
-/** Those since 1000, the first edition's number in a descriptor. */
+/** The editions in order. Descriptors number them from 1000. */
 export const editions: readonly string[] = ['2023', '2024'];
 
-/** Turns a decoded descriptor into a file, as if its text had been parsed. */
+/** Converts a decoded descriptor to the model that parsing the .proto text would give. */
 export function fileOfDescriptor(decoded: unknown): ProtoFile {
   const file = decoded as FileDescriptor;
   const scope = file.package ?? '';
@@ -145,7 +145,7 @@ function toField(
   const oneof =
     field.proto3_optional || field.oneof_index === undefined ? undefined : message.oneof_decl[field.oneof_index]?.name;
   const label = fieldLabels[field.label ?? 0] ?? '';
-  // In proto3, `optional` is written only where it says something.
+  // Descriptors label every singular field as optional. Keep the label only where the .proto text would have it.
   const isPlain =
     entry !== undefined ||
     oneof !== undefined ||

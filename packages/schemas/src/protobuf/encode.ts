@@ -7,7 +7,7 @@ import { type Field, isImplicit, isMessage, isPacked, type Message } from './mod
 import { wireTypeOf, writeScalar } from './scalars.ts';
 import { toMessage } from './well-known-values.ts';
 
-/** Creates the function that encodes records as a message. */
+/** Creates a function that encodes records as the given message type. */
 export function createMessageEncoder(message: Message): (value: unknown) => Uint8Array {
   return createRecordWriter((value, output) => writeMessage(message, value, output));
 }
@@ -89,7 +89,7 @@ function writeMap(field: Field, value: unknown, output: ByteWriter): void {
   }
 }
 
-/** Keys of objects are texts in JavaScript. */
+/** Converts a JavaScript object key, which is always a string, to the map's key type. */
 function parseKey(type: string, key: string): unknown {
   if (type === 'string') return key;
   if (type === 'bool')
@@ -124,7 +124,10 @@ function writeValue({ type, isGroup }: Field, value: unknown, output: ByteWriter
   output.raw(inner.finish());
 }
 
-/** For what is written behind its length. Errors name the place in the whole record. */
+/**
+ * Creates a writer for length-delimited content. It shares the path, so errors give the location in the whole
+ * record.
+ */
 function createInner(output: ByteWriter): ByteWriter {
   const inner = new ByteWriter(output.place);
   inner.depth = output.depth;

@@ -3,7 +3,7 @@ import type { ProtoEnum } from './model.ts';
 const names = new WeakMap<ProtoEnum, ReadonlyMap<number, string>>();
 const numbers = new WeakMap<ProtoEnum, ReadonlyMap<string, number>>();
 
-/** The names of an enum's values. Of several with one number, the first counts. */
+/** Maps an enum's numbers to names. If several names share a number, the first one wins. */
 export function namesOf(type: ProtoEnum): ReadonlyMap<number, string> {
   let known = names.get(type);
   if (known === undefined) {
@@ -13,7 +13,7 @@ export function namesOf(type: ProtoEnum): ReadonlyMap<number, string> {
   return known;
 }
 
-/** The numbers of an enum's values. */
+/** Maps an enum's names to numbers. */
 export function numbersOf(type: ProtoEnum): ReadonlyMap<string, number> {
   let known = numbers.get(type);
   if (known === undefined) {

@@ -3,7 +3,7 @@ import { isObject, setOwn } from '../base/json.ts';
 import { decodeMessage } from './decode.ts';
 import { type Field, isMessage, type Message } from './model.ts';
 
-/** A value with all fields of a message, but for those that contain it again. @throws SchemaError if it is too large */
+/** Creates a value with all fields of a message except recursive ones. @throws SchemaError if it is too large */
 export function createMessageExample(message: Message): unknown {
   return createMessage(message, new ExampleBudget(), new Set());
 }

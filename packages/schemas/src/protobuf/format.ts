@@ -2,13 +2,13 @@ import { pushAll } from '../base/push-all.ts';
 import type { Field, Message, ProtoEnum, ProtoFile } from './model.ts';
 
 export interface ProtoForm {
-  /** Fields by number, and everything else without an order by its text. */
+  /** Sorts fields by number, and other unordered elements by their text. */
   readonly sorted?: boolean;
-  /** Types with their packages: `.acme.Order`. */
+  /** Writes fully qualified type names, such as `.acme.Order`. */
   readonly fullNames?: boolean;
 }
 
-/** A file in one form for all ways to write it. */
+/** Formats a file in a canonical form, regardless of how its source was written. */
 export function formatProto(file: ProtoFile, options: ProtoForm = {}): string {
   const { sorted: isSorted = false } = options;
   const lines = [file.syntax.startsWith('proto') ? `syntax = "${file.syntax}";` : `edition = "${file.syntax}";`];

@@ -9,7 +9,7 @@ type Named = Message | ProtoEnum;
 type Read = (text: string) => ProtoFile;
 
 /**
- * Reads the files that a file imports, and finds the types of all fields.
+ * Loads the imports of a file and resolves the types of all fields.
  *
  * @throws SchemaError
  */
@@ -67,7 +67,7 @@ class Linker {
     }
   }
 
-  /** The file, its imports, and what these import publicly. */
+  /** The file, its imports, and their transitive public imports. */
   private visibleFrom(file: ProtoFile): ReadonlySet<ProtoFile> {
     const visible = new Set([file]);
     const open = file.imports.map(({ path }) => path);
@@ -84,7 +84,7 @@ class Linker {
   }
 }
 
-/** All messages and enums of a file, also those inside of messages. */
+/** All messages and enums of a file, including nested ones. */
 export function allTypes(file: ProtoFile): Named[] {
   const types: Named[] = [...file.enums];
   const open = [...file.messages];
@@ -96,7 +96,7 @@ export function allTypes(file: ProtoFile): Named[] {
   return types;
 }
 
-/** A name counts from the innermost message outwards. */
+/** Resolves a type name, searching from the innermost scope outwards. */
 function findType(name: string, scope: string, types: ReadonlyMap<string, Named>): FieldType | undefined {
   if (isScalar(name)) return name;
   if (name.startsWith('.')) return types.get(name.slice(1));

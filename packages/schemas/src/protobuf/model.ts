@@ -1,4 +1,4 @@
-/** Types of single values, by their names in .proto files. */
+/** The scalar types of .proto files, with their encodings. */
 export const scalars = {
   double: 'double',
   float: 'float',
@@ -25,14 +25,14 @@ export interface ProtoFile {
   readonly imports: { readonly path: string; readonly kind: '' | 'public' | 'weak' }[];
   readonly messages: Message[];
   readonly enums: ProtoEnum[];
-  /** Options, services and extensions, which do not matter for records: their text without whitespace and comments. */
+  /** The text of options, services and extensions, without whitespace and comments. They do not affect records. */
   readonly others: string[];
 }
 
 export interface Message {
   readonly kind: 'message';
   readonly name: string;
-  /** With the package and the messages around it. */
+  /** The name qualified with the package and the enclosing messages. */
   readonly fullName: string;
   readonly fields: Field[];
   readonly messages: Message[];
@@ -44,15 +44,15 @@ export interface Field {
   readonly name: string;
   readonly number: number;
   readonly label: '' | 'optional' | 'required' | 'repeated';
-  /** As it is written. */
+  /** The type name as written in the file. */
   readonly typeName: string;
   readonly isGroup: boolean;
-  /** Of a map: the type of its keys; `typeName` is that of its values. */
+  /** The key type of a map field; `typeName` is then the value type. */
   readonly keyType?: Scalar;
   readonly oneof?: string;
-  /** In brackets, with them. */
+  /** The field options, including their brackets. */
   readonly options: string;
-  /** Of its file: it decides about presence and packing. */
+  /** The syntax or edition of the file, which determines field presence and packing. */
   readonly syntax: string;
   /** Set once all files are known. */
   type: FieldType;
@@ -72,7 +72,7 @@ export function isScalar(name: string): name is Scalar {
   return Object.hasOwn(scalars, name);
 }
 
-/** Whether a list of the type is written as one block of bytes by default. */
+/** Whether a repeated field of this type can use the packed encoding. */
 export function canBePacked(type: FieldType): boolean {
   if (typeof type === 'string') return scalars[type] !== 'bytes';
   return type.kind === 'enum';
@@ -82,7 +82,7 @@ export function isMessage(type: FieldType): type is Message {
   return typeof type === 'object' && type.kind === 'message';
 }
 
-/** Whether the default value of a field stands for its absence. */
+/** Whether a field has implicit presence: its default value is indistinguishable from its absence. */
 export function isImplicit({ label, oneof, syntax, keyType, type }: Field): boolean {
   return syntax === 'proto3' && label === '' && oneof === undefined && keyType === undefined && !isMessage(type);
 }

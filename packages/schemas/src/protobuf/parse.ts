@@ -18,7 +18,7 @@ const keyTypes = new Set([
 ]);
 const maxNumber = 2 ** 29 - 1;
 
-/** Parses the text of a .proto file. Types of fields are found later. @throws SchemaError */
+/** Parses the text of a .proto file. `link` resolves the field types later. @throws SchemaError */
 export function parseProto(text: string): ProtoFile {
   return new Parser(new Tokens(text)).parseFile();
 }
@@ -151,7 +151,7 @@ class Parser {
       tokens.refuse(`${name} has the number ${number}; allowed are 1 to ${maxNumber} without 19000 to 19999`);
     }
     const options = tokens.next === '[' ? tokens.rest(']') : '';
-    // A group defines the message that it has.
+    // A group field also defines its message type.
     if (isGroup) message.messages.push(this.parseBody(name, message.fullName, depth));
     else tokens.expect(';');
     return {

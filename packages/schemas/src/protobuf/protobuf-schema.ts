@@ -12,9 +12,9 @@ import { readFile } from './read-file.ts';
 import { serializeFile } from './serialize.ts';
 import { formatMessageTypes } from './types.ts';
 
-/** Which message of a file a record has. */
+/** Selects the message type of a record. */
 export interface MessageOptions {
-  /** With the package: `acme.Order`. Default: the first message of the file. */
+  /** The full name, such as `acme.Order`. Default: the first message of the file. */
   readonly message?: string;
 }
 
@@ -46,7 +46,7 @@ export class ProtobufSchema implements Schema {
     return formatProto(this.file, { fullNames: true });
   }
 
-  /** A `FileDescriptorProto` in base64, without those of the imports. */
+  /** The `FileDescriptorProto` in base64, without the descriptors of imports. */
   get serialized(): string {
     return Buffer.from(serializeFile(this.file)).toString('base64');
   }
@@ -60,7 +60,7 @@ export class ProtobufSchema implements Schema {
     return comparison.problems;
   }
 
-  /** Protobuf reads records of all versions alike, so the schema of the writer does not matter. */
+  /** Protobuf's wire format is self-describing enough that decoding does not need the writer's schema. */
   decode(bytes: Uint8Array, { message }: DecodeOptions & MessageOptions = {}): unknown {
     return decodeMessage(bytes, this.findMessage(message));
   }
@@ -83,7 +83,10 @@ export class ProtobufSchema implements Schema {
     return formatMessageTypes(this.findMessage(message));
   }
 
-  /** The full name of the message at a place: the number of a message of the file, then of one inside of that, and so on. */
+  /**
+   * Resolves message indexes to a full name. The first index selects a top-level message, the next a nested one,
+   * etc.
+   */
   messageAt(place: readonly number[]): string | undefined {
     let messages: readonly Message[] = this.file.messages;
     let found: Message | undefined;
@@ -94,7 +97,7 @@ export class ProtobufSchema implements Schema {
     return found?.fullName;
   }
 
-  /** Where a message is, as in {@link messageAt}. @throws SchemaError INVALID_DATA if there is none */
+  /** The inverse of {@link messageAt}. @throws SchemaError INVALID_DATA if the message does not exist */
   placeOf(message?: string): readonly number[] {
     const { fullName } = this.findMessage(message);
     const place: number[] = [];

@@ -4,7 +4,7 @@ import { type ByteReader, exact } from '../binary/byte-reader.ts';
 import { type ByteWriter, encodeText } from '../binary/byte-writer.ts';
 import { type FieldType, type Scalar, scalars } from './model.ts';
 
-/** How the bytes of a value end, by the numbers of Protobuf's encoding. */
+/** The Protobuf wire type of each encoding. */
 export const wireTypes = { varint: 0, zigzag: 0, fixed64: 1, double: 1, bytes: 2, fixed32: 5, float: 5 } as const;
 
 export function wireTypeOf(type: FieldType): number {

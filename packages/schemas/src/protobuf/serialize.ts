@@ -6,8 +6,8 @@ import { descriptorMessage } from './read-file.ts';
 let encode: ((value: unknown) => Uint8Array) | undefined;
 
 /**
- * Encodes a file as a `FileDescriptorProto`, without those of its imports. It has all that records depend on; services, extensions and
- * most options are left out.
+ * Encodes a file as a `FileDescriptorProto`, without the descriptors of its imports. It includes everything that
+ * affects records; services, extensions and most options are omitted.
  */
 export function serializeFile(file: ProtoFile): Uint8Array {
   encode ??= createMessageEncoder(descriptorMessage());
@@ -29,7 +29,7 @@ const firstEdition = 1000;
 
 function describeMessage(message: Message): object {
   const oneofs = [...new Set(message.fields.flatMap(({ oneof }) => oneof ?? []))];
-  // In proto3, each optional field is in a oneof of its own. They come behind all others.
+  // Each proto3 optional field gets a synthetic oneof. These must follow all real oneofs.
   const optional = message.fields.filter(isOptionalInProto3).map(({ name }) => `_${name}`);
   const all = [...oneofs, ...optional];
   const maps = message.fields.filter(({ keyType }) => keyType !== undefined);
@@ -80,7 +80,7 @@ function describeType({ type, isGroup }: Field): object {
   return { type: number, type_name: `.${type.fullName}` };
 }
 
-/** A map is a list of messages with a key and a value. */
+/** A map is encoded as a repeated message with a key and a value. */
 function describeEntry(field: Field): object {
   const optional = fieldLabels.indexOf('optional');
   return {

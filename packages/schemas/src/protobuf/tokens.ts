@@ -1,6 +1,6 @@
 import { refuseSchema } from '../base/schema-error.ts';
 
-/** A name, number, text in quotes or sign. */
+/** An identifier, a number, a string literal or a punctuation character. */
 const token =
   /[\p{L}_][\w]*|0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?f?|"(?:[^"\\\n]|\\[^\n])*"|'(?:[^'\\\n]|\\[^\n])*'|[{}()[\]<>;,.:=+\-/]/uy;
 const space = /(?:\s+|\/\/[^\n]*)/y;
@@ -27,7 +27,7 @@ export class Tokens {
     this.offsets.push(text.length);
   }
 
-  /** Empty at the end. */
+  /** The next token, or an empty string at the end of the file. */
   get next(): string {
     return this.tokens[this.at] ?? '';
   }
@@ -37,7 +37,7 @@ export class Tokens {
     return this.tokens[this.at++] as string;
   }
 
-  /** Takes the next token if it is this one. */
+  /** Consumes the next token if it equals `wanted`. */
   takeIf(wanted: string): boolean {
     if (this.next !== wanted) return false;
     this.at++;
@@ -48,14 +48,14 @@ export class Tokens {
     if (!this.takeIf(wanted)) this.refuse(`${wanted} is expected, not ${this.next === '' ? 'the end' : this.next}`);
   }
 
-  /** A name without dots. */
+  /** Reads an identifier without dots. */
   name(what: string): string {
     if (!/^[A-Za-z_]\w*$/.test(this.next))
       this.refuse(`${what} is expected, not ${this.next === '' ? 'the end' : this.next}`);
     return this.take();
   }
 
-  /** A name that may have dots, also in front. */
+  /** Reads a dotted name, which may start with a dot. */
   fullName(what: string): string {
     let name = this.takeIf('.') ? '.' : '';
     name += this.name(what);
@@ -77,7 +77,7 @@ export class Tokens {
     return this.take().slice(1, -1);
   }
 
-  /** What is between here and a closing sign, with it, as one text without comments. */
+  /** Reads up to and including the closing token, and returns the text without comments. */
   rest(end: ';' | '}' | ']'): string {
     const taken: string[] = [];
     let depth = 0;
@@ -111,7 +111,7 @@ function skipSpace(text: string, start: number): number {
   }
 }
 
-/** Spaces only where two words would become one, and behind signs where a reader expects them. */
+/** Joins tokens with canonical spacing: one space, except around punctuation that conventionally has none. */
 function joinTokens(tokens: readonly string[]): string {
   let text = '';
   for (const [index, next] of tokens.entries()) {

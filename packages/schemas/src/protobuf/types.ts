@@ -13,7 +13,7 @@ const wellKnown: Readonly<Record<string, string>> = {
   'google.protobuf.Value': 'unknown',
 };
 
-/** TypeScript for decoded records. */
+/** Generates TypeScript declarations for decoded records. */
 export function formatMessageTypes(message: Message): string {
   const writer = new TypeWriter();
   typeOf(message, writer);
@@ -23,7 +23,7 @@ export function formatMessageTypes(message: Message): string {
 function typeOf(type: Field['type'], writer: TypeWriter): string {
   if (typeof type === 'string') return scalarTypes[type] ?? (type.endsWith('64') ? 'number | bigint' : 'number');
   if (!isMessage(type)) {
-    // A number stands for a value that the schema does not know.
+    // Values that the schema does not define are decoded as numbers.
     const names = type.values.map(({ name }) => literal(name));
     return writer.declare(type, type.name, 'type', () => ` = ${unionOf([...names, 'number'])};`);
   }

@@ -4,7 +4,7 @@ import type { Message } from './model.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** How a well-known message looks in JavaScript. */
+/** Converts a well-known type to and from its JavaScript representation. */
 interface Conversion {
   readonly from: (message: Fields) => unknown;
   readonly to: (value: unknown) => unknown;

@@ -1,4 +1,4 @@
-/** Files that every schema can import without a reference, as far as records need them. */
+/** The well-known files, which any schema can import without a reference, reduced to what records need. */
 export const wellKnownFiles: Readonly<Record<string, string>> = {
   'google/protobuf/any.proto': 'message Any { string type_url = 1; bytes value = 2; }',
   'google/protobuf/duration.proto': 'message Duration { int64 seconds = 1; int32 nanos = 2; }',
@@ -29,6 +29,6 @@ export const wellKnownFiles: Readonly<Record<string, string>> = {
     message BoolValue { bool value = 1; }
     message StringValue { string value = 1; }
     message BytesValue { bytes value = 1; }`,
-  // Options are extended in files that import this one. They do not matter for records.
+  // Files import this one to define custom options, which do not affect records.
   'google/protobuf/descriptor.proto': '',
 };

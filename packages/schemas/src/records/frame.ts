@@ -1,14 +1,14 @@
 import { refuseData } from '../base/schema-error.ts';
 
-/** How a record names its schema: by id, or by GUID. */
+/** Identifies a record's schema by numeric id or by GUID. */
 export type SchemaId = number | string;
 
-/** A key or a value as the serializers of schema registries write it. */
+/** A key or value in the wire format of schema registry serializers. */
 export interface SchemaFrame {
   readonly id: SchemaId;
-  /** What follows the id. For Protobuf it begins with the place of the message, unless that is in `place`. */
+  /** The bytes after the id. For Protobuf they start with the message indexes, unless those are in `place`. */
   readonly content: Uint8Array;
-  /** The place of a Protobuf message, if the schema is named in a header. */
+  /** The Protobuf message indexes, if the schema id is in a record header. */
   readonly place?: Uint8Array;
 }
 
@@ -38,7 +38,7 @@ function readPrefix(bytes: Uint8Array): SchemaFrame | undefined {
   return { id: guid, content: bytes.subarray(guidBytes) };
 }
 
-/** Writes the id of a schema before the content of a record. @param place - of a Protobuf message, see {@link formatPlace} */
+/** Prefixes a record's content with the schema id. @param place - Protobuf message indexes, see {@link formatPlace} */
 export function writeFrame(id: number, content: Uint8Array, place: Uint8Array = new Uint8Array()): Uint8Array {
   const bytes = new Uint8Array(idBytes + place.length + content.length);
   new DataView(bytes.buffer).setInt32(1, id);
@@ -48,8 +48,8 @@ export function writeFrame(id: number, content: Uint8Array, place: Uint8Array = 
 }
 
 /**
- * The place of a Protobuf message in its file: numbers of messages, each inside of the one before, as zigzag varints behind their
- * count. A count of 0 stands for the first message.
+ * Reads the message indexes that locate a Protobuf message in its file: a count, then one index per nesting level,
+ * all as zigzag varints. A count of 0 means the first message.
  */
 export function readPlace(bytes: Uint8Array): { readonly numbers: readonly number[]; readonly end: number } {
   let end = 0;

@@ -7,7 +7,7 @@ import { formatPlace, readPlace, type SchemaFrame, writeFrame } from './frame.ts
 export interface FramedRecord {
   /** The full name of its Avro type or Protobuf message, or the title of its JSON Schema. */
   readonly typeName: string;
-  /** @throws SchemaError INVALID_DATA if the content does not fit */
+  /** @throws SchemaError INVALID_DATA if the content does not match the schema */
   decode(): unknown;
 }
 
@@ -27,8 +27,8 @@ export function openFrame(schema: Schema, { content, place }: SchemaFrame): Fram
 /**
  * Encodes a key or a value as the serializers of schema registries do.
  *
- * @param id - of the schema in the registry
- * @throws SchemaError INVALID_DATA if the value does not fit
+ * @param id - the schema's id in the registry
+ * @throws SchemaError INVALID_DATA if the value does not match the schema
  */
 export function encodeFramed(schema: Schema, id: number, value: unknown, options: MessageOptions = {}): Uint8Array {
   if (!(schema instanceof ProtobufSchema)) return writeFrame(id, schema.encode(value));

@@ -1,12 +1,12 @@
 import { formatExactly } from '@streambus/runtime';
 import { type Json, parseJson, setOwn } from '../base/json.ts';
 
-/** A decoded record as JSON. Bytes are `{"base64": "…"}`, and numbers that JSON does not have are text. */
+/** Formats a decoded record as JSON. Bytes become `{"base64": "…"}`; NaN and infinities become strings. */
 export function formatRecord(value: unknown): string {
   return formatExactly(plain(value));
 }
 
-/** Reads {@link formatRecord}, for `encode`. @throws SchemaError INVALID_DATA if the text is not JSON */
+/** Parses the output of {@link formatRecord} for `encode`. @throws SchemaError INVALID_DATA if it is not JSON */
 export function parseRecord(text: string): unknown {
   return revive(parseJson(text, 'INVALID_DATA'));
 }

@@ -1,5 +1,5 @@
 /**
- * Schemas of a registry as types of topics.
+ * Topic codecs that use the schemas of a registry.
  *
  * @packageDocumentation
  */

@@ -1,7 +1,7 @@
 import type { Schema, SchemaReference, SchemaType } from '../base/schema.ts';
 import { parseSchema } from '../parse-schema.ts';
 
-/** Reads from the HTTP API of a registry. @param path - such as `/schemas/ids/7` @throws any error for an answer that is none */
+/** Sends a GET request to a registry's HTTP API, and rejects if it fails. @param path - such as `/schemas/ids/7` */
 export type AskRegistry = (path: string) => Promise<unknown>;
 
 interface Reference {
@@ -19,7 +19,7 @@ interface Answer {
 
 const maxReferences = 1000;
 
-/** Reads a schema with those that it refers to. */
+/** Fetches a schema and, recursively, its references. */
 export async function readRegistered(
   ask: AskRegistry,
   path: string,
@@ -28,14 +28,14 @@ export async function readRegistered(
   const found = new Map<string, SchemaReference>();
   const seen = new Set<string>();
   const read = async ({ name, subject, version }: Reference): Promise<void> => {
-    // Schemas can refer to each other in a circle.
+    // References can form a cycle.
     if (seen.has(name)) return;
     if (seen.size >= maxReferences) throw new RangeError(`${path} has more than ${maxReferences} references`);
     seen.add(name);
-    // Old records need what was deleted since.
+    // Old records may depend on versions that have since been soft-deleted.
     const place = `/subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`;
     const inner = (await ask(place)) as Answer;
-    // What a schema refers to comes before it.
+    // A schema's dependencies must be listed before it.
     for (const one of inner.references ?? []) await read(one);
     found.set(name, { name, text: inner.schema });
   };

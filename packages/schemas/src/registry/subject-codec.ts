@@ -4,36 +4,35 @@ import { readFrame, type SchemaId } from '../records/frame.ts';
 import { encodeFramed, openFrame } from '../records/framed-record.ts';
 import { type AskRegistry, readRegistered } from './registered-schemas.ts';
 
-/** Options of {@link fromSubject}. */
 export interface SubjectOptions {
-  /** Addresses of a schema registry, such as `http://localhost:9092`. The next one is asked if one does not answer. */
+  /** One or more registry URLs, such as `http://localhost:9092`. If one does not respond, the next is tried. */
   readonly registry: string | readonly string[];
   /** Default: `TOPIC-key` or `TOPIC-value`. */
   readonly subject?: string;
-  /** Of a Protobuf schema. Default: the first one. */
+  /** The message name, for a Protobuf schema. Default: the first message. */
   readonly message?: string;
-  /** Sent with each request, such as `authorization`. */
+  /** HTTP headers to send with each request, such as `authorization`. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Where a value is sent or read. */
+/** The topic of a record, and whether its key or its value is meant. */
 export interface RecordPlace {
   readonly topic: string;
   readonly part: 'key' | 'value';
 }
 
-/** A codec for `topic()` of `@streambus/client`, and for whoever else has bytes. */
+/** A codec for `topic()` of `@streambus/client`. It can also be used directly on bytes. */
 export interface SubjectCodec<Value> {
-  /** Encodes with the latest schema of the subject. @throws SchemaError INVALID_DATA if the value does not fit */
+  /** Encodes with the subject's latest schema. @throws SchemaError INVALID_DATA if the value does not match it */
   encode(value: Value, place: RecordPlace): Promise<Uint8Array>;
-  /** Decodes a record of any version. Avro's fields that it does not have get the defaults of the latest one. */
+  /** Decodes a record of any version. Missing Avro fields get the defaults of the latest schema. */
   decode(bytes: Uint8Array | null, place: RecordPlace): Promise<Value>;
 }
 
 type Registered = Awaited<ReturnType<typeof readRegistered>>;
 
 /**
- * Takes the schema of a subject as the type of keys or values. It is read once, with the first record.
+ * Creates a codec for keys or values from a subject's schema, which is fetched once, for the first record.
  *
  * ```ts
  * const orders = topic('orders', { value: fromSubject<Order>({ registry: 'http://localhost:9092' }) });
@@ -45,7 +44,7 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
   const read = (path: string): Promise<Registered> => {
     const reading = known.get(path) ?? readRegistered(ask, path);
     known.set(path, reading);
-    // A failure is not kept: the registry may answer later.
+    // Do not cache failures, because the registry may recover.
     reading.catch(() => known.delete(path));
     return reading;
   };
@@ -81,7 +80,7 @@ function createAsk({ registry, headers = {} }: SubjectOptions): AskRegistry {
         const answer = (await response.json()) as { readonly message?: string };
         if (response.ok) return answer;
         failures.push(new Error(`${address}${path}: ${answer.message ?? `status ${response.status}`}`));
-        // Another address has the same schemas.
+        // All addresses serve the same schemas, so another one would return the same client error.
         if (response.status < 500) break;
       } catch (thrown) {
         failures.push(new Error(`${address} does not answer`, { cause: thrown }));

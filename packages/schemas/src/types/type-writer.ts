@@ -1,4 +1,4 @@
-/** Names that TypeScript or its library has already. */
+/** Names that TypeScript or its standard library already defines. */
 const taken = new Set([
   'any',
   'bigint',
@@ -22,13 +22,13 @@ export interface Property {
   readonly isOptional?: boolean;
 }
 
-/** Collects declarations of TypeScript. Text of schemas gets into them as names and string literals only. */
+/** Collects TypeScript declarations. Schema text enters them only as identifiers and string literals. */
 export class TypeWriter {
   readonly #declarations: string[] = [];
   readonly #names = new Map<object, string>();
   readonly #used = new Set(taken);
 
-  /** All declarations, the first one at the top. */
+  /** All declarations, in the order in which they were declared. */
   get text(): string {
     return this.#declarations.join('\n');
   }
@@ -36,9 +36,9 @@ export class TypeWriter {
   /**
    * Declares a type once.
    *
-   * @param key - what the type stands for, which may contain itself
-   * @param wanted - its name, unless another type has it
-   * @param describe - returns what is behind the name, such as ` = 'A' | 'B';`
+   * @param key - identifies the type, which may be recursive
+   * @param wanted - the preferred name; a number is appended if it is taken
+   * @param describe - returns the text after the name, such as ` = 'A' | 'B';`
    * @returns its name
    */
   declare(key: object, wanted: string, kind: 'interface' | 'type', describe: () => string): string {
