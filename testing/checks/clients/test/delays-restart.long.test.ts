@@ -1,6 +1,11 @@
 import { connect, type Transaction } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { type BrokerProcesses, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  type BrokerProcesses,
+  fileHeavySettings,
+  makeTemporaryFolder,
+  startBrokerProcesses,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { kafkajsClient } from '../src/index.ts';
 import { createTopic, requireNone } from '../src/wire-calls.ts';
@@ -34,7 +39,8 @@ it.each([1, 3])(
   '%i brokers deliver what was sent before one was killed, and nothing of a deleted topic',
   async (count) => {
     await using folder = await makeTemporaryFolder();
-    await using brokers = await startBrokerProcesses({ dataDir: folder.path, count });
+    const variation = count > 1 ? { firstId: 0, linkDelayMs: 10, settings: fileHeavySettings } : {};
+    await using brokers = await startBrokerProcesses({ dataDir: folder.path, count, ...variation });
     await using cluster = connect(brokers.bootstrap);
     await create(brokers, 1, 'committed');
     await create(brokers, 1, 'deleted');

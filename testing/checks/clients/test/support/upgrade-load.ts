@@ -12,6 +12,7 @@ const remote = {
   'retention.ms': '-1',
   'local.retention.bytes': '40000',
 };
+const delayed = { 'streambus.delay.enable': 'true' };
 
 /** Writes without a pause: to a topic with remote storage, in transactions that commit and abort, and with delays. */
 export class UpgradeLoad implements AsyncDisposable {
@@ -31,7 +32,7 @@ export class UpgradeLoad implements AsyncDisposable {
 
   async createTopics(): Promise<void> {
     for (const kind of kinds) {
-      const config = kind === 'remote' ? { ...replicated, ...remote } : replicated;
+      const config = { ...replicated, ...{ remote, payments: {}, delayed }[kind] };
       await this.#cluster.admin.createTopic(kind, { partitions: 3, replicas: 3, config });
     }
   }
@@ -74,7 +75,11 @@ export class UpgradeLoad implements AsyncDisposable {
   async #read(kind: Kind): Promise<string[]> {
     await using reader = connect(this.#bootstrap);
     const found: string[] = [];
-    for await (const { value } of reader.read(kind, { until: 'end' })) found.push(`${value}`.trimEnd());
+    for await (const { value, headers } of reader.read(kind, { until: 'end' })) {
+      // The broker adds this header when it delivers a record that it has kept back.
+      if (kind === 'delayed') expect(headers['streambus.deliver-at']).toBeDefined();
+      found.push(`${value}`.trimEnd());
+    }
     return found.filter((value) => !this.#uncertain.has(value)).sort();
   }
 
