@@ -61,6 +61,19 @@ export class Cast {
     return this.#ending.every(({ doing }) => doing === undefined);
   }
 
+  /**
+   * Ends the connections of the mirror's operator with brokers that have restarted. The simulated network has no keepalive, so
+   * that after a loss of power a command would wait for its timeout of five minutes.
+   */
+  resetStaleConnections(): void {
+    const { network, sites } = this.#stage;
+    if (this.#mirror === undefined) return;
+    const own = this.#stage.machineOf(this.#mirror.program.process);
+    for (const { lives, isLost, machine } of sites.flatMap(({ cluster }) => cluster.members)) {
+      if (lives > 1 || isLost) network.reset(own, machine);
+    }
+  }
+
   /** What the faults of a cluster need. */
   clientsFor(site: Site): FaultClients {
     const program = this.#create(`mover-${site.name}`);

@@ -90,6 +90,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   }
   faults.heal();
   for (const site of sites) site.restartAfterDiskErrors();
+  cast.resetStaleConnections();
   stage.isHealed = true;
   await complete(stage, () => cast.isIdle, busy);
   if (traits.stageFaults.has('suspension') && traits.features.has('backup') && chance(random, 70)) {

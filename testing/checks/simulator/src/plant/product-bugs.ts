@@ -1,0 +1,94 @@
+import type { PlantedBug as Edit } from '@streambus-testing/harness';
+
+/** A fault that the product has had, as the edits that revert its fix. */
+export interface ProductBug {
+  readonly what: string;
+  readonly edits: readonly Edit[];
+}
+
+const remotePartition = 'packages/backup/src/reading/remote-partition.ts';
+const cleanBackup = 'packages/backup/src/cleaning/clean-backup.ts';
+
+/** Bugs that the simulation of the whole product must find, by name. */
+export const productBugs: Readonly<Record<string, ProductBug>> = {
+  'empty-listing-expires': {
+    what: 'retention takes an empty listing of the store for records that have expired',
+    edits: [
+      {
+        file: remotePartition,
+        right: 'if (startOffset === fromOffset && !isListed) throw this.#missing(fromOffset);',
+        wrong: 'if (later.length === 0) return endOffset;',
+      },
+    ],
+  },
+  'empty-abort-hides': {
+    what: 'in the store, an abort marker without records hides the earlier transactions of its producer',
+    edits: [
+      {
+        file: remotePartition,
+        right: 'for (const { producerId, firstOffset, markerOffset, committed } of ended) {',
+        wrong: 'for (const { producerId, firstOffset = pieces[at]?.fromOffset, markerOffset, committed } of ended) {',
+      },
+    ],
+  },
+  'stop-at-stable-offset': {
+    what: 'a mirror counts as complete at the last stable offset of its source',
+    edits: [
+      {
+        file: 'packages/mirror/src/comparison/read-source.ts',
+        right: 'readEnds(source, topics, 0)',
+        wrong: 'readEnds(source, topics, 1)',
+      },
+    ],
+  },
+  'cleaning-by-old-metadata': {
+    what: 'the backup removes the objects of a topic that was created during an earlier cleaning',
+    edits: [
+      {
+        file: cleanBackup,
+        right: 'await listUnneeded(clusterId, dependencies);',
+        wrong: 'await listUnneeded(clusterId, { ...dependencies, currentMetadata: async () => early });',
+      },
+      {
+        file: cleanBackup,
+        right: 'await state.refresh();',
+        wrong: 'const early = await currentMetadata(); await state.refresh();',
+      },
+      {
+        file: cleanBackup,
+        right: 'await store.remove([...unneeded].filter((segment) => listed.has(segment)));',
+        wrong: 'await store.remove([...listed]);',
+      },
+    ],
+  },
+  'marker-repeated': {
+    what: 'each attempt to end a transaction appends another marker, and times out on a slow link',
+    edits: [
+      {
+        file: 'packages/handlers/src/services/partition-markers.ts',
+        right: 'isRetry ? leader.reuseMarker(marker, marker) : undefined',
+        wrong: 'undefined',
+      },
+    ],
+  },
+  'journal-trusts-values': {
+    what: 'recovery takes the value of a record for a group of the journal',
+    edits: [
+      {
+        file: 'packages/log/src/journal/needed-groups.ts',
+        right: 'authentic.length > 0 ? authentic : files.flatMap(groupsWithoutSecret)',
+        wrong: 'files.flatMap((file) => [...journalGroupsIn(file)])',
+      },
+    ],
+  },
+  'stop-aborts-committed': {
+    what: 'stopping a mirror aborts a committed transaction whose marker is not copied yet',
+    edits: [
+      {
+        file: 'packages/mirror/src/requests/end-partition.ts',
+        right: "notes.outcomeOf(firstOffset) === 'committed'",
+        wrong: 'false',
+      },
+    ],
+  },
+};
