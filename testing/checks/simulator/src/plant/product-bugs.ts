@@ -1,9 +1,12 @@
 import type { PlantedBug as Edit } from '@streambus-testing/harness';
+import type { Counted } from '../product/setup/kinds.ts';
 
 /** A fault that the product has had, as the edits that revert its fix. */
 export interface ProductBug {
   readonly what: string;
   readonly edits: readonly Edit[];
+  /** What a seed must have drawn for it to show. A swarm skips other seeds. */
+  readonly needs: readonly Counted[];
 }
 
 const remotePartition = 'packages/backup/src/reading/remote-partition.ts';
@@ -13,6 +16,7 @@ const cleanBackup = 'packages/backup/src/cleaning/clean-backup.ts';
 export const productBugs: Readonly<Record<string, ProductBug>> = {
   'empty-listing-expires': {
     what: 'retention takes an empty listing of the store for records that have expired',
+    needs: ['remote storage', 'store not mounted at a start'],
     edits: [
       {
         file: remotePartition,
@@ -23,6 +27,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'empty-abort-hides': {
     what: 'in the store, an abort marker without records hides the earlier transactions of its producer',
+    needs: ['remote storage', 'transactions'],
     edits: [
       {
         file: remotePartition,
@@ -33,6 +38,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'stop-at-stable-offset': {
     what: 'a mirror counts as complete at the last stable offset of its source',
+    needs: ['mirrors', 'transactions', 'stop a mirror'],
     edits: [
       {
         file: 'packages/mirror/src/comparison/read-source.ts',
@@ -43,6 +49,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'cleaning-by-old-metadata': {
     what: 'the backup removes the objects of a topic that was created during an earlier cleaning',
+    needs: ['remote storage', 'slow store', 'suspension', 'create a topic'],
     edits: [
       {
         file: cleanBackup,
@@ -63,6 +70,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'marker-repeated': {
     what: 'each attempt to end a transaction appends another marker, and times out on a slow link',
+    needs: ['transactions', 'several brokers', 'slow network'],
     edits: [
       {
         file: 'packages/handlers/src/services/partition-markers.ts',
@@ -73,6 +81,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'journal-trusts-values': {
     what: 'recovery takes the value of a record for a group of the journal',
+    needs: ['journal imitations'],
     edits: [
       {
         file: 'packages/log/src/journal/needed-groups.ts',
@@ -83,6 +92,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'stop-aborts-committed': {
     what: 'stopping a mirror aborts a committed transaction whose marker is not copied yet',
+    needs: ['mirrors', 'transactions', 'stop a mirror'],
     edits: [
       {
         file: 'packages/mirror/src/requests/end-partition.ts',

@@ -1,6 +1,8 @@
+import { productBugs } from '../plant/product-bugs.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
 import type { ProductReport } from './run/run-product.ts';
 import { type Counted, countedKinds } from './setup/kinds.ts';
+import { hasDrawn } from './setup/product-traits.ts';
 
 /** What a worker is told at its beginning. */
 export interface ProductWorkerSettings {
@@ -45,6 +47,7 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: { planted, wantsTrace } satisfies ProductWorkerSettings,
+    isWanted: (seed) => hasDrawn(seed, productBugs[planted ?? '']?.needs ?? []),
     shouldStop: () => stopAtFirst && tally.failed.length > 0,
     onReport,
     onCrash(seed, message) {

@@ -13,6 +13,8 @@ export interface SeedRange {
 export interface Job<Report> {
   readonly url: URL;
   readonly workerData: unknown;
+  /** Default: all seeds of the range. */
+  isWanted?(seed: number): boolean;
   shouldStop(): boolean;
   onReport(report: Report): void;
   /** A run ended its worker, or did not end. */
@@ -27,6 +29,7 @@ export async function runOnWorkers<Report>(range: SeedRange, job: Job<Report>): 
   const beganMs = performance.now();
   let next = range.from;
   const take = (): number | undefined => {
+    while (next < range.from + range.seeds && job.isWanted?.(next) === false) next++;
     const isLate = performance.now() - beganMs >= range.maxMs;
     return job.shouldStop() || isLate || next >= range.from + range.seeds ? undefined : next++;
   };

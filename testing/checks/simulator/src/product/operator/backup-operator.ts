@@ -4,13 +4,13 @@ import type { Program } from '../clients/program.ts';
 import type { Site } from '../stage/site.ts';
 import { firstLocation } from '../stage/stage.ts';
 import { checkRestored, type RestoreClaims } from './check-restored.ts';
-import { streambus, trueSuccess } from './command.ts';
+import { insist, streambus, trueSuccess } from './command.ts';
 
 /** Looks after the backup of the first cluster, and checks what its commands report. */
 export class BackupOperator {
   readonly #program: Program;
   readonly #site: Site;
-  #location = firstLocation;
+  #location: string = firstLocation;
   /** `backup status` has reported that everything acknowledged before this time is saved. */
   #savedUs = 0;
 
@@ -42,6 +42,18 @@ export class BackupOperator {
   /** Gives the brokers an empty location without moving the objects, and notices the mistake later. */
   async changeLocation(): Promise<void> {
     await this.#misconfigure({ backupLocation: `file:/typo${this.#program.ledger.nextNumber()}` });
+  }
+
+  /** Moves the backup to another location as the manual says, and deletes the old one. */
+  async move(): Promise<void> {
+    const program = this.#program;
+    const from = this.#location;
+    const to = `file:/moved${program.ledger.nextNumber()}`;
+    await insist(program, `backup move --from ${from} --to ${to}`);
+    this.#location = to;
+    this.#site.settings = { ...this.#site.settings, backupLocation: to };
+    await this.#restartAll();
+    program.stage.store.bucket(from).clear();
   }
 
   /**

@@ -83,6 +83,7 @@ export async function operateBackup(program: Program, backup: BackupOperator): P
     'backup status': () => backup.status(),
     'switch backup off and on': () => backup.switchOffAndOn(),
     'change backup location': () => backup.changeLocation(),
+    'move the backup': () => backup.move(),
     'verify and restore':
       (counts['verify and restore'] ?? 0) < maxRestores &&
       (() => backup.status().then(() => backup.verifyAndRestore())),

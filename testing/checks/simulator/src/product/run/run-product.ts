@@ -105,6 +105,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
     'lose a broker',
     'switch backup off and on',
     'change backup location',
+    'move the backup',
     'stop a mirror',
     'pause a mirror',
   ] as const;

@@ -49,6 +49,7 @@ export const actionKinds = [
   'lose a broker',
   'switch backup off and on',
   'change backup location',
+  'move the backup',
   'backup status',
   'verify and restore',
   'pause a mirror',

@@ -5,6 +5,7 @@ import { pick } from '../../setup/pick.ts';
 import {
   type ActionKind,
   actionKinds,
+  type Counted,
   type Feature,
   features,
   type StageFaultKind,
@@ -72,6 +73,13 @@ export function drawProductTraits(seed: number): ProductTraits {
     thinkMs: pick(random, [600, 1500]),
     config: drawConfig(random, variations),
   };
+}
+
+/** Whether a seed has all of these features, variations, faults and actions. */
+export function hasDrawn(seed: number, wanted: readonly Counted[]): boolean {
+  const { features: used, variations, siteFaults, stageFaults, actions } = drawProductTraits(seed);
+  const drawn = new Set<Counted>([...used, ...variations, ...siteFaults, ...stageFaults, ...actions]);
+  return wanted.every((one) => drawn.has(one));
 }
 
 function drawFeatures(random: SeededRandom): ReadonlySet<Feature> {
