@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { expect, it, vi } from 'vitest';
+import { describeProductTally, runProductSwarm } from '../src/product/product-swarm.ts';
 import { diskLossKinds } from '../src/setup/fault-kinds.ts';
 import { describeTally } from '../src/swarm/describe-tally.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
@@ -19,6 +20,7 @@ const transactionSeeds = Math.ceil(seeds / 2);
 const journalSeeds = Math.ceil(seeds / 2);
 const groupSeeds = Math.ceil(seeds / 10);
 const delaySeeds = Math.ceil(seeds / 10);
+const productSeeds = Math.ceil(seeds / 3);
 
 /** Only lost disks need an operator, and only some swarms use transactions or groups of the new protocols. */
 const ofOthers = [
@@ -127,4 +129,20 @@ it(`${delaySeeds} seeds of records that are due later: each comes once`, async (
   expect(tally.failed).toEqual([]);
   expect(tally.runs).toBe(delaySeeds);
   expect(tally.brokerFigures.recordsPostponed).toBeGreaterThan(10 * delaySeeds);
+});
+
+it(`${productSeeds} seeds of the whole product: readers get what is committed, and every success is true`, async () => {
+  const beganMs = performance.now();
+  const range = { from: 1, seeds: productSeeds, maxMs: Number.POSITIVE_INFINITY, workers: availableParallelism() };
+  const tally = await runProductSwarm({ ...range, stopAtFirst: true });
+  console.log(describeProductTally(tally, performance.now() - beganMs));
+  expect(tally.failed).toEqual([]);
+  expect(tally.runs).toBe(productSeeds);
+  const checked = [
+    'transactions committed',
+    'partitions read from the store',
+    'restores complete',
+    'stop a mirror',
+  ] as const;
+  expect(checked.filter((kind) => tally.counts[kind] === undefined)).toEqual([]);
 });

@@ -37,7 +37,23 @@ export function configurationOf(seed: number, subject?: SubjectType, focus: Focu
   if (focus === 'delays') return { ...drawn, subject, focus, spares: 0, ...drawDelayRun(random) };
   if (focus === 'groups') return { ...drawn, subject, focus, spares: 0, ...drawGroupRun(random) };
   const size = pick(random, [3, 3, 3, 4, 5]);
-  return { ...drawn, subject, size, spares: 0, breakMs: brokerBreakMs, faults: drawBrokerFaults(random) };
+  const faults = drawBrokerFaults(random);
+  return withSlowLinks({ ...drawn, subject, size, spares: 0, breakMs: brokerBreakMs, faults }, random.fork());
+}
+
+/** In a tenth of the seeds a round trip takes 140 ms, as between regions, and timeouts are set for that. */
+function withSlowLinks(configuration: Configuration, random: SeededRandom): Configuration {
+  if (random.below(10) > 0) return configuration;
+  const { network, brokers } = configuration;
+  return {
+    ...configuration,
+    network: { ...network, delayUs: 70_000, jitterUs: 5000 },
+    brokers: {
+      ...brokers,
+      config: { ...brokers.config, brokerSessionTimeoutMs: 3000, replicaLagTimeMaxMs: 10_000 },
+      clients: { ...brokers.clients, requestTimeoutMs: 5000 },
+    },
+  };
 }
 
 function drawConfiguration(seed: number): Configuration {
