@@ -115,6 +115,8 @@ export function checkDeletedKeys(ledger: Ledger, topic: Topic, reading: Reading)
     const tombstone = topic.records.get(`-${record.key}`);
     if (tombstone === undefined || seen.has(tombstone) || isTombstone(record)) continue;
     const { offset = -1 } = tombstone;
+    // A restore aborts the newest transactions.
+    if (reading.hidden.some((one) => one.offset === offset)) continue;
     if (promisedSince(tombstone) === undefined || offset < (record.offset ?? 0) || offset >= reading.endOffset)
       continue;
     throw new Violation(

@@ -43,7 +43,9 @@ export async function streambus(
     onExit: () => {},
     saveCompiledCode: () => {},
   };
+  const before = program.doing?.slice(0, 1000);
   program.note(`streambus ${line}`);
+  program.doing = `streambus ${line}, after: ${before}`;
   const exitCode = await runProgram(line.split(' '), context, brokerCommands);
   const text = `${printed.stdout}${printed.stderr}`.replace(/\s+/g, ' ');
   program.note(`streambus ${line}: exit code ${exitCode}: ${text}`);

@@ -34,8 +34,8 @@ export class MirrorOperator {
   }
 
   async create(): Promise<void> {
-    const hasSchemas = this.#program.stage.traits.features.has('schemas');
-    const more = this.isReversed ? ' --truncate' : hasSchemas ? ' --also schemas' : '';
+    const hasSchemas = this.#program.stage.traits.features.has('schemas') && !this.isReversed;
+    const more = ` --also settings${hasSchemas ? ',schemas' : ''}${this.isReversed ? ' --truncate' : ''}`;
     const line = this.#line('create', `--from ${this.#source.bootstrap} --topics * --groups *${more}`);
     while (!this.#exists) {
       const { exitCode, stderr } = await streambus(this.#program, line);
@@ -44,7 +44,7 @@ export class MirrorOperator {
       const named = [...(this.#target.metadata?.topics.values() ?? [])].filter(({ name }) =>
         stderr.includes(` ${name} `),
       );
-      for (const { name, topicId } of this.isReversed && stderr.includes('delete it here') ? named : []) {
+      for (const { name, topicId } of this.isReversed && /delete (it|the topic) here/.test(stderr) ? named : []) {
         for (const topic of this.#program.ledger.topics) if (topic.topicId === topicId) topic.state = 'gone';
         await deleteTopic(this.#program, { site: this.#target, name, topicId });
       }
@@ -139,7 +139,7 @@ export class MirrorOperator {
     const site = this.#target;
     return [...(site.metadata?.topics.values() ?? [])].flatMap(({ name, topicId, configs, partitions }) => {
       const sourceId = configs.has('mirror.name') ? configs.get('streambus.mirror.topic.id') : undefined;
-      const source = this.#program.ledger.topics.find((topic) => topic.topicId === sourceId);
+      const source = this.#program.ledger.topics.findLast((topic) => topic.topicId === sourceId);
       return source === undefined ? [] : [{ site, name, topicId, source, partitions: partitions.length }];
     });
   }
@@ -193,12 +193,16 @@ export class MirrorOperator {
   async #adopt(copy: Copy, report: string): Promise<void> {
     const program = this.#program;
     const { site, name, topicId, source, partitions } = copy;
+    // What was waiting in this cluster before it followed the other one is delivered once the topic is writable again.
+    const earlier = program.ledger.topics.find((one) => one.topicId === topicId);
+    const waiting = [...(earlier?.records ?? [])].filter(([, { isDelayed }]) => isDelayed);
     const topic: Topic = {
       ...source,
       site,
       topicId,
       partitions,
       records: new Map(),
+      strays: new Map([...source.strays, ...waiting]),
       deletableBelow: [],
       deletedBelow: [],
       state: 'used',
