@@ -8,7 +8,7 @@ x-image: &image
     context: ../container
     args: { PACKAGE: "${PACKAGE:-streambus}" }
 
-# The files of clients name each other by the path that they have outside.
+# Client configuration files refer to certificates by their paths on the host.
 x-here: &here
   user: root
   working_dir: ${PWD}
@@ -16,7 +16,7 @@ x-here: &here
 x-broker: &broker
   <<: *image
   restart: unless-stopped
-  # More than shutdown.timeout.ms, after which a broker ends by itself.
+  # More than shutdown.timeout.ms, after which a broker exits anyway.
   stop_grace_period: 10s
   read_only: true
   tmpfs: /tmp
@@ -74,7 +74,7 @@ services:
     ports: ["127.0.0.1:9094:9094", "127.0.0.1:9646:9644"]
     volumes: ["broker-3:/var/lib/streambus"]
 
-  # Creates the certificates in this folder at the first start, and gives each broker its own.
+  # Creates the certificates in this directory at the first start, and gives each broker its own.
   certificates:
     <<: [*image, *here]
     network_mode: none
@@ -94,7 +94,7 @@ services:
       - broker-2:/brokers/2
       - broker-3:/brokers/3
 
-  # The command line, with the rights of the client "admin".
+  # The command line, with the permissions of the client "admin".
   streambus:
     <<: [*image, *here]
     profiles: [tools]

@@ -1,9 +1,9 @@
 # An image with Node and StreamBus. docs/production.md shows how to build and run it.
 FROM node:24-slim
 
-# Empty, or the package of a clone.
+# Empty, or a package packed from a clone.
 COPY . /package/
-# The release to install, such as streambus@1.2.3, or a file in this folder, which "npm pack" makes of a clone.
+# The release to install, such as streambus@1.2.3, or a file in this directory that "npm pack" created from a clone.
 ARG PACKAGE=streambus
 RUN cd /package \
   && npm install --global --no-audit --no-fund "$PACKAGE" \

@@ -1,4 +1,4 @@
-# A pod for the command line, with the rights of the client "admin". docs/kubernetes.md creates its secret.
+# A pod for the command line, with the permissions of the client "admin". docs/kubernetes.md creates its secret.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -16,7 +16,7 @@ spec:
   containers:
     - name: admin
       image: registry.example/streambus
-      # The files name each other by the folder in which they were created.
+      # client.properties refers to the certificates by the directory in which they were created.
       command: ["sh", "-c"]
       args:
         - |

@@ -5,9 +5,9 @@ metadata:
   name: streambus
   labels: { app: streambus }
 spec:
-  # Clients and brokers connect to single brokers by their names.
+  # Clients and brokers connect to individual brokers by name.
   clusterIP: None
-  # Brokers become ready together, so each has to be found before it is ready.
+  # Brokers become ready together, so each has to be resolvable before it is ready.
   publishNotReadyAddresses: true
   selector: { app: streambus }
   ports:
@@ -42,7 +42,7 @@ spec:
     metadata:
       labels: { app: streambus }
     spec:
-      # What preStop can take, and then shutdown.timeout.ms.
+      # The longest that preStop can take, plus shutdown.timeout.ms.
       terminationGracePeriodSeconds: 150
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -56,7 +56,7 @@ spec:
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          # DoNotSchedule keeps a broker waiting rather than have two on one node.
+          # DoNotSchedule leaves a broker pending rather than placing two on one node.
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app: streambus }
@@ -67,7 +67,7 @@ spec:
           args:
             - |
               id="${HOSTNAME##*-}"
-              # The first three begin the cluster, others join it.
+              # The first three form the cluster; the others join it.
               if [ "$id" -lt 3 ]; then
                 set -- --peers 0@streambus-0.streambus:9093,1@streambus-1.streambus:9093,2@streambus-2.streambus:9093
               else

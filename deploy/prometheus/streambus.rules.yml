@@ -8,7 +8,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The broker {{ $labels.instance }} does not answer.
+          summary: The broker {{ $labels.instance }} does not respond.
           action: Start it again. Its log says why it stopped.
 
       - alert: StreamBusProgrammingError
@@ -16,7 +16,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The broker {{ $labels.instance }} has met a bug of StreamBus.
+          summary: The broker {{ $labels.instance }} has hit a bug in StreamBus.
           action: Search its log for "programming error", and report the stack trace.
 
       - alert: StreamBusCertificateExpires
@@ -34,7 +34,7 @@ groups:
           severity: warning
         annotations:
           summary: The newest records of {{ $labels.instance }} have not been in the backup for {{ $value | humanizeDuration }}.
-          action: The log of the broker says what the store answers.
+          action: The broker's log has the object store's error.
 
       - alert: StreamBusOfflinePartitions
         expr: max(streambus_cluster_offline_partitions) > 0
@@ -51,7 +51,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} partitions have fewer in-sync replicas than min.insync.replicas, and refuse acks=all."
+          summary: "{{ $value }} partitions have fewer in-sync replicas than min.insync.replicas, and reject acks=all."
           action: Start the missing brokers. /health/cluster names the partitions.
 
       - alert: StreamBusNoController
@@ -122,7 +122,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Consumers with read_committed wait on {{ $labels.instance }} for a transaction that nobody ends.
+          summary: Consumers with read_committed wait on {{ $labels.instance }} for a hanging transaction.
           action: Find it with "streambus transactions list" and abort it.
 
       - alert: StreamBusOldTransaction
@@ -130,7 +130,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A transaction is open for {{ $value }} seconds, and consumers with read_committed wait for it.
+          summary: A transaction has been open for {{ $value }} seconds, and consumers with read_committed wait for it.
           action: Run "streambus transactions list". A partition without a leader keeps it from ending.
 
       - alert: StreamBusConsumerLag
@@ -148,7 +148,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The queue {{ $labels.queue }} of {{ $labels.instance }} is nearly full. Clients will be slowed down or refused.
+          summary: The queue {{ $labels.queue }} of {{ $labels.instance }} is nearly full. Clients will be slowed down or rejected.
           action: See docs/limits.md for the queue and its setting.
 
       - alert: StreamBusEventLoopBlocked
@@ -157,5 +157,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The broker {{ $labels.instance }} responds slowly because its processor is busy.
-          action: Give it more processor time, or move leaders to other brokers.
+          summary: The broker {{ $labels.instance }} responds slowly because its CPU is saturated.
+          action: Give it more CPU time, or move leaders to other brokers.

@@ -1,6 +1,6 @@
 import { Kafka, type KafkaConfig, logLevel } from 'kafkajs';
 
-/** A client as an application configures it. The broker is near, so it need not wait long before it tries again. */
+/** A client as an application configures it. The broker is local, so the retry backoff is short. */
 export function createKafka(bootstrap: string, config: Partial<KafkaConfig> = {}): Kafka {
   const retry = { initialRetryTime: 50, ...config.retry };
   return new Kafka({ clientId: 'shop', brokers: bootstrap.split(','), logLevel: logLevel.NOTHING, ...config, retry });

@@ -16,7 +16,7 @@ export const earlyCommit = example<Handle, TestBroker>({
   },
 
   async wrong(order, cook) {
-    // After a crash the group continues behind this order.
+    // After a crash the group continues after this order.
     await order.commit();
     await cook(order.value);
   },

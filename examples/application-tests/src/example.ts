@@ -1,6 +1,6 @@
 /** A test of an application, which fails for an application with a bug. */
 export interface Example<Application, Brokers> {
-  /** What the test demands. */
+  /** The behavior that the test requires. */
   readonly title: string;
   readonly right: Application;
   /** The same with a typical bug. */

@@ -9,7 +9,7 @@ export const skippedOrders = example<{ readonly fromBeginning: boolean }, TestBr
 
   right: { fromBeginning: true },
 
-  // Where its last offset is gone, the consumer continues with the newest record.
+  // If its committed offset has been deleted, the consumer continues with the newest record.
   wrong: { fromBeginning: false },
 
   async check(broker, options) {

@@ -35,7 +35,7 @@ export const slowHandler = example<(till: Till, order: string) => void, TestBrok
     await consumer.run({
       async eachMessage({ message }) {
         charge(till, String(message.value));
-        // Slow work, during which the group gives up the consumer.
+        // Slow work, during which the group evicts the consumer.
         if (isFirst) await broker.expireSession(orders.name);
         isFirst = false;
       },

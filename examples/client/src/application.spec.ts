@@ -10,7 +10,7 @@ async function order(cluster: Cluster, customer: string, item: string): Promise<
 }
 
 test('an order is stored with its customer', async () => {
-  // A broker of its own, in this process and in memory.
+  // The test has its own broker, in process and in memory.
   const broker = await startBroker();
   const cluster = connect(broker.bootstrap);
   await order(cluster, 'customer-7', 'coffee');

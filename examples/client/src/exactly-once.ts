@@ -6,7 +6,7 @@ const parcels = topic('parcels', { key: text, value: json<{ contents: string }>(
 const cluster = connect(brokers);
 process.once('SIGTERM', () => cluster.close());
 
-// Each order becomes one parcel, whatever is killed meanwhile. Processes that run at the same time need ids of their own.
+// Each order becomes exactly one parcel, even if processes are killed. Concurrent processes need different ids.
 await cluster.runInTransactions('shipping-1', orders, { group: 'shipping' }, async ({ key, value }, transaction) => {
   await transaction.send(parcels, { key, value: { contents: `${value.count} ${value.item}` } });
   console.log(`packed ${value.count} ${value.item}`);

@@ -9,7 +9,7 @@ const mailers = new ShareConsumer({
 });
 process.once('SIGTERM', () => mailers.stop());
 
-// Start as many of these as there is work: each order is given to one of them, also if there are more than partitions.
+// Start as many workers as you need, even more than there are partitions: each order goes to one of them.
 await mailers.run(
   async (record) => {
     const { item, count } = record.json() as Order;

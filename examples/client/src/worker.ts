@@ -9,7 +9,8 @@ async function bake({ item, count }: Order): Promise<void> {
   console.log(`baked ${count} ${item}`);
 }
 
-// Ten orders at a time, those of one customer in their order. One that fails is tried again, and kept in another topic after three attempts.
+// Processes ten orders at a time, in order for each customer. An order that fails is retried, and goes to the
+// dead-letter topic after three attempts.
 const options = {
   group: 'bakery',
   concurrency: 10,

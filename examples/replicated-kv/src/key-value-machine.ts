@@ -1,15 +1,15 @@
 import type { AppliedEntry, StateMachine } from '@streambus/raft-node';
 
-/** A write. With `ifVersion` only over that version of the key; 0 stands for a key that is not there. */
+/** A write. With `ifVersion`, it applies only if the key has that version; 0 stands for a missing key. */
 export type Put = { readonly key: string; readonly value: string; readonly ifVersion?: number };
-/** What came of it, and the version that the key has now: the index of the entry that wrote it. */
+/** The result of a write, and the key's current version: the index of the entry that wrote it. */
 export type PutAnswer = { readonly written: boolean; readonly version: number };
 export type Versioned = { readonly value: string; readonly version: number };
 
 export const toBytes = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
 export const fromBytes = <Value>(bytes: Uint8Array): Value => JSON.parse(new TextDecoder().decode(bytes)) as Value;
 
-/** What every node has a replica of. It looks at nothing but itself and the entry, so all replicas answer alike. */
+/** The replicated state machine. It depends only on its state and the entry, so all replicas get the same result. */
 export class KeyValueMachine implements StateMachine {
   #keys = new Map<string, Versioned>();
 

@@ -31,7 +31,7 @@ await using node = createRaftNode(
   { ...ports, disk: createNodeDisk(), network: { transport, channels }, stateMachine: machine },
 );
 
-// A supervisor restarts what has failed. A node that was removed is done.
+// A supervisor restarts a node that has failed, but should not restart one that was removed.
 node.subscribe(({ type }) => (type === 'failed' || type === 'removed') && process.exit(type === 'failed' ? 1 : 0));
 await transport.start();
 await node.start();

@@ -29,7 +29,7 @@ export function addRoutes(http: FastifyInstance, node: RaftNode, machine: KeyVal
   });
 
   http.get<Get>('/keys/:key', async ({ params, query }, reply) => {
-    // Then this replica shows whatever was answered before this request, by whichever node.
+    // After the barrier, this replica has every write that any node acknowledged before this request.
     if (query.stale === undefined) await node.readBarrier({ signal: deadline() });
     const found = machine.get(params.key);
     if (found === undefined) return reply.code(404).send();

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const program = new URL('../src/main.ts', import.meta.url).pathname;
-/** Spares every process but the first to compile the same files. */
+/** A shared compile cache, so that only the first process compiles the files. */
 const compileCache = join(tmpdir(), 'streambus-replicated-kv-test-compile-cache');
 const keptOutputCharacters = 10_000;
 
-/** How the program is told who it is. */
+/** The environment variables that identify a node. */
 export interface KvEnvironment {
   readonly KV_ID: string;
   readonly KV_MEMBERS: string;
@@ -17,7 +17,7 @@ export interface KvEnvironment {
   readonly KV_JOIN?: string;
 }
 
-/** An answer over HTTP. */
+/** An HTTP response. */
 export interface KvAnswer {
   readonly status: number;
   readonly version: number;
@@ -47,7 +47,7 @@ export class KvProcess {
     }
   }
 
-  /** Resolves when it can be asked. */
+  /** Resolves when the node serves requests. */
   static async start(environment: KvEnvironment): Promise<KvProcess> {
     const started = new KvProcess(environment);
     while (!started.#output.includes('Server listening')) {
@@ -57,7 +57,7 @@ export class KvProcess {
     return started;
   }
 
-  /** Not from the moment on at which it is told to end, though its exit is heard of later. */
+  /** False as soon as the process is signalled, although its exit is reported later. */
   get lives(): boolean {
     return this.#child.exitCode === null && this.#child.signalCode === null && !this.#child.killed;
   }
@@ -81,13 +81,13 @@ export class KvProcess {
     return this.#fetch(`/members/${id}`, { method: 'DELETE' });
   }
 
-  /** Resolves with its exit code when it ends by itself. */
+  /** Resolves with its exit code when it exits on its own. */
   async exited(): Promise<number | null> {
     await this.#exited;
     return this.#child.exitCode;
   }
 
-  /** Who leads, as far as it knows. */
+  /** The leader, according to this node. */
   async leader(): Promise<number> {
     const { body } = await this.get('/status');
     return (JSON.parse(body) as { readonly leader: number }).leader;
