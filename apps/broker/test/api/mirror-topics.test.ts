@@ -9,8 +9,8 @@ import { connectClient } from './protocol-client.ts';
 import { createTopic, produceValues, useBroker, valuesFrom } from './test-broker.ts';
 
 const authorization = {
-  'authorizer.class.name': 'StandardAuthorizer',
-  'allow.everyone.if.no.acl.found': true,
+  authorizerClassName: 'StandardAuthorizer',
+  allowEveryoneIfNoAclFound: true,
 } as const;
 const source = useBroker({ config: authorization });
 const target = useBroker({ config: { ...authorization, logRetentionMs: 3_600_000 } });
@@ -109,7 +109,7 @@ describe('the way back', () => {
     expect((await valuesFrom(client, 'clicks')).filter((value) => value !== null)).toEqual(['copied', 'new']);
   });
 
-  it('sets back a share group that has finished removed records', async () => {
+  it('sets back a share group that has finished removed records, also if the topic has grown', async () => {
     await createTopic(source.client, 'jobs');
     await produceValues(source.client, 'jobs', ['copied']);
     const spare = mirrorCalls(target.client, 'jobs');
@@ -120,10 +120,14 @@ describe('the way back', () => {
     const topics = [{ topicName: 'jobs', partitions: [{ partitionIndex: 0, startOffset: 4 }] }];
     const alter = () => source.client.call(apis.alterShareGroupOffsets, 0, { groupId: 'workers', topics });
     await expect.poll(alter, patience).toMatchObject({ errorCode: 0 });
+    await using there = connect(target.broker.bootstrap);
+    await there.admin.growTopic('jobs', 2);
     await mirrorCalls(source.client, 'back').create(target.broker.bootstrap, 'jobs', { truncate: 'true' });
     await expect.poll(() => endOffsetOf(source.client, 'jobs'), patience).toBe(2);
     const request = { groups: [{ groupId: 'workers', topics: null }] };
     const { groups } = await source.client.call(apis.describeShareGroupOffsets, 1, request);
-    expect(groups[0]?.topics[0]?.partitions).toMatchObject([{ startOffset: 1 }]);
+    expect(groups[0]?.topics[0]?.partitions).toContainEqual(
+      expect.objectContaining({ partitionIndex: 0, startOffset: 1 }),
+    );
   });
 });

@@ -53,6 +53,7 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
     throttle,
     clock,
     leaders,
+    copies,
     /** The lag in MiB after more seconds. */
     async lagAfter(seconds: number): Promise<number> {
       await clock.advance(seconds * 1000);
@@ -100,4 +101,16 @@ describe('the lag of a mirror', () => {
     const before = await copying.lagAfter(1);
     expect((await copying.lagAfter(10)) - before).toBeCloseTo(500, 0);
   });
+});
+
+it('drops a response if the log has lost records since the request', async () => {
+  using copying = mirror({ partitions: 1, limit: Number.POSITIVE_INFINITY, roundTripMs: 100 });
+  await copying.clock.advance(450);
+  const partition = copying.copies[0]?.partition ?? { logEndOffset: 0 };
+  expect(partition.logEndOffset).toBeGreaterThan(0);
+  Object.assign(partition, { logEndOffset: 0 });
+  await copying.clock.advance(100);
+  expect(partition.logEndOffset).toBe(0);
+  await copying.clock.advance(100);
+  expect(partition.logEndOffset).toBeGreaterThan(0);
 });

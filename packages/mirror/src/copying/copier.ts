@@ -171,6 +171,8 @@ export class Copier {
       await mapInTurns(clock, [...planned.entries()], ([index, one]) => {
         const answer = answers[index];
         if (answer === undefined || !this.#copies.has(one.copy)) return;
+        // A full disk has dropped appended records meanwhile. Their offsets would be filled like those that compaction has removed.
+        if ((wanted[index]?.fetchOffset ?? 0) > one.copy.fetchOffset) return;
         steps.set(one.copy, this.#take(one, answer, { askedMs, isFirst: index === 0 }));
       });
       await this.#follow(steps);

@@ -157,7 +157,8 @@ export class RunningMirror {
   /** Whether the replicas in sync of a partition have removed what the other cluster never had. */
   hasReturned({ name, partitions }: Topic, index: number): boolean {
     const partition = this.#dependencies.leading(name, index);
-    const uncleanEpoch = partitions[index]?.uncleanEpoch ?? Number.POSITIVE_INFINITY;
+    // A partition that was added after the return began has no such epoch, and nothing to remove.
+    const uncleanEpoch = partitions[index]?.uncleanEpoch ?? -1;
     if (partition === undefined || partition.leaderEpoch < uncleanEpoch) return false;
     // A follower has an end when its log agrees with that of this leader.
     return partition.followers.every(({ brokerId, endOffset }) => endOffset >= 0 || !partition.isInSync(brokerId));
