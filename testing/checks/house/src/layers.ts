@@ -278,7 +278,14 @@ export const rooms: readonly Room[] = [
   {
     name: '@streambus-testing/ecosystem',
     layer: 9,
-    uses: ['streambus', '@streambus/client', '@streambus/kafkajs', '@streambus-testing/harness'],
+    uses: [
+      'streambus',
+      '@streambus/client',
+      '@streambus/kafka',
+      '@streambus/kafkajs',
+      '@streambus/runtime',
+      '@streambus-testing/harness',
+    ],
   },
   { name: '@streambus-testing/surface', layer: 9, uses: ['streambus', '@streambus-testing/harness'] },
   { name: '@streambus-testing/fuzz', layer: 9, uses: [...everyPackage, 'streambus', '@streambus-testing/harness'] },
