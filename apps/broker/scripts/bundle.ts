@@ -30,6 +30,9 @@ const keepMs = 10 * 60 * 1000;
 /** The AWS SDK, which only users of its credential providers load. It is kept small for all others, who download it too. */
 const awsModule = /\/node_modules\/@(?:aws|aws-sdk|smithy)\//;
 
+/** Generated code that every start loads. A third of it is indentation. */
+const wireModule = /\/codec\/src\/generated\//;
+
 const manifest: Readonly<Record<'dependencies' | 'optionalDependencies', Readonly<Record<string, string>>>> =
   JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
 const external = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
@@ -85,8 +88,9 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     dynamicImportInCjs: false,
     // Every start reads them; the licences are in a file of their own.
     comments: false,
+    codeSplitting: { groups: [{ name: 'wire', test: wireModule }] },
   });
-  return output.flatMap((each) => (each.type === 'chunk' ? [{ ...each, code: toAscii(minifyAwsSdk(each)) }] : []));
+  return output.flatMap((each) => (each.type === 'chunk' ? [{ ...each, code: toAscii(removeWhitespace(each)) }] : []));
 }
 
 /** Takes the ES modules of the AWS SDK, from which unused code can be removed. */
@@ -103,8 +107,8 @@ function shakeAwsSdk(): Plugin {
   };
 }
 
-function minifyAwsSdk({ fileName, code, moduleIds }: OutputChunk): string {
-  if (!moduleIds.some((id) => awsModule.test(id))) return code;
+function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
+  if (!moduleIds.some((id) => awsModule.test(id) || wireModule.test(id))) return code;
   // Names stay, for stack traces and because the SDK compares those of classes.
   return minifySync(fileName, code, { mangle: false, compress: false }).code;
 }
