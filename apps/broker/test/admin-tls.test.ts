@@ -79,7 +79,7 @@ describe('an admin listener with TLS', () => {
     await expect.poll(async () => (await ask('/health/live')).serial, patience).not.toBe(serial);
     cli.process.kill('SIGTERM');
     const { stderr } = await cli.ended;
-    expect(stderr).toContain('a login failed');
+    expect(stderr).toContain('authentication failed');
     expect(stderr).not.toContain(password);
     expect(stderr).not.toContain('wrong"');
   });

@@ -51,7 +51,7 @@ describe('cluster', () => {
     const heir = controller === 3 ? 2 : 3;
     expect(await run('transfer-leader', String(heir))).toBe(`broker ${heir} is the controller\n`);
     expect(await run('transfer-leader')).not.toContain(`broker ${heir} `);
-    await expect(run('transfer-leader', '4')).rejects.toThrow('node 4 is no voter');
+    await expect(run('transfer-leader', '4')).rejects.toThrow('node 4 is not a voter');
   });
 
   it('drain leaves a broker without leaderships and new replicas, until that is undone', async () => {

@@ -42,7 +42,7 @@ it('a topic of the client has the type of a subject', async () => {
   const old = topic(name, { value: fromSubject<Pick<Order, 'item'>>({ registry }) });
   await cluster.send(old, { value: { item: 'tea' } });
   await expect(cluster.send(old, { value: { item: 7 as unknown as string } })).rejects.toMatchObject({
-    ...{ code: 'CLIENT_SCHEMA', message: expect.stringContaining('item: 7 is no text') },
+    ...{ code: 'CLIENT_SCHEMA', message: expect.stringContaining('item: 7 is not a string') },
   });
 
   await register(`${name}-value`, item, count);

@@ -65,7 +65,7 @@ export function createAuthority({ name, validity }: AuthorityOptions): Certifica
 export function openAuthority(stored: Pick<CertificateAuthority, 'certificate' | 'privateKey'>): CertificateAuthority {
   const certificate = new X509Certificate(stored.certificate);
   const privateKey = createPrivateKey(stored.privateKey);
-  if (!certificate.ca) throw new Error(`the certificate of ${certificate.subject} may not issue others`);
+  if (!certificate.ca) throw new Error(`the certificate of ${certificate.subject} is not a CA certificate`);
   if (!certificate.checkPrivateKey(privateKey)) throw new Error('the private key does not match the certificate');
   return new KeyedAuthority({ certificate: String(certificate), privateKey, chain: [], root: String(certificate) });
 }

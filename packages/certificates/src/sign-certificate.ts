@@ -55,7 +55,7 @@ const signatureAlgorithms: Readonly<Record<string, AlgorithmIdentifier>> = {
 export function signCertificate({ subject, publicKey, issuer, extensions, validity }: CertificateContent): string {
   const signatureAlgorithm = signatureAlgorithms[issuer.privateKey.asymmetricKeyType ?? ''];
   if (signatureAlgorithm === undefined) {
-    throw new Error(`the authority has a key of type ${issuer.privateKey.asymmetricKeyType}; allowed: ec, rsa`);
+    throw new Error(`the CA has a key of type ${issuer.privateKey.asymmetricKeyType}; it must be ec or rsa`);
   }
   const tbsCertificate = new TBSCertificate({
     version: version3,

@@ -37,6 +37,6 @@ describe('a certificate authority', () => {
     const { privateKey } = createAuthority({ name: 'Orders', validity });
     expect(() => openAuthority({ certificate: first.certificate, privateKey })).toThrow('does not match');
     const leaf = first.issue({ subject: 'alice', names: [], roles: ['client'], validity });
-    expect(() => openAuthority(leaf)).toThrow('the certificate of CN=alice may not issue others');
+    expect(() => openAuthority(leaf)).toThrow('the certificate of CN=alice is not a CA certificate');
   });
 });

@@ -145,7 +145,7 @@ function resultFromWire(result: wire.Result.$Properties): CommandResult {
 function singleFromWire(result: wire.Result.$Properties): SingleResult {
   const { kind } = result;
   if (kind !== undefined && kind !== 'batch') return codecOf(kind).fromWire(result[kind]);
-  throw new CodecError('CODEC_VALUE_INVALID', 'the result of a metadata command is of no kind that is known here');
+  throw new CodecError('CODEC_VALUE_INVALID', 'the result of a metadata command is of an unknown kind');
 }
 
 function plainCodec(kind: PlainResult['kind']): ResultCodec<PlainResult, wire.Done.$Properties> {

@@ -64,7 +64,7 @@ function singleFromWire(command: wire.Command.$Properties): SingleCommand {
   if (kind === undefined) {
     throw new CodecError(
       'CODEC_VALUE_INVALID',
-      'a metadata command is of no kind that this version knows. A newer version of StreamBus wrote it: start that version',
+      'a metadata command is of a kind that this version does not know. A newer version of StreamBus wrote it: start that version',
     );
   }
   if (kind === 'raiseMetadataLevel') return levelFromWire(command.raiseMetadataLevel?.level ?? 0);

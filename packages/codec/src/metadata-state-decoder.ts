@@ -110,7 +110,7 @@ export class MetadataStateDecoder {
   /** The access rules, credentials, quotas and tokens of one piece are separate fields. They are gathered so that they are filed together. */
   #addSecurity(whole: Uint8Array): void {
     if (this.#stage === 'head') this.#endHead();
-    else if (this.#stage !== 'access rules') throw misplaced('an access rule, user, quota or token', this.#stage);
+    else if (this.#stage !== 'access rules') throw misplaced('an ACL, user, quota or token', this.#stage);
     this.#stage = 'access rules';
     this.#entries.push(whole.slice());
     if (this.#entries.length >= entriesAtOnce) this.#fileEntries();

@@ -22,7 +22,7 @@ const resourceTypes = enumTable<AccessRule['resourceType']>('type of a resource'
   'registry',
 ]);
 
-const operations = enumTable<AccessRule['operation']>('operation of an access rule', [
+const operations = enumTable<AccessRule['operation']>('operation of an ACL', [
   'all',
   'read',
   'write',

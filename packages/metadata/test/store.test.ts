@@ -272,7 +272,7 @@ describe('a command whose attempts fail', () => {
     const { store, clock, proposer } = bench({}, () => 'waits for 2 of 3 voters');
     proposer.fallback = 'notLeader';
     const error = await clock.until(errorOf(store.registerBroker(registration, { timeoutMs: 3_000 })));
-    expect(error.message).toContain('got no answer within 3000 ms; waits for 2 of 3 voters (attempts: ');
+    expect(error.message).toContain('got no response within 3000 ms; waits for 2 of 3 voters (attempts: ');
   });
 
   it('ends at its deadline as unknown when one attempt may have happened, though the last was rejected', async () => {

@@ -197,7 +197,7 @@ describe('a node that is added', () => {
     const promote = () => cluster.clock.until(node.changeMembership([{ type: 'promote', id: 2 }]));
     await expect(promote()).rejects.toMatchObject({
       ...{ code: 'RAFT_NODE_NOT_CAUGHT_UP', outcome: 'rejected', retriable: true },
-      message: expect.stringMatching(/learner 2 has not answered yet: it has 0 of \d+ committed entries/),
+      message: expect.stringMatching(/learner 2 has not responded yet: it has 0 of \d+ committed entries/),
     });
     await cluster.clock.until(node.propose(encode('goes on')));
     await cluster.restart(2, { onNewDisk: true, joins: true });
@@ -213,7 +213,7 @@ describe('changes that would end a cluster', () => {
       [{ type: 'promote', id: 2 }],
       [1],
       'RAFT_NODE_NOT_CAUGHT_UP',
-      'node 2 is no member and is not connected',
+      'node 2 is not a member and is not connected',
     ],
     [
       'the removal of one that is needed',

@@ -40,7 +40,7 @@ describe('addresses of members', () => {
 
   it.each([
     [{ type: 'update', id: 3 }, 'the update of node 3 has no address'],
-    [{ type: 'update', id: 9, address: 'a:1' }, 'node 9 is no member, so its address cannot change'],
+    [{ type: 'update', id: 9, address: 'a:1' }, 'node 9 is not a member, so its address cannot change'],
     [{ type: 'remove', id: 3, address: 'a:1' }, 'the removal of node 3 has an address'],
     [{ type: 'addLearner', id: 4, address: '' }, 'the address of node 4 has 0 bytes; it must be 1 to 1024 bytes'],
   ] as const)('%j is refused', async (change, message) => {

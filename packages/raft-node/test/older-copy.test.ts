@@ -41,7 +41,7 @@ it('a node whose folder was restored from an older copy fails and does not vote'
   await cluster.clock.advance(1000);
   const { phase, failure } = cluster.member(restored).node.status();
   expect([phase, failure?.code]).toEqual(['failed', 'RAFT_NODE_IDENTITY_MISSING']);
-  expect(failure?.message).toMatch(/this folder is an older copy/);
+  expect(failure?.message).toMatch(/this directory is an older copy/);
 });
 
 it('a node that restarts on its own folder is accepted, however often its storage was marked', async () => {

@@ -13,9 +13,9 @@ import { createJournal, encode } from './journal.ts';
 
 describe('a change with a wrong id', () => {
   it.each<[MembershipChange, string, string]>([
-    [{ type: 'promote', id: 9 }, 'RAFT_NODE_NOT_CAUGHT_UP', 'node 9 is no member and is not connected'],
+    [{ type: 'promote', id: 9 }, 'RAFT_NODE_NOT_CAUGHT_UP', 'node 9 is not a member and is not connected'],
     [{ type: 'addLearner', id: 2 }, 'RAFT_NODE_CHANGE_INVALID', 'node 2 is a voter'],
-    [{ type: 'demote', id: 9 }, 'RAFT_NODE_CHANGE_INVALID', 'node 9 is no member'],
+    [{ type: 'demote', id: 9 }, 'RAFT_NODE_CHANGE_INVALID', 'node 9 is not a member'],
   ])('%j is refused on every node, and costs no vote', async (change, code, message) => {
     await using cluster = await startTestCluster(createJournal);
     for (const { node } of cluster.living) {

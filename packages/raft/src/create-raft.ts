@@ -104,7 +104,7 @@ class CoreRaft implements Raft {
     }
     if (isResponseMessage(message.type) && !fromThread && !this.#core.tracker.progress.has(message.from)) {
       const name = messageTypeName(message.type);
-      throw new RaftError('RAFT_PEER_UNKNOWN', `message ${name} came from node ${message.from}, which is no member`);
+      throw new RaftError('RAFT_PEER_UNKNOWN', `message ${name} came from node ${message.from}, which is not a member`);
     }
     this.#step(message);
   }

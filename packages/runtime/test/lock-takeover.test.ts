@@ -79,7 +79,7 @@ describe('the lock of createNodeDisk between processes', () => {
     const first = lockElsewhere({ prefix: newPidNamespace });
     expect(await outputOf(first)).toBe('locked');
     const second = lockElsewhere({ prefix: newPidNamespace });
-    expect(await outputOf(second)).toContain(`the folder ${folder} is in use by process 1 on host`);
+    expect(await outputOf(second)).toContain(`the directory ${folder} is in use by process 1 on host`);
     await expect(createNodeDisk().lock(path)).rejects.toMatchObject({ code: 'DISK_LOCKED' });
     await kill(first);
     // The process in the namespace is killed with the one that made it, a moment later.

@@ -21,7 +21,7 @@ export function parseSchema(type: SchemaType, text: string, references: readonly
   if (parse === undefined)
     throw new SchemaError(
       'INVALID_SCHEMA',
-      `unknown type of schema "${type}"; allowed are ${Object.keys(parsers).join(', ')}`,
+      `unknown type of schema "${type}"; it must be one of ${Object.keys(parsers).join(', ')}`,
     );
   // Some editors begin a file with a byte-order mark.
   return parse(text.replace(/^\ufeff/, ''), references);

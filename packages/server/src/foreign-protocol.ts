@@ -3,7 +3,7 @@ const protocols: readonly { readonly starts: readonly string[]; readonly advice:
   {
     starts: ['\x16\x03'],
     advice:
-      'the client uses TLS, which this listener does not support; set security.protocol=PLAINTEXT for the client (SASL_PLAINTEXT with a login), or connect to a listener with TLS',
+      'the client uses TLS, which this listener does not support; set security.protocol=PLAINTEXT for the client (SASL_PLAINTEXT with authentication), or connect to a listener with TLS',
   },
   {
     starts: ['GET ', 'HEAD ', 'POST ', 'PUT ', 'DELETE ', 'OPTIONS ', 'CONNECT '],

@@ -302,13 +302,16 @@ export class KafkaConnection implements BufferHolder {
   #prolong({ principal, mechanism }: Session): void {
     this.#principal = principal;
     const { logger, onLogin } = this.#dependencies;
-    logger.debug({ client: formatAddress(this.remoteAddress), user: principal.name, mechanism }, 'a client logged in');
+    logger.debug(
+      { client: formatAddress(this.remoteAddress), user: principal.name, mechanism },
+      'a client authenticated',
+    );
     onLogin(mechanism, true);
   }
 
   #refuseLogin({ reason, user, mechanism }: LoginRefusal): void {
     const { logger, onLogin, onRefused } = this.#dependencies;
-    logger.warn({ client: formatAddress(this.remoteAddress), user, mechanism }, `a login failed: ${reason}`);
+    logger.warn({ client: formatAddress(this.remoteAddress), user, mechanism }, `authentication failed: ${reason}`);
     onLogin(mechanism, false);
     onRefused('login');
     this.#drain();

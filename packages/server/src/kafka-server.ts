@@ -63,8 +63,8 @@ const defaultMaxLoginMs = 10_000;
 const idleCheckIntervalMs = 10_000;
 
 const refusals: Readonly<Record<NewcomerRefusal, string>> = {
-  max_logins: 'too many clients have not logged in',
-  login_timeout: 'the client has not logged in in time',
+  max_logins: 'too many clients have not authenticated',
+  login_timeout: 'the client did not authenticate in time',
 };
 
 /** An accepted connection whose client is not known yet. */

@@ -89,7 +89,7 @@ export function createServerMetrics(): ServerMetrics {
       declareMetric({
         type: 'counter',
         name: 'streambus_logins_total',
-        help: 'Logins of clients, by SASL mechanism and result (accepted, refused).',
+        help: 'Client authentications, by SASL mechanism and result (accepted, refused).',
         labels: ['mechanism', 'result'],
         source: logins,
       }),

@@ -11,11 +11,11 @@ export interface TlsFailure {
 const advice: readonly (readonly [RegExp, string])[] = [
   [
     /does not use TLS/,
-    'the client does not use TLS, which this listener requires; set security.protocol=SSL for the client, or SASL_SSL with a login',
+    'the client does not use TLS, which this listener requires; set security.protocol=SSL for the client, or SASL_SSL with authentication',
   ],
   [
     /alert (unknown ca|certificate unknown|bad certificate|unsupported certificate|certificate expired)/,
-    'the client refuses the certificate of this broker: it does not trust its authority, or connects to a host name that is not in it',
+    'the client refuses the certificate of this broker: it does not trust its CA, or connects to a host name that is not in it',
   ],
   [
     /no certificate was presented|did not return a certificate/,

@@ -44,7 +44,7 @@ describe('questions of those who are no peers', () => {
     await using node = await start({});
     await expect(node.ask('who')).rejects.toMatchObject({
       code: 'TRANSPORT_UNANSWERED',
-      message: expect.stringContaining('this node answers no questions'),
+      message: expect.stringContaining('this node accepts no one-off requests'),
       retriable: false,
     });
   });

@@ -67,7 +67,7 @@ describe.concurrent('TLS that is preferred', { timeout }, () => {
     await connected(...nodes);
     expect(encryptions(nodes)).toEqual([false, false]);
     await logged(nodes[0] as TlsNode, 'TLS with a peer failed: connecting without it', {
-      detail: /not issued by a trusted authority/,
+      detail: /not issued by a trusted CA/,
     });
   });
 

@@ -24,7 +24,7 @@ const timeout = 300_000;
 
 const foreign = createCertificateAuthority({ name: 'Foreign authority' });
 const impostor = createCertificateAuthority({ name: 'Test authority' });
-const noTrust = 'the certificate was not issued by a trusted authority';
+const noTrust = 'the certificate was not issued by a trusted CA';
 
 /** Those that no peer accepts, whoever dials. */
 const badCertificates: readonly { what: string; issue(name: string): IssuedCertificate; detail: string }[] = [

@@ -136,7 +136,7 @@ describe.concurrent('reloadCredentials', { timeout }, () => {
     await until('it has arrived', () => two.received.includes('1: still here'));
     expect(two.transport.metrics().refusedHandshakes.certificate).toBe(0);
     proxy.cut();
-    const detail = 'the certificate was not issued by a trusted authority';
+    const detail = 'the certificate was not issued by a trusted CA';
     await logged(two, 'refused a handshake', { reason: 'certificate', detail });
     await logged(one, 'cannot connect to a peer', { peer: 2, failure: 'certificate', detail });
     expect([one, two].map(({ transport }) => transport.connectedPeers())).toEqual([[], []]);

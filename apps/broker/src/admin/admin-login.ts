@@ -22,7 +22,7 @@ export function createPasswordCheck({ login, authorizer, clock, logger }: AdminL
       .start('PLAIN', { remoteAddress: address, signal })
       .step(Buffer.from(`\0${user}\0${password}`));
     if (result.outcome === 'accepted') return result.principal;
-    logger.warn({ user, client: formatAddress(address), listener: 'admin' }, 'a login failed');
+    logger.warn({ user, client: formatAddress(address), listener: 'admin' }, 'authentication failed');
     await delay(clock, login.failureDelayMs);
     return 'refused';
   };

@@ -30,7 +30,7 @@ export function createRegistryLogin({
       }
       const user = result.outcome === 'refused' ? result.user : undefined;
       const reason = result.outcome === 'refused' ? result.reason : 'its mechanism needs several messages';
-      logger.warn({ user, client: formatAddress(remoteAddress) }, `a login failed: ${reason}`);
+      logger.warn({ user, client: formatAddress(remoteAddress) }, `authentication failed: ${reason}`);
       await delay(clock, login.failureDelayMs, signal);
       return undefined;
     },

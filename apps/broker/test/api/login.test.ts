@@ -73,7 +73,7 @@ describe('the first administrator', () => {
 
   it('is named in the log, and no password is', () => {
     const users = logger.lines
-      .filter(({ message }) => message.includes('login failed'))
+      .filter(({ message }) => message.includes('authentication failed'))
       .map(({ fields }) => fields['user']);
     expect(new Set(users)).toEqual(new Set(['admin', 'nobody']));
     const log = inspect(logger.lines, { depth: null });

@@ -162,6 +162,6 @@ describe('the registry on a listener with logins', () => {
     expect(await ask('admin:wrong')).toBe(401);
     expect(await ask('nobody:secret')).toBe(401);
     expect(await ask()).toBe(401);
-    expect(logger.lines.map(({ message }) => message).join()).toContain('a login failed: ');
+    expect(logger.lines.map(({ message }) => message).join()).toContain('authentication failed: ');
   });
 });

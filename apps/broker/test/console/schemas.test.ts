@@ -85,7 +85,7 @@ it('a record is produced with a schema, and refused if it does not fit', async (
     ...{ decoded: '{"places":[{"city":"Ulm"}]}', schema: { name: 'acme.Tour', type: 'PROTOBUF' } },
   });
   for (const [json, problem] of [
-    ['{"places": [{"city": 7}]}', 'places[0].city: 7 is no text'],
+    ['{"places": [{"city": 7}]}', 'places[0].city: 7 is not a string'],
     ['{', 'not JSON'],
   ] as const) {
     const refused = callApi(test.broker, records.produce, { names, body: { value: { ...value, json } } });

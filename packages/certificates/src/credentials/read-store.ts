@@ -137,7 +137,7 @@ function parseCertificate({ text }: PemBlock, index: number): X509Certificate {
   try {
     return new X509Certificate(text);
   } catch {
-    throw new CredentialsError('CREDENTIALS_FORMAT', `has a damaged certificate (the ${index + 1}. in the file)`);
+    throw new CredentialsError('CREDENTIALS_FORMAT', `has a damaged certificate (number ${index + 1} in the file)`);
   }
 }
 

@@ -36,7 +36,7 @@ describe('what a Kafka client throws, in one line', () => {
 
   it('anything else: what was thrown', () => {
     expect(say(new TypeError('x is\nnot y'))).toBe('cannot do it: x is not y');
-    expect(say('text')).toBe('cannot do it: a value that is no error was thrown: text');
+    expect(say('text')).toBe('cannot do it: a value that is not an error was thrown: text');
   });
 
   it('errors without a text: the code, or the kind', () => {

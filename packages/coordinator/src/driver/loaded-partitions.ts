@@ -76,6 +76,6 @@ export class LoadedPartitions<Partition extends LoadablePartition> {
 export function assertPartition(index: number, partitionCount: number): void {
   assert(
     Number.isInteger(index) && index >= 0 && index < partitionCount,
-    () => `partition is ${index}; allowed are integers from 0 to ${partitionCount - 1}`,
+    () => `partition is ${index}; it must be an integer from 0 to ${partitionCount - 1}`,
   );
 }

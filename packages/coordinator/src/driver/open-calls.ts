@@ -37,7 +37,7 @@ export class OpenCalls<Response> {
 
   answer(token: CallToken, response: Response): void {
     const call = this.#calls.get(token);
-    assert(call !== undefined, () => `answer to call ${token}, which is not waiting`);
+    assert(call !== undefined, () => `response to call ${token}, which is not waiting`);
     this.#calls.delete(token);
     call.forget();
     this.#deliveries.add(() => call.resolve(response));

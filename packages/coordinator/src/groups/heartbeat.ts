@@ -28,7 +28,7 @@ function heartbeat(turn: Turn, request: HeartbeatRequest): GroupErrorName {
 /** Removes a member whose session timed out. */
 export function onSessionDeadline(turn: Turn, group: Group, member: Member): void {
   expireMember(turn, group, member, member.joinToken === undefined ? 'heartbeat' : 'join');
-  prepareOrComplete(turn, group, 'sessionExpired', `member ${member.memberId} was not heard of in time`);
+  prepareOrComplete(turn, group, 'sessionExpired', `member ${member.memberId} sent no heartbeat in time`);
 }
 
 /** After a member was removed: starts a rebalance, or completes the one that waited for the member. */

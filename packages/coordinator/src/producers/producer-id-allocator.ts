@@ -78,7 +78,7 @@ function checkOption(name: string, value: number, lowest: number, highest = 2 **
   if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
   throw new CoordinatorError(
     'COORDINATOR_OPTION_INVALID',
-    `${name} is ${value}; allowed are integers from ${lowest} to ${highest}`,
+    `${name} is ${value}; it must be an integer from ${lowest} to ${highest}`,
   );
 }
 

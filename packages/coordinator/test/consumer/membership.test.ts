@@ -229,7 +229,7 @@ describe('requests that are refused', () => {
     expect(group.join('a', [], { subscribedTopicRegex: '(' }).error).toBe('INVALID_REGULAR_EXPRESSION');
     expect(group.join('a', ['orders'], { serverAssignor: 'sticky' })).toMatchObject({
       error: 'UNSUPPORTED_ASSIGNOR',
-      errorMessage: 'there is no assignor "sticky"; allowed are uniform, range',
+      errorMessage: 'there is no assignor "sticky"; it must be one of uniform, range',
     });
     expect(group.heartbeat('a', 3).error).toBe('GROUP_ID_NOT_FOUND');
     expect(group.core.list({ states: [], types: [] })).toEqual([]);

@@ -41,5 +41,5 @@ it('skips records of other types, and names what is unreadable', () => {
   const value = encodeMessage(shareSnapshotValue, 0, { ...fields, writeTimestamp: 0, stateBatches: [batch] }, true);
   const read = () => decodeShareState({ offset: 4, key: encodeMessage(shareSnapshotKey, 0, key), value });
   expect(read).toThrow(CoordinatorError);
-  expect(read).toThrow('record at offset 4: deliveryState is 3; allowed are 0, 2 and 4');
+  expect(read).toThrow('record at offset 4: deliveryState is 3; it must be 0, 2 or 4');
 });

@@ -62,6 +62,6 @@ it('reads version 0, skips other types, and names an unreadable record', async (
   await log.append(0, [
     { key, value: encodeMessage(transactionLogValue, 0, { ...value, transactionStatus: 9 }, true) },
   ]);
-  const message = 'record at offset 2: transactionStatus is 9; allowed are 0 to 5';
+  const message = 'record at offset 2: transactionStatus is 9; it must be 0 to 5';
   await expect(createFixture({}, { log })).rejects.toMatchObject({ code: 'COORDINATOR_RECORD_INVALID', message });
 });

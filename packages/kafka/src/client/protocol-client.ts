@@ -121,7 +121,10 @@ class Client implements ProtocolClient {
     const expire = (): void => {
       const restMs = (throttledUntilMs?.() ?? Number.NEGATIVE_INFINITY) + timeoutMs - clock.monotonicMs();
       if (restMs > 0) timer = clock.setTimer(restMs, expire);
-      else this.#close(new NetworkError('NETWORK_TIMEOUT', `the broker did not answer ${name} within ${timeoutMs} ms`));
+      else
+        this.#close(
+          new NetworkError('NETWORK_TIMEOUT', `the broker did not respond to ${name} within ${timeoutMs} ms`),
+        );
     };
     let timer = clock.setTimer(timeoutMs, expire);
     return { cancel: () => timer.cancel() };

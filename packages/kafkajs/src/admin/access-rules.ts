@@ -39,12 +39,8 @@ export async function createAcls(link: ClusterLink, { acl }: { readonly acl: Acl
     checkText(entry.resourceName, 'resourceName');
     checkKinds(entry);
   }
-  const { response } = await askController(
-    link,
-    'create access rules',
-    apis.createAcls,
-    { creations: acl },
-    ({ results }) => results.map(({ errorCode }) => errorCode),
+  const { response } = await askController(link, 'create ACLs', apis.createAcls, { creations: acl }, ({ results }) =>
+    results.map(({ errorCode }) => errorCode),
   );
   const refused = response.results.find(({ errorCode }) => errorCode !== 0);
   if (refused !== undefined) throw protocolErrorOf(refused.errorCode, refused.errorMessage);
@@ -53,7 +49,7 @@ export async function createAcls(link: ClusterLink, { acl }: { readonly acl: Acl
 
 export async function describeAcls(link: ClusterLink, filter: AclFilter): ReturnType<Admin['describeAcls']> {
   const request = toFilter(filter);
-  const what = 'list access rules';
+  const what = 'list ACLs';
   const { resources } = await link.retry(what, async () => {
     const answer = await link.call('any', apis.describeAcls, request);
     if (answer.errorCode !== 0) throw protocolError(`cannot ${what}`, answer.errorCode, answer.errorMessage);
@@ -77,7 +73,7 @@ export async function deleteAcls(
   { filters }: { readonly filters: AclFilter[] },
 ): ReturnType<Admin['deleteAcls']> {
   const request = { filters: checkList(filters, 'ACL Filter array', false).map(toFilter) };
-  const { response } = await askController(link, 'delete access rules', apis.deleteAcls, request, (answer) =>
+  const { response } = await askController(link, 'delete ACLs', apis.deleteAcls, request, (answer) =>
     answer.filterResults.map(({ errorCode }) => errorCode),
   );
   const filterResponses = response.filterResults.map(({ errorCode, errorMessage, matchingAcls }) => {

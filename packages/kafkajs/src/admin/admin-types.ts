@@ -211,7 +211,7 @@ export type Admin = {
     resources: ResourceConfigQuery[];
     includeSynonyms: boolean;
   }): Promise<DescribeConfigResponse>;
-  // biome-ignore lint/suspicious/noExplicitAny: kafkajs does not say more of the answer.
+  // biome-ignore lint/suspicious/noExplicitAny: kafkajs does not type the response.
   alterConfigs(configs: { validateOnly: boolean; resources: IResourceConfig[] }): Promise<any>;
   listGroups(): Promise<{ groups: GroupOverview[] }>;
   deleteGroups(groupIds: string[]): Promise<DeleteGroupsResult[]>;

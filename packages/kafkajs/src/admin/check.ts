@@ -18,7 +18,7 @@ export function checkList<T>(list: readonly T[], what: string, mayBeEmpty = true
 /** @throws KafkaJSNonRetriableError */
 export function checkText(text: unknown, what: string): void {
   if (typeof text !== 'string' || text === '')
-    throw new KafkaJSNonRetriableError(`Invalid ${what}: ${shown(text)}; it must be a text that is not empty`);
+    throw new KafkaJSNonRetriableError(`Invalid ${what}: ${shown(text)}; it must be a non-empty string`);
 }
 
 /** Checks that topic names are non-empty strings without duplicates. @throws KafkaJSNonRetriableError */

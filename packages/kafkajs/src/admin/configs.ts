@@ -24,7 +24,7 @@ function checkResources<T extends Resource>(resources: readonly T[]): readonly T
     checkText(name, 'resource name');
     const target = targetOf({ type, name });
     if (typeof target === 'object' && 'broker' in target && !Number.isInteger(target.broker))
-      throw new KafkaJSNonRetriableError(`Invalid resource name ${shown(name)}; that of a broker is its id`);
+      throw new KafkaJSNonRetriableError(`Invalid resource name ${shown(name)}; the name of a broker is its id`);
   }
   return resources;
 }
@@ -74,7 +74,9 @@ export async function alterConfigs(
   for (const { configEntries, name } of checkResources(resources))
     for (const entry of checkList(configEntries, `configEntries of ${name}`))
       if (typeof entry?.name !== 'string' || typeof entry?.value !== 'string')
-        throw new KafkaJSNonRetriableError(`Invalid resource config value: ${shown(entry)}; name and value are texts`);
+        throw new KafkaJSNonRetriableError(
+          `Invalid resource config value: ${shown(entry)}; name and value must be strings`,
+        );
   const answers = await Promise.all(
     resources.map(async (resource) => {
       const { type, name, configEntries } = resource;

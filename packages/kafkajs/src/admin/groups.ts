@@ -116,7 +116,7 @@ export async function setOffsets(
   for (const { partition, offset } of checkList(partitions, 'partitions', false))
     if (!Number.isInteger(Number(partition)) || !Number.isInteger(Number(offset)) || Number(offset) < -2)
       throw new KafkaJSNonRetriableError(
-        `Invalid partition ${String(partition)} with offset ${String(offset)}; an offset is an integer from 0, -1 for the end, or -2 for the beginning`,
+        `Invalid partition ${String(partition)} with offset ${String(offset)}; an offset is an integer from 0, -1 for latest, or -2 for earliest`,
       );
   const [description] = await describeGroups(link, [groupId]);
   const state = description?.state ?? 'Dead';

@@ -31,7 +31,7 @@ export async function alterPartitionReassignments(
   };
   const { response } = await askController(
     link,
-    'move partitions',
+    'reassign partitions',
     apis.alterPartitionReassignments,
     request,
     ({ errorCode }) => [errorCode],
@@ -62,7 +62,7 @@ export async function listPartitionReassignments(
     timeoutMs: timeout,
     topics: topics?.map(({ topic, partitions }) => ({ name: topic, partitionIndexes: partitions })) ?? null,
   };
-  const what = 'list the partitions that move';
+  const what = 'list partition reassignments';
   const answer = await link.retry(what, async () => {
     const found = await link.call('controller', apis.listPartitionReassignments, request);
     if (found.errorCode !== 0) throw protocolError(`cannot ${what}`, found.errorCode, found.errorMessage);

@@ -51,7 +51,7 @@ function toCreation({
   for (const entry of checkList(configEntries ?? [], `configEntries for the topic ${topic}`))
     if (typeof entry?.name !== 'string' || typeof entry?.value !== 'string')
       throw new KafkaJSNonRetriableError(
-        `Invalid configEntries for topic "${topic}": ${shown(entry)}; an entry has a name and a value, both texts`,
+        `Invalid configEntries for topic "${topic}": ${shown(entry)}; name and value must be strings`,
       );
   // An explicit assignment determines the partition count and the replication factor.
   const isAssigned = replicaAssignment.length > 0;

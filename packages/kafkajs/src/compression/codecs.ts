@@ -72,7 +72,7 @@ export async function codecToSend(type: number = CompressionTypes.None): Promise
   const own = replacement(type);
   if (own === undefined) return load(name);
   const unused = (): never => {
-    throw new KafkaJSNonRetriableError(`the codec for ${name} works ahead only`);
+    throw new KafkaJSNonRetriableError(`the codec for ${name} supports only asynchronous compression`);
   };
   const compressAhead = (records: Uint8Array): Promise<Uint8Array> => own.compress({ buffer: toBuffer(records) });
   return { type: name, compress: unused, decompress: unused, compressAhead };

@@ -24,7 +24,7 @@ export function loginOf(sasl: NonNullable<KafkaConfig['sasl']>, logger: Logger):
   if (mechanism === 'AWS') return aws(sasl as BuiltIn<'aws'>);
   const known = 'plain, scram-sha-256, scram-sha-512, oauthbearer, aws';
   throw new KafkaJSNonRetriableError(
-    `there is no SASL mechanism ${JSON.stringify(sasl.mechanism)}; there are ${known}, and those with an authenticationProvider`,
+    `there is no SASL mechanism ${JSON.stringify(sasl.mechanism)}; use one of ${known}, or a custom one with an authenticationProvider`,
   );
 }
 

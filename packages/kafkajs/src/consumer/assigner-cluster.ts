@@ -25,7 +25,7 @@ export function assignerCluster(find: () => ClusterLink | undefined, connect: ()
     });
   const refresh = (): Promise<void> => converting(async () => (await connect()).refresh());
   const noBroker = async (): Promise<never> => {
-    throw new KafkaJSNotImplemented('an assigner cannot send requests to brokers of its own');
+    throw new KafkaJSNotImplemented('an assigner cannot send its own requests to brokers');
   };
   return {
     getNodeIds: () => [...(find()?.view.brokers.keys() ?? [])],

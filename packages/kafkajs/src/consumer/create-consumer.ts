@@ -256,7 +256,7 @@ class RunningConsumer {
       return await restartOnFailure(error);
     } catch (thrown) {
       const { message } = toError(thrown);
-      this.#parts.logger.error(`restartOnFailure has failed, so the consumer begins again: ${message}`);
+      this.#parts.logger.error(`restartOnFailure has failed, so the consumer restarts: ${message}`);
       return true;
     }
   }

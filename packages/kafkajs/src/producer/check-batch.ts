@@ -8,16 +8,18 @@ const allAcks = -1;
 export function checkBatch({ topicMessages = [], acks = allAcks }: ProducerBatch, isIdempotent: boolean): void {
   if (isIdempotent && acks !== allAcks)
     throw new KafkaJSNonRetriableError(
-      `acks is ${acks}; an idempotent producer needs -1, the answer of all in-sync replicas`,
+      `acks is ${acks}; an idempotent producer needs -1, acknowledgement by all in-sync replicas`,
     );
   for (const { topic, messages } of topicMessages) checkTopic(topic, messages);
 }
 
 function checkTopic(topic: TopicMessages['topic'], messages: TopicMessages['messages']): void {
   if (typeof topic !== 'string' || topic === '')
-    throw new KafkaJSNonRetriableError(`Invalid topic: ${shown(topic)}; it must be a text that is not empty`);
+    throw new KafkaJSNonRetriableError(`Invalid topic: ${shown(topic)}; it must be a non-empty string`);
   if (!Array.isArray(messages))
-    throw new KafkaJSNonRetriableError(`Invalid messages for the topic ${topic}: ${shown(messages)}; allowed: a list`);
+    throw new KafkaJSNonRetriableError(
+      `Invalid messages for the topic ${topic}: ${shown(messages)}; it must be an array`,
+    );
   for (const message of messages) {
     const problem = problemOf(message);
     if (problem !== undefined)
@@ -28,11 +30,11 @@ function checkTopic(topic: TopicMessages['topic'], messages: TopicMessages['mess
 function problemOf(message: Message): string | undefined {
   if (typeof message !== 'object' || message === null) return 'it must be an object such as { value }';
   const { key, value, timestamp } = message;
-  if (value === undefined) return 'it has no value; null stands for none';
-  if (!isContent(value)) return 'the value must be a text, a Buffer or null';
-  if (key !== undefined && !isContent(key)) return 'the key must be a text, a Buffer or null';
+  if (value === undefined) return 'it has no value; use null for an empty value';
+  if (!isContent(value)) return 'the value must be a string, a Buffer or null';
+  if (key !== undefined && !isContent(key)) return 'the key must be a string, a Buffer or null';
   if (timestamp !== undefined && timestamp !== null && !Number.isFinite(Number(timestamp)))
-    return 'the timestamp must be a number of milliseconds since 1970';
+    return 'the timestamp must be Unix time in milliseconds';
   return undefined;
 }
 

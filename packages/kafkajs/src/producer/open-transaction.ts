@@ -80,6 +80,6 @@ export class OpenTransaction {
   }
 
   #requireActive(): void {
-    if (!this.isActive) throw new KafkaJSNonRetriableError('the transaction is over: begin another one');
+    if (!this.isActive) throw new KafkaJSNonRetriableError('the transaction has ended: begin another one');
   }
 }

@@ -35,7 +35,7 @@ export interface ListPartitionReassignmentsResponse {
   topics: OngoingTopicReassignment[];
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: kafkajs does not say more of these answers.
+// biome-ignore lint/suspicious/noExplicitAny: kafkajs does not type these responses.
 type Answer = Promise<any>;
 
 /** Declared for type compatibility. This package never passes a broker to assigners. */

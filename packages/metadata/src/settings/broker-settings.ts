@@ -40,7 +40,7 @@ export const brokerSettings = [
     defaultValue: '10485760',
     minimum: '-1',
     documentation:
-      'The rate at which the partitions that a broker copies for mirrors catch up with the other cluster, for all together; -1 is no limit, 0 pauses those that are behind. New records are copied on top of it.',
+      'The rate at which the partitions that a broker copies for mirrors catch up with the source cluster, for all together; -1 is no limit, 0 pauses those that are behind. New records are copied on top of it.',
     synonyms: [],
   },
   {
@@ -50,7 +50,7 @@ export const brokerSettings = [
     defaultValue: '-1',
     minimum: '-1',
     documentation:
-      'Has no effect, and is accepted because tools remove it after a reassignment: a broker has a single data folder.',
+      'Has no effect, and is accepted because tools remove it after a reassignment: a broker has a single data directory.',
     synonyms: [],
     isForTools: true,
   },

@@ -35,22 +35,22 @@ describe('a value', () => {
   });
 
   it.each([
-    ['retention.ms', '-2', 'setting retention.ms is "-2"; allowed is an integer from -1 to 9223372036854775807'],
-    ['retention.bytes', 'all', /retention.bytes is "all"; allowed is an integer$/],
+    ['retention.ms', '-2', 'setting retention.ms is "-2"; it must be an integer from -1 to 9223372036854775807'],
+    ['retention.bytes', 'all', /retention.bytes is "all"; it must be an integer$/],
     ['retention.ms', '9223372036854775808', 'from -1 to 9223372036854775807'],
     ['segment.bytes', '1023', 'from 1024 to 2147483647'],
     ['segment.bytes', '1.5', 'an integer from 1024'],
     ['segment.bytes', '', 'an integer from 1024'],
     ['min.cleanable.dirty.ratio', '1.01', 'a number from 0 to 1'],
     ['min.cleanable.dirty.ratio', 'NaN', 'a number from 0 to 1'],
-    ['preallocate', 'yes', 'allowed is true or false'],
+    ['preallocate', 'yes', 'it must be true or false'],
     ['compression.type', 'brotli', 'one of uncompressed, zstd, lz4, snappy, gzip, producer'],
     ['cleanup.policy', 'compact,,delete', 'a comma-separated list of compact, delete'],
     ['cleanup.policy', 'shrink', 'a comma-separated list of compact, delete'],
     ['leader.replication.throttled.replicas', '*,0:1', 'a comma-separated list of PARTITION:BROKER'],
     ['compression.gzip.level', '0', 'an integer from 1 to 9, or -1'],
-    ['remote.storage.enable', 'on', 'allowed is true or false'],
-    ['no.such', '1', 'topic setting "no.such" is unknown; allowed are cleanup.policy, compression.gzip.level'],
+    ['remote.storage.enable', 'on', 'it must be true or false'],
+    ['no.such', '1', 'topic setting "no.such" is unknown; it must be one of cleanup.policy, compression.gzip.level'],
   ])('%s=%s is refused by key, value and what is allowed', (key, text, message) => {
     expect(() => parseConfigValue('topic', key, text)).toThrow(message);
   });
@@ -65,7 +65,7 @@ describe('a value', () => {
       ['max.compaction.lag.ms', '5'],
       ['min.compaction.lag.ms', '+6'],
     ]);
-    expect(() => validateConfigs('topic', configs)).toThrow('allowed is at most max.compaction.lag.ms, which is 5');
+    expect(() => validateConfigs('topic', configs)).toThrow('it must be at most max.compaction.lag.ms, which is 5');
   });
 });
 

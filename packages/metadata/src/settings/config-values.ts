@@ -41,7 +41,7 @@ function requireBrokerConfig(key: string): BrokerConfigDefinition {
 
 function unknownKey(scope: ConfigScope, key: string, allowed: Iterable<string>): MetadataError {
   const names = [...allowed].sort().join(', ');
-  return new MetadataError('INVALID_CONFIG', `${scope} setting ${quoted(key)} is unknown; allowed are ${names}`);
+  return new MetadataError('INVALID_CONFIG', `${scope} setting ${quoted(key)} is unknown; it must be one of ${names}`);
 }
 
 /** Converts the unit of a broker setting to that of the topic setting; -1 means no limit and stays. */
@@ -172,7 +172,7 @@ export function allowedValues(definition: ConfigDefinition): string {
     case 'double':
       return `a number${rangeText(definition)}`;
     case 'string':
-      return validValues === undefined ? 'any text' : `one of ${validValues.join(', ')}`;
+      return validValues === undefined ? 'any string' : `one of ${validValues.join(', ')}`;
     case 'list': {
       const list = `a comma-separated list of ${validValues?.join(', ') ?? members?.description ?? 'words'}`;
       return specialValue === undefined ? list : `${list}; or ${specialValue}`;
@@ -183,6 +183,6 @@ export function allowedValues(definition: ConfigDefinition): string {
 function invalidValue(definition: ConfigDefinition, text: string): MetadataError {
   return new MetadataError(
     'INVALID_CONFIG',
-    `setting ${definition.name} is ${quoted(text)}; allowed is ${allowedValues(definition)}`,
+    `setting ${definition.name} is ${quoted(text)}; it must be ${allowedValues(definition)}`,
   );
 }

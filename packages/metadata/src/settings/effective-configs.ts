@@ -34,7 +34,7 @@ export function requireMatching(configs: ConfigValues): void {
   if (typeof least !== 'number' || typeof most !== 'number' || least <= most) return;
   throw new MetadataError(
     'INVALID_CONFIG',
-    `setting min.compaction.lag.ms is ${least}; allowed is at most max.compaction.lag.ms, which is ${most}`,
+    `setting min.compaction.lag.ms is ${least}; it must be at most max.compaction.lag.ms, which is ${most}`,
   );
 }
 

@@ -429,7 +429,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Whether records with the header "streambus.delay-ms" or "streambus.deliver-at" are kept back until they are due. The broker then opens each batch of the topic.',
+      'Whether records with the header "streambus.delay-ms" or "streambus.deliver-at" are delayed until they are due. The broker then inspects each batch of the topic.',
     synonyms: [],
     isHidden: true,
   },
@@ -439,7 +439,7 @@ export const topicSettings = [
     unit: 'ms',
     defaultValue: '31536000000',
     minimum: '0',
-    documentation: 'The longest time for which a record can be kept back. Records that are due later are refused.',
+    documentation: 'The maximum delay of a record. Records that are due later are rejected.',
     synonyms: [],
     isHidden: true,
   },
@@ -476,7 +476,7 @@ export const topicSettings = [
     defaultValue: 'following',
     validValues: ['following', 'stopping', 'returning'],
     documentation:
-      'Whether the mirror of the topic copies records, is being stopped, or first removes what the other cluster never had. Set by "streambus mirror".',
+      'Whether the mirror of the topic copies records, is being stopped, or first removes what the source cluster never had. Set by "streambus mirror".',
     synonyms: [],
     isHidden: true,
   },
@@ -485,7 +485,7 @@ export const topicSettings = [
     type: 'string',
     defaultValue: '',
     documentation:
-      'The id of the topic in the other cluster. A topic that is deleted and created there again has another one. Set by "streambus mirror".',
+      'The id of the topic in the source cluster. A topic that is deleted and created there again has another one. Set by "streambus mirror".',
     synonyms: [],
     isHidden: true,
   },

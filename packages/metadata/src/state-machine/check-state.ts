@@ -92,7 +92,7 @@ export function securityViolation(
 ): string | undefined {
   const count = accessRules.length + scramCredentials.length + clientQuotas.length + delegationTokens.length;
   if (count > 0 && metadataLevel(state) < securityFromLevel)
-    return `18: there are ${count} access rules, users, quotas and tokens`;
+    return `18: there are ${count} ACLs, users, quotas and tokens`;
   const problem =
     firstOf(accessRules, accessRuleProblem) ??
     firstOf(scramCredentials, ([user, credentials]) => credentialsProblem(user, credentials)) ??

@@ -32,7 +32,7 @@ describe('settings that are to be stored', () => {
     [
       'an unknown member',
       { operation: 'append', key: 'cleanup.policy', value: 'shrink' },
-      'allowed is a comma-separated list',
+      'it must be a comma-separated list',
     ],
     ['an unknown member that is taken away', { operation: 'subtract', key: 'cleanup.policy', value: 'x' }, undefined],
     ['an empty member', { operation: 'append', key: 'cleanup.policy', value: 'compact,' }, 'an empty member'],

@@ -113,10 +113,7 @@ export class StateBuilder implements MetadataStateBuilder {
   }
 
   addSecurity(entries: SecurityEntries): void {
-    assert(
-      this.#brokers.size === 0 && this.#open === undefined,
-      'access rules and users come before brokers and topics',
-    );
+    assert(this.#brokers.size === 0 && this.#open === undefined, 'ACLs and users come before brokers and topics');
     if (this.#violation !== undefined) return;
     const { accessRules, scramCredentials, clientQuotas, delegationTokens } = this.#security;
     this.#violation = securityViolation(this.#head, entries);

@@ -9,7 +9,7 @@ export interface Wait<T> {
 }
 
 /** The reason of a call whose deadline has passed. */
-const expired = new Error('the time is over');
+const expired = new Error('the deadline has passed');
 
 const nothing = (): void => {};
 

@@ -156,6 +156,6 @@ export class AttemptTimeout extends Error {
   override readonly name = 'AttemptTimeout';
 
   constructor(attemptTimeoutMs: number) {
-    super(`no answer within ${attemptTimeoutMs} ms`);
+    super(`no response within ${attemptTimeoutMs} ms`);
   }
 }

@@ -331,7 +331,7 @@ function explained(error: unknown, call: PersistentCall, waitReason: string): un
   const { limit } = call;
   if (error === closed) return call.failure('METADATA_CLOSED', 'was aborted because the store is closed');
   if (limit.isExpired && error === limit.reason) {
-    return call.failure('METADATA_TIMEOUT', `got no answer within ${limit.timeoutMs} ms${waitReason}`);
+    return call.failure('METADATA_TIMEOUT', `got no response within ${limit.timeoutMs} ms${waitReason}`);
   }
   return error;
 }

@@ -298,7 +298,7 @@ export class CoreLoop {
     const message = `node ${raft.id} acknowledged entries up to ${commit} to node ${from}, but its log ends at ${raft.lastIndex}`;
     throw new RaftNodeError(
       'RAFT_NODE_IDENTITY_MISSING',
-      `${message}: later votes and acknowledged entries are lost. Its folder was emptied, cut off, or restored from an older copy`,
+      `${message}: later votes and acknowledged entries are lost. Its directory was emptied, truncated, or restored from an older copy`,
     );
   }
 
@@ -308,7 +308,7 @@ export class CoreLoop {
   }
 
   #resignIfStalled(): void {
-    if (this.#parts.raft.role === 'leader' && this.#diskWatch.isStalled()) this.#resign('its disk does not answer');
+    if (this.#parts.raft.role === 'leader' && this.#diskWatch.isStalled()) this.#resign('its disk does not respond');
   }
 
   /** Steps down while this node cannot append, if there is another voter. */
@@ -323,7 +323,7 @@ export class CoreLoop {
   #onRefused(by: NodeId, { knownStorageId, isOlderCopy }: Refusal): void {
     const { identity, isNew, logger, raft } = this.#parts;
     if (isOlderCopy === true) {
-      const older = `node ${by} knows a later state of the storage of node ${raft.id}: this folder is an older copy`;
+      const older = `node ${by} knows a later state of the storage of node ${raft.id}: this directory is an older copy`;
       throw new RaftNodeError(
         'RAFT_NODE_IDENTITY_MISSING',
         `${older}, and later votes and acknowledged entries are lost`,

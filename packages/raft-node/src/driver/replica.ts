@@ -170,7 +170,7 @@ export class Replica implements RaftNode {
   async transferLeadership(to: number, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
     const { loop, raft } = this.#assertMember();
     if (!loop.members.voters.some((voter) => voter === to)) {
-      const message = `node ${to} is no voter; the voters are ${loop.members.voters.join(', ')}`;
+      const message = `node ${to} is not a voter; the voters are ${loop.members.voters.join(', ')}`;
       throw new RaftNodeError('RAFT_NODE_CHANGE_INVALID', message);
     }
     if (raft.leader !== to) loop.enter(() => raft.transferLeadership(nodeId(to)));

@@ -61,7 +61,7 @@ export function misnamedChange(
     }
     const isMember = isVoter || learners.some((learner) => learner === id);
     if (type === 'demote' && !isMember) {
-      return invalid(`node ${id} is no member, so it cannot be demoted; the voters are ${voters.join(', ')}`);
+      return invalid(`node ${id} is not a member, so it cannot be demoted; the voters are ${voters.join(', ')}`);
     }
   }
   return undefined;

@@ -145,7 +145,7 @@ export class Introductions {
       reportIfProgrammingError(err);
       this.#parts.logger.warn(
         { err },
-        'cannot add a mark to the storage; until it can, an older copy of the folder may not be detected',
+        'cannot add a mark to the storage; until it can, an older copy of the directory may not be detected',
       );
       return;
     }

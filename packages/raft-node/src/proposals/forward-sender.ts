@@ -69,7 +69,7 @@ export class ForwardSender {
   onTick(): void {
     for (const batch of this.#batches.values()) batch.ticks++;
     const { timeoutTicks } = this.#parts;
-    this.#giveUp(({ ticks }) => ticks > timeoutTicks, 'the leader has not answered in time');
+    this.#giveUp(({ ticks }) => ticks > timeoutTicks, 'the leader has not responded in time');
   }
 
   #giveUp(isLost: (batch: Batch) => boolean, message: string): void {

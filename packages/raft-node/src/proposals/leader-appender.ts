@@ -76,7 +76,7 @@ export class LeaderAppender {
     const hasAnswered = match > 0 && this.#isConnected(id);
     const lagEntries = commit - match;
     if (hasAnswered && lagEntries <= maxPromotionLagEntries) return undefined;
-    const state = match === 0 ? 'has not answered yet' : hasAnswered ? 'has not caught up' : 'is not connected';
+    const state = match === 0 ? 'has not responded yet' : hasAnswered ? 'has not caught up' : 'is not connected';
     const message = `learner ${id} ${state}: it has ${match} of ${commit} committed entries, and a voter may lack at most ${maxPromotionLagEntries}`;
     return new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });
   }
@@ -91,12 +91,12 @@ export class LeaderAppender {
 }
 
 function notMember(id: NodeId): RaftNodeError {
-  return new RaftNodeError('RAFT_NODE_CHANGE_INVALID', `node ${id} is no member, so its address cannot change`);
+  return new RaftNodeError('RAFT_NODE_CHANGE_INVALID', `node ${id} is not a member, so its address cannot change`);
 }
 
 /** A vote for a node that nobody has started brings the cluster closer to the loss of its majority, with which the vote could not be taken back. */
 function stranger(id: NodeId): RaftNodeError {
-  const message = `node ${id} is no member and is not connected, so it cannot become a voter: first add it with 'addLearner', and start it with storage.whenEmpty 'join'`;
+  const message = `node ${id} is not a member and is not connected, so it cannot become a voter: first add it with 'addLearner', and start it with storage.whenEmpty 'join'`;
   return new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });
 }
 

@@ -271,7 +271,7 @@ export class PendingProposals {
       throw new RaftNodeError('RAFT_NODE_TOO_LARGE', message);
     }
     if (this.#bytes > 0 && this.#bytes + encodedBytes > maxQueuedProposalBytes) {
-      const message = `${this.#bytes} bytes of proposals wait for an answer; maxQueuedProposalBytes is ${maxQueuedProposalBytes}`;
+      const message = `${this.#bytes} bytes of proposals wait for a response; maxQueuedProposalBytes is ${maxQueuedProposalBytes}`;
       throw new RaftNodeError('RAFT_NODE_QUEUE_FULL', message, { retriable: true });
     }
   }
@@ -322,7 +322,7 @@ function replaced(index: number, own: number | undefined): RaftNodeError {
 
 /** Even if the entry was committed, its result is not known here. */
 function passed(index: number): RaftNodeError {
-  const message = `entry ${index} is part of a snapshot, or was applied before the leader confirmed the proposal; its answer is not known here`;
+  const message = `entry ${index} is part of a snapshot, or was applied before the leader confirmed the proposal; its result is not known here`;
   return new RaftNodeError('RAFT_NODE_LOST', message, { outcome: 'unknown', retriable: true });
 }
 

@@ -43,7 +43,7 @@ export function refuseLeader(core: Core, leader: Message): void {
   core.leader = noNode;
   core.logger.error(
     { leader: leader.from, term: core.term, committed: core.log.committed },
-    'raft rejects a leader that lacks committed entries, because a voter has lost the end of its log. To continue without these entries, remove this node, and add it again on an empty folder',
+    'raft rejects a leader that lacks committed entries, because a voter has lost the end of its log. To continue without these entries, remove this node, and add it again on an empty directory',
   );
 }
 
@@ -67,6 +67,6 @@ export function noteLonger(core: Core, { from, index }: Message): void {
   core.refusedTerm = core.term;
   core.logger.error(
     { follower: from, committed: index, lastIndex: core.log.lastIndex, term: core.term },
-    'raft leader lacks entries that a follower has committed, because a voter has lost the end of its log. Remove the follower, and add it again on an empty folder',
+    'raft leader lacks entries that a follower has committed, because a voter has lost the end of its log. Remove the follower, and add it again on an empty directory',
   );
 }

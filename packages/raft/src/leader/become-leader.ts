@@ -11,7 +11,7 @@ export function becomeLeader(core: Core): void {
   core.leader = core.settings.id;
   enterRole(core, 'leader');
   const own = core.tracker.progress.get(core.settings.id);
-  assert(own !== undefined, () => `node ${core.settings.id} leads and is no member`);
+  assert(own !== undefined, () => `node ${core.settings.id} leads and is not a member`);
   own.becomeReplicate();
   own.recentActive = true;
   // The uncommitted entries may have a membership change. Waiting for all of them is cheaper than searching.

@@ -86,7 +86,7 @@ export function checkConfiguration(configuration: Configuration): void {
     assert(!isVoter(configuration, id), () => `node ${id} is learner and voter`);
   }
   for (const id of learnersNext) {
-    assert(voters.outgoing.includes(id), () => `node ${id} is to become a learner and is no outgoing voter`);
+    assert(voters.outgoing.includes(id), () => `node ${id} is to become a learner and is not an outgoing voter`);
     assert(!learners.includes(id), () => `node ${id} is to become a learner and is one`);
   }
   if (!isJoint(configuration)) {

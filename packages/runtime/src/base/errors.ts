@@ -56,7 +56,7 @@ export abstract class StreamBusError<Code extends string = string> extends Error
  * different class `Error`.
  */
 export function toError(thrown: unknown): Error {
-  return isError(thrown) ? thrown : new Error(`a value that is no error was thrown: ${String(thrown)}`);
+  return isError(thrown) ? thrown : new Error(`a value that is not an error was thrown: ${String(thrown)}`);
 }
 
 function isError(thrown: unknown): thrown is Error {

@@ -67,7 +67,7 @@ async function canonicalPath(path: string): Promise<string> {
 }
 
 function lockedBy(path: string, holder: string): DiskError {
-  const message = `the folder ${parentDirectory(path)} is in use by ${holder}; stop that process, or use another folder`;
+  const message = `the directory ${parentDirectory(path)} is in use by ${holder}; stop that process, or use another directory`;
   return new DiskError('DISK_LOCKED', message);
 }
 

@@ -76,7 +76,7 @@ export function createNodeDisk(): Disk {
         .sort((a, b) => (a.name < b.name ? -1 : 1));
     },
     async readFolders(paths, names) {
-      const end = reads.begin('read folders from', paths[0] ?? '');
+      const end = reads.begin('read directories from', paths[0] ?? '');
       try {
         return await smallFiles.readFolders(paths, names);
       } finally {
@@ -97,7 +97,7 @@ export function createNodeDisk(): Disk {
       return (stats.mode & fs.constants.S_IROTH) !== 0;
     },
     async makeDirectory(path) {
-      await tracked(writes, 'make the folder', path, (done) => makeFolders(path, done));
+      await tracked(writes, 'create the directory', path, (done) => makeFolders(path, done));
     },
     async rename(from, to) {
       await tracked(writes, `rename to ${to}`, from, (done) => fs.rename(from, to, done));
@@ -215,11 +215,13 @@ function readSpace(path: string): Promise<fs.StatsFs> {
 }
 
 async function syncDirectory(writes: CallTracker, path: string): Promise<void> {
-  const descriptor = await call<number>('open the folder', path, (done) => fs.open(path, fs.constants.O_RDONLY, done));
+  const descriptor = await call<number>('open the directory', path, (done) =>
+    fs.open(path, fs.constants.O_RDONLY, done),
+  );
   try {
-    await tracked(writes, 'sync the folder', path, (done) => fs.fsync(descriptor, done));
+    await tracked(writes, 'sync the directory', path, (done) => fs.fsync(descriptor, done));
   } finally {
-    await call('close the folder', path, (done) => fs.close(descriptor, done));
+    await call('close the directory', path, (done) => fs.close(descriptor, done));
   }
 }
 

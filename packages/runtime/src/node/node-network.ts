@@ -133,7 +133,7 @@ function connectToOne(
     const onError = (error: Error): void => giveUp(networkError(what, error));
     const onAbort = (): void => giveUp(givenUp(what));
     const timer = setTimeout(() => {
-      giveUp(new NetworkError('NETWORK_TIMEOUT', `${what}: no answer within ${timeoutMs} ms`, { retriable: true }));
+      giveUp(new NetworkError('NETWORK_TIMEOUT', `${what}: no response within ${timeoutMs} ms`, { retriable: true }));
     }, timeoutMs);
     signal?.addEventListener('abort', onAbort, { once: true });
     socket.once('error', onError);

@@ -39,7 +39,7 @@ export function connectWithSocket(
     const onClose = (): void =>
       fail(new NetworkError('NETWORK_CLOSED', `${what}: the socket was closed`, { retriable: true }));
     const timer = nodeClock.setTimer(timeoutMs, () =>
-      fail(new NetworkError('NETWORK_TIMEOUT', `${what}: no answer within ${timeoutMs} ms`, { retriable: true })),
+      fail(new NetworkError('NETWORK_TIMEOUT', `${what}: no response within ${timeoutMs} ms`, { retriable: true })),
     );
     const socket = open(() => {
       settle();

@@ -209,7 +209,7 @@ class DiskOfMemory implements MemoryDisk {
   freeBytes(path: string): Promise<number> {
     return this.perform('freeBytes', path, 0, () => {
       if (this.#find(path) === undefined) {
-        throw refusal('DISK_NOT_FOUND', `read the free space of ${path}`, 'no such file or folder');
+        throw refusal('DISK_NOT_FOUND', `read the free space of ${path}`, 'no such file or directory');
       }
       return this.#roomBytes();
     });
@@ -289,7 +289,7 @@ class DiskOfMemory implements MemoryDisk {
 
   #rename(from: string, to: string): void {
     const node = this.#find(from);
-    if (node === undefined) throw refusal('DISK_NOT_FOUND', `rename ${from} to ${to}`, 'no such file or folder');
+    if (node === undefined) throw refusal('DISK_NOT_FOUND', `rename ${from} to ${to}`, 'no such file or directory');
     const replaced = this.#find(to);
     if (replaced === node) return;
     this.#assertReplaceable(node, replaced, from, to);
@@ -315,7 +315,7 @@ class DiskOfMemory implements MemoryDisk {
 
   #directory(operation: string, path: string): MemoryDirectory {
     const node = this.#find(path);
-    if (node?.kind !== 'directory') throw refusal('DISK_NOT_FOUND', `${operation} ${path}`, 'no such folder');
+    if (node?.kind !== 'directory') throw refusal('DISK_NOT_FOUND', `${operation} ${path}`, 'no such directory');
     return node;
   }
 
@@ -323,7 +323,7 @@ class DiskOfMemory implements MemoryDisk {
     const node = this.#find(path);
     if (node !== undefined && (mode === 'create' || mode === 'secret'))
       throw refusal('DISK_EXISTS', `open ${path}`, 'it is there already');
-    if (node?.kind === 'directory') throw refusal('DISK_IO', `open ${path}`, 'it is a folder');
+    if (node?.kind === 'directory') throw refusal('DISK_IO', `open ${path}`, 'it is a directory');
     if (node !== undefined) return node;
     if (mode === 'read') throw refusal('DISK_NOT_FOUND', `open ${path}`, 'no such file');
     const file = new MemoryFile();
@@ -340,7 +340,7 @@ class DiskOfMemory implements MemoryDisk {
         directory.change(new Map([[part, next]]));
         if (durable) directory.sync(directory.mark());
       }
-      if (next.kind === 'file') throw refusal('DISK_EXISTS', `make the folder ${path}`, `${part} is a file`);
+      if (next.kind === 'file') throw refusal('DISK_EXISTS', `create the directory ${path}`, `${part} is a file`);
       directory = next;
     }
   }
@@ -348,15 +348,16 @@ class DiskOfMemory implements MemoryDisk {
   #assertReplaceable(node: MemoryNode, replaced: MemoryNode | undefined, from: string, to: string): void {
     const what = `rename ${from} to ${to}`;
     if (`${normalize(to)}/`.startsWith(`${normalize(from)}/`)) {
-      throw refusal('DISK_IO', what, 'a folder cannot be moved into itself');
+      throw refusal('DISK_IO', what, 'a directory cannot be moved into itself');
     }
     if (replaced === undefined) return;
-    if (replaced.kind === 'directory' && node.kind === 'file') throw refusal('DISK_IO', what, 'the target is a folder');
+    if (replaced.kind === 'directory' && node.kind === 'file')
+      throw refusal('DISK_IO', what, 'the target is a directory');
     if (replaced.kind === 'file' && node.kind === 'directory') {
-      throw refusal('DISK_NOT_FOUND', what, 'the target is a file, the source a folder');
+      throw refusal('DISK_NOT_FOUND', what, 'the target is a file, the source a directory');
     }
     if (replaced.kind === 'directory' && replaced.names.size > 0) {
-      throw refusal('DISK_IO', what, 'the target folder is not empty');
+      throw refusal('DISK_IO', what, 'the target directory is not empty');
     }
   }
 

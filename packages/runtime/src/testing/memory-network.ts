@@ -102,7 +102,7 @@ class NetworkOfMemory implements MemoryNetwork, MemoryWire {
       };
       const timer = this.clock.setTimer(timeoutMs, () => {
         settle();
-        reject(connectError('NETWORK_TIMEOUT', address, `no answer within ${timeoutMs} ms`));
+        reject(connectError('NETWORK_TIMEOUT', address, `no response within ${timeoutMs} ms`));
       });
       signal?.addEventListener('abort', onAbort, { once: true });
       if (signal?.aborted) onAbort();
@@ -110,7 +110,7 @@ class NetworkOfMemory implements MemoryNetwork, MemoryWire {
         if (settled) return;
         settle();
         const bound = [...this.#bound].find((port) => overlaps(port.address, address));
-        if (bound === undefined) reject(connectError('NETWORK_REFUSED', address, 'nobody listens there'));
+        if (bound === undefined) reject(connectError('NETWORK_REFUSED', address, 'nothing is listening there'));
         else resolve(this.#accept(bound, address));
       });
     });

@@ -19,9 +19,9 @@ export function parseDecimal(value: unknown, precision: number, scale: number, s
   const text = typeof value === 'number' || typeof value === 'bigint' ? String(value) : value;
   const [, sign = '', whole = '', fraction = ''] =
     (typeof text === 'string' && /^([+-]?)0*(\d+)(?:\.(\d*?)0*)?$/.exec(text)) ||
-    refuseData(`${show(value)} is no decimal such as "12.50"`);
+    refuseData(`${show(value)} is not a decimal such as "12.50"`);
   if (fraction.length > scale)
-    refuseData(`${show(value)} has ${fraction.length} digits behind the point; the schema allows ${scale}`);
+    refuseData(`${show(value)} has ${fraction.length} digits after the decimal point; the schema allows ${scale}`);
   const digits = (whole + fraction.padEnd(scale, '0')).replace(/^0+(?=\d)/, '');
   if (digits.length > precision)
     refuseData(`${show(value)} has ${digits.length} digits; the schema allows ${precision}`);

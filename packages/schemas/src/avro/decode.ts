@@ -34,7 +34,7 @@ export function createDecoder(writer: AvroType, reader: AvroType): (bytes: Uint8
     const input = new ByteReader(bytes);
     return withPlace(input.place, () => {
       const value = decode(input);
-      if (input.left > 0) refuseData(`${input.left} bytes are left behind the record`);
+      if (input.left > 0) refuseData(`${input.left} bytes are left after the record`);
       return value;
     });
   };
@@ -272,7 +272,7 @@ function forEachElement(input: ByteReader, read: () => void): void {
 
 function readLength(input: ByteReader): number {
   const length = input.zigzag();
-  return typeof length === 'number' && length >= 0 ? length : refuseData(`${length} is no length`);
+  return typeof length === 'number' && length >= 0 ? length : refuseData(`${length} is not a valid length`);
 }
 
 function unreadable(writer: AvroType, reader: AvroType): Decode {

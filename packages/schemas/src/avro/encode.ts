@@ -60,7 +60,7 @@ class EncoderFactory {
 
   private arrayEncoder(encode: Encode): Encode {
     return (value, output) => {
-      if (!Array.isArray(value)) return refuseData(`${show(value)} is no list`);
+      if (!Array.isArray(value)) return refuseData(`${show(value)} is not an array`);
       if (value.length > 0) output.zigzag(value.length);
       for (const [index, item] of value.entries()) {
         output.place.push(index);
@@ -73,7 +73,7 @@ class EncoderFactory {
 
   private mapEncoder(encode: Encode): Encode {
     return (value, output) => {
-      if (!isPlain(value)) return refuseData(`${show(value)} is no object`);
+      if (!isPlain(value)) return refuseData(`${show(value)} is not an object`);
       const entries = Object.entries(value);
       if (entries.length > 0) output.zigzag(entries.length);
       for (const [key, item] of entries) {
@@ -93,7 +93,7 @@ class EncoderFactory {
     let fields: readonly FieldEncoder[] | undefined;
     const names = new Set(type.fields.map(({ name }) => name));
     const encode: Encode = (value, output) => {
-      if (!isPlain(value)) return refuseData(`${show(value)} is no ${type.name}`);
+      if (!isPlain(value)) return refuseData(`${show(value)} is not a valid ${type.name}`);
       enterRecord(output);
       fields ??= type.fields.map((field) => this.fieldEncoder(field));
       for (const { name, encode: encodeField } of fields) {
@@ -126,12 +126,12 @@ interface FieldEncoder {
 }
 
 const encodeString: Encode = (value, output) => {
-  if (typeof value !== 'string') return refuseData(`${show(value)} is no text`);
+  if (typeof value !== 'string') return refuseData(`${show(value)} is not a string`);
   encodeBytes(encodeText(value), output);
 };
 
 const encodeBytes: Encode = (value, output) => {
-  if (!(value instanceof Uint8Array)) return refuseData(`${show(value)} is no Uint8Array`);
+  if (!(value instanceof Uint8Array)) return refuseData(`${show(value)} is not a Uint8Array`);
   output.zigzag(value.length);
   output.raw(value);
 };
@@ -154,28 +154,28 @@ function enumEncoder(type: EnumType): Encode {
   const indexes = new Map(type.symbols.map((symbol, index) => [symbol, index]));
   return (value, output) => {
     const index = indexes.get(value as string);
-    output.zigzag(index ?? refuseData(`${show(value)} is none of ${type.symbols.slice(0, 20).join(', ')}`));
+    output.zigzag(index ?? refuseData(`${show(value)} is not one of ${type.symbols.slice(0, 20).join(', ')}`));
   };
 }
 
 function fixedEncoder({ name, size }: FixedType): Encode {
   return (value, output) => {
     if (!(value instanceof Uint8Array) || value.length !== size)
-      refuseData(`${show(value)} is no Uint8Array of ${size} bytes, which ${name} needs`);
+      refuseData(`${show(value)} is not a Uint8Array of ${size} bytes, which ${name} needs`);
     output.raw(value as Uint8Array);
   };
 }
 
 function checkNumber(value: unknown): number {
-  return typeof value === 'number' ? value : refuseData(`${show(value)} is no number`);
+  return typeof value === 'number' ? value : refuseData(`${show(value)} is not a number`);
 }
 
 function checkInteger(value: unknown, kind: 'int' | 'long'): number | bigint {
   const { least, most } = integerBounds[kind];
-  if (typeof value !== 'bigint' && !Number.isInteger(value)) return refuseData(`${show(value)} is no integer`);
+  if (typeof value !== 'bigint' && !Number.isInteger(value)) return refuseData(`${show(value)} is not an integer`);
   const integer = value as number | bigint;
   if (integer < least || integer > most)
-    return refuseData(`${integer} does not fit into ${kind}: allowed are ${least} to ${most}`);
+    return refuseData(`${integer} does not fit into ${kind}: it must be from ${least} to ${most}`);
   if (typeof integer === 'number' && !Number.isSafeInteger(integer)) {
     return refuseData(`${integer} may have been rounded; use a bigint beyond ${Number.MAX_SAFE_INTEGER}`);
   }

@@ -90,7 +90,7 @@ function formatUuid(raw: unknown): string {
 
 function parseUuid(value: unknown): unknown {
   if (typeof value !== 'string') return value;
-  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value)) refuseData(`${show(value)} is no UUID`);
+  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value)) refuseData(`${show(value)} is not a UUID`);
   return new Uint8Array(Buffer.from(value.replaceAll('-', ''), 'hex'));
 }
 
@@ -108,7 +108,7 @@ function parseDuration(value: unknown): unknown {
   for (const [index, part] of durationParts.entries()) {
     const number = value[part] ?? 0;
     if (!Number.isInteger(number) || (number as number) < 0 || (number as number) >= 2 ** 32) {
-      refuseData(`${part} of a duration is ${show(number)}; allowed are integers from 0 to ${2 ** 32 - 1}`);
+      refuseData(`${part} of a duration is ${show(number)}; it must be an integer from 0 to ${2 ** 32 - 1}`);
     }
     view.setUint32(4 * index, number as number, true);
   }

@@ -71,7 +71,7 @@ class Parser {
     if (typeof json === 'string') return this.findType(json, place);
     const inner = { ...place, depth: deeper(place.depth) };
     if (Array.isArray(json)) return this.parseUnion(json, inner);
-    if (!isObject(json)) return refuseSchema(place.path, `${show(json)} is no type`);
+    if (!isObject(json)) return refuseSchema(place.path, `${show(json)} is not a type`);
     const type = own(json, 'type');
     if (type === undefined) return refuseSchema(place.path, 'a type needs the attribute "type"');
     // A wrapper such as {"type": {"type": "string"}} is equivalent to the type inside it.
@@ -135,7 +135,7 @@ class Parser {
       place,
     );
     const list = own(json, 'fields');
-    if (!Array.isArray(list)) return refuseSchema(record.name, `"fields" is ${show(list)}, not a list`);
+    if (!Array.isArray(list)) return refuseSchema(record.name, `"fields" is ${show(list)}, not an array`);
     const names = new Set<string>();
     const namespace = namespaceOf(record.name);
     for (const item of list as Json[]) {
@@ -148,12 +148,12 @@ class Parser {
   }
 
   private parseField(json: Json, place: Place): Field {
-    if (!isObject(json)) return refuseSchema(place.path, `${show(json)} is no field`);
+    if (!isObject(json)) return refuseSchema(place.path, `${show(json)} is not a field`);
     const name = checkName(own(json, 'name'), place.path, 'a field');
     const path = `${place.path}.${name}`;
     const order = own(json, 'order');
     if (order !== undefined && !orders.includes(String(order))) {
-      refuseSchema(path, `"order" is ${show(order)}; allowed are ${orders.join(', ')}`);
+      refuseSchema(path, `"order" is ${show(order)}; it must be one of ${orders.join(', ')}`);
     }
     const value = own(json, 'default');
     const field: Field = {
@@ -172,12 +172,12 @@ class Parser {
   private parseEnum(json: JsonObject, place: Place): AvroType {
     const named = this.parseNamed(json, attributes.enum, place);
     const list = own(json, 'symbols');
-    if (!Array.isArray(list)) return refuseSchema(named.name, `"symbols" is ${show(list)}, not a list`);
+    if (!Array.isArray(list)) return refuseSchema(named.name, `"symbols" is ${show(list)}, not an array`);
     const symbols = (list as Json[]).map((symbol) => checkName(symbol, named.name, 'a symbol'));
     if (new Set(symbols).size < symbols.length) refuseSchema(named.name, 'a symbol exists twice');
     const value = own(json, 'default');
     if (value !== undefined && !symbols.includes(String(value))) {
-      refuseSchema(named.name, `the default ${show(value)} is none of its symbols`);
+      refuseSchema(named.name, `the default ${show(value)} is not one of its symbols`);
     }
     return this.define(
       { kind: 'enum', symbols, ...named, ...(value === undefined ? {} : { default: String(value) }) },
@@ -226,7 +226,7 @@ function fullName(name: string, namespace: string): string {
 
 function checkName(name: Json | undefined, path: string, what: string, mayHaveNamespace = false): string {
   if (name === undefined) return refuseSchema(path, `${what} needs a name`);
-  if (typeof name !== 'string') return refuseSchema(path, `${show(name)} is no name`);
+  if (typeof name !== 'string') return refuseSchema(path, `${show(name)} is not a name`);
   // Like the Apache Avro library, do not validate namespaces: some real ones contain hyphens.
   if (validName.test(mayHaveNamespace ? name.slice(name.lastIndexOf('.') + 1) : name)) return name;
   return refuseSchema(path, `the name ${show(name)} is not allowed: names have letters from A to Z, digits and _`);
@@ -239,7 +239,7 @@ function attribute(json: JsonObject, name: string, { path }: { readonly path: st
 function parseAliases(json: JsonObject, path: string): string[] {
   const aliases = own(json, 'aliases');
   if (aliases === undefined) return [];
-  if (!Array.isArray(aliases)) return refuseSchema(path, `"aliases" is ${show(aliases)}, not a list`);
+  if (!Array.isArray(aliases)) return refuseSchema(path, `"aliases" is ${show(aliases)}, not an array`);
   return (aliases as Json[]).map((alias) => checkName(alias, path, 'an alias', true));
 }
 

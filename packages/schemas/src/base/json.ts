@@ -16,7 +16,7 @@ const maxJsonDepth = 1000;
 export function parseJson(text: string, code: SchemaErrorCode = 'INVALID_SCHEMA'): Json {
   if (depthOf(text) > maxJsonDepth) {
     const tooDeep = code === 'INVALID_SCHEMA' ? 'SCHEMA_TOO_COMPLEX' : code;
-    throw new SchemaError(tooDeep, `more than ${maxJsonDepth} lists and objects inside of each other`);
+    throw new SchemaError(tooDeep, `more than ${maxJsonDepth} levels of nested arrays and objects`);
   }
   try {
     // Lossless number parsing is several times slower, so use it only if the text may contain a large integer.
@@ -76,7 +76,7 @@ export function show(value: unknown): string {
 function showObject(value: unknown): string {
   if (value === undefined) return 'a missing value';
   if (value instanceof Uint8Array) return `${value.length} bytes`;
-  if (Array.isArray(value)) return value.length === 0 ? '[]' : `a list of ${value.length}`;
+  if (Array.isArray(value)) return value.length === 0 ? '[]' : `an array of ${value.length}`;
   if (isObject(value)) {
     const keys = Object.keys(value);
     return keys.length === 0 ? '{}' : `an object with ${keys.slice(0, 3).join(', ')}${keys.length > 3 ? ', ...' : ''}`;

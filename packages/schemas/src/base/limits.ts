@@ -16,8 +16,7 @@ export const maxDefaultBytes = 1_048_576;
 
 /** @returns the next depth @throws SchemaError SCHEMA_TOO_COMPLEX at the limit */
 export function deeper(depth: number): number {
-  if (depth >= maxDepth)
-    throw new SchemaError('SCHEMA_TOO_COMPLEX', `more than ${maxDepth} types inside of each other`);
+  if (depth >= maxDepth) throw new SchemaError('SCHEMA_TOO_COMPLEX', `more than ${maxDepth} levels of nested types`);
   return depth + 1;
 }
 
@@ -27,6 +26,5 @@ export function deeper(depth: number): number {
  * @throws SchemaError INVALID_DATA at the limit
  */
 export function enterRecord(bytes: { depth: number }): void {
-  if (++bytes.depth > maxDepth)
-    throw new SchemaError('INVALID_DATA', `more than ${maxDepth} records inside of each other`);
+  if (++bytes.depth > maxDepth) throw new SchemaError('INVALID_DATA', `more than ${maxDepth} levels of nested records`);
 }

@@ -84,7 +84,7 @@ function readUtc(value: string, text: string, expected: string): number {
 function readFraction(value: string, fraction: string, digits: number): string {
   const needed = fraction.replace(/0+$/, '');
   if (needed.length > digits)
-    refuseData(`${show(value)} is more exact than the schema, which has ${digits} digits behind the second`);
+    refuseData(`${show(value)} is more precise than the schema, which has ${digits} fractional-second digits`);
   return needed.padEnd(digits, '0');
 }
 

@@ -48,7 +48,7 @@ export class ByteReader {
     try {
       return decoder.decode(this.raw(length));
     } catch (error) {
-      if (error instanceof TypeError) refuseData(`the text at byte ${start} is not UTF-8`);
+      if (error instanceof TypeError) refuseData(`the string at byte ${start} is not UTF-8`);
       throw error;
     }
   }

@@ -123,6 +123,6 @@ export class ByteWriter {
 
 /** @throws SchemaError INVALID_DATA if the string has a lone surrogate, which UTF-8 cannot encode */
 export function encodeText(text: string): Uint8Array {
-  if (!text.isWellFormed()) refuseData('the text has a surrogate without its other half');
+  if (!text.isWellFormed()) refuseData('the string has a lone surrogate');
   return Buffer.from(text);
 }

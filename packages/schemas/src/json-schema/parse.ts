@@ -69,7 +69,7 @@ class Parser {
     if (json === true) return {};
     if (json === false) return { never: true };
     if (!isObject(json))
-      return refuseSchema(outer.path, `${show(json)} is no schema; allowed are objects, true and false`);
+      return refuseSchema(outer.path, `${show(json)} is not a schema; it must be an object, true or false`);
     const known = this.nodes.get(json);
     if (known !== undefined) return known;
     const node: JsonNode = {};
@@ -93,7 +93,7 @@ class Parser {
 
   private follow(node: JsonNode, references: readonly Json[], context: Context): void {
     const targets = references.map((reference) => {
-      if (typeof reference !== 'string') return refuseSchema(context.path, `$ref is ${show(reference)}, not a text`);
+      if (typeof reference !== 'string') return refuseSchema(context.path, `$ref is ${show(reference)}, not a string`);
       const target = this.documents.find(reference, context.base, context.path);
       return this.nodeOf(target.json, { ...context, base: target.base, depth: 0 });
     });
@@ -147,7 +147,7 @@ class Parser {
   }
 
   private list(json: Json, name: string, context: Context): JsonNode[] {
-    if (!Array.isArray(json)) return refuseSchema(context.path, `"${name}" is ${show(json)}, not a list`);
+    if (!Array.isArray(json)) return refuseSchema(context.path, `"${name}" is ${show(json)}, not an array`);
     return (json as Json[]).map((item, index) => this.nodeOf(item, inside(context, `${name}[${index}]`)));
   }
 
@@ -185,11 +185,11 @@ function readValues(node: JsonNode, json: JsonObject, { path }: Context): void {
     const types = Array.isArray(type) ? (type as Json[]) : [type];
     const unknown = types.find((name) => !kinds.has(name));
     if (unknown !== undefined || types.length === 0)
-      refuseSchema(path, `"type" is ${show(unknown ?? type)}; allowed are ${[...kinds].join(', ')}`);
+      refuseSchema(path, `"type" is ${show(unknown ?? type)}; it must be one of ${[...kinds].join(', ')}`);
     node.types = new Set(types as JsonKind[]);
   }
   const values = own(json, 'enum');
-  if (values !== undefined && !Array.isArray(values)) refuseSchema(path, `"enum" is ${show(values)}, not a list`);
+  if (values !== undefined && !Array.isArray(values)) refuseSchema(path, `"enum" is ${show(values)}, not an array`);
   const constant = own(json, 'const');
   if (constant !== undefined) node.enum = [constant];
   else if (values !== undefined) node.enum = values as Json[];
@@ -235,12 +235,14 @@ function parsePattern(source: Json, { path }: Context): Pattern {
   } catch {
     // The error is reported below.
   }
-  return refuseSchema(path, `${show(source)} is no regular expression`);
+  return refuseSchema(path, `${show(source)} is not a regular expression`);
 }
 
 function parseNames(json: Json, name: string, { path }: Context): string[] {
   const isList = Array.isArray(json) && (json as Json[]).every((item) => typeof item === 'string');
-  return isList ? (json as unknown as string[]) : refuseSchema(path, `"${name}" is ${show(json)}, not a list of names`);
+  return isList
+    ? (json as unknown as string[])
+    : refuseSchema(path, `"${name}" is ${show(json)}, not an array of names`);
 }
 
 function wrongKeyword(path: string, name: string, value: Json, expected: string): SchemaError {

@@ -60,7 +60,7 @@ class Validator {
   check(schema: JsonNode, value: Json, seen?: Seen): Problem | undefined {
     if (++this.steps > this.maxSteps)
       throw new SchemaError('SCHEMA_TOO_COMPLEX', `checking the record takes more than ${this.maxSteps} steps`);
-    if (++this.depth > 2 * maxDepth) refuseData(`more than ${2 * maxDepth} schemas inside of each other`);
+    if (++this.depth > 2 * maxDepth) refuseData(`more than ${2 * maxDepth} levels of nested schemas`);
     // Track evaluated properties and items only for schemas that need them.
     const own =
       (schema.unevaluatedProperties ?? schema.unevaluatedItems)
@@ -156,7 +156,7 @@ class Validator {
     if (found >= minContains && found <= maxContains) return undefined;
     return {
       place: [],
-      message: `${found} items are as "contains" wants them; allowed are ${minContains} to ${maxContains}`,
+      message: `${found} items match "contains"; the number must be from ${minContains} to ${maxContains}`,
     };
   }
 
@@ -239,7 +239,7 @@ function checkValue(schema: JsonNode, value: Json): string | undefined {
   if (!allows(schema.types, kindOf(value)))
     return `${show(value)} is not of the type ${[...(schema.types ?? [])].join(' or ')}`;
   if (schema.enum !== undefined && !isAmong(schema.enum, value)) {
-    return `${show(value)} is none of ${schema.enum.slice(0, 10).map(show).join(', ')}${schema.enum.length > 10 ? ', ...' : ''}`;
+    return `${show(value)} is not one of ${schema.enum.slice(0, 10).map(show).join(', ')}${schema.enum.length > 10 ? ', ...' : ''}`;
   }
   if (typeof value === 'number' || typeof value === 'bigint') return checkNumber(schema, value);
   if (typeof value === 'string') return checkText(schema, value);
@@ -261,7 +261,7 @@ function checkNumber(schema: JsonNode, value: number | bigint): string | undefin
     return `${value} is not more than ${exclusiveMinimum}`;
   if (exclusiveMaximum !== undefined && value >= exclusiveMaximum)
     return `${value} is not less than ${exclusiveMaximum}`;
-  if (multipleOf !== undefined && !isMultiple(value, multipleOf)) return `${value} is no multiple of ${multipleOf}`;
+  if (multipleOf !== undefined && !isMultiple(value, multipleOf)) return `${value} is not a multiple of ${multipleOf}`;
   return undefined;
 }
 
@@ -274,7 +274,7 @@ function checkText(schema: JsonNode, value: string): string | undefined {
 }
 
 function checkCount(what: string, count: number, least = 0, most = Number.POSITIVE_INFINITY): string | undefined {
-  return count >= least && count <= most ? undefined : `${count} ${what}; allowed are ${least} to ${most}`;
+  return count >= least && count <= most ? undefined : `${count} ${what}; the number must be from ${least} to ${most}`;
 }
 
 function isAmong(values: readonly Json[], value: Json): boolean {

@@ -77,7 +77,7 @@ export class ProtoComparison {
       this.report(
         'FIELD_NUMERIC_LABEL_CHANGED',
         path,
-        `the field ${reader.number} is a list in ${isRepeated ? roles.reader : roles.writer} only`,
+        `the field ${reader.number} is repeated in ${isRepeated ? roles.reader : roles.writer} only`,
       );
       return;
     }

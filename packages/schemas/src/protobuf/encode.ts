@@ -15,7 +15,7 @@ export function createMessageEncoder(message: Message): (value: unknown) => Uint
 function writeMessage(message: Message, given: unknown, output: ByteWriter): void {
   const value = toMessage(message, given);
   if (!isObject(value) || (value as unknown) instanceof Uint8Array)
-    refuseData(`${show(value)} is no ${message.fullName}`);
+    refuseData(`${show(value)} is not a valid ${message.fullName}`);
   const record = value as Readonly<Record<string, unknown>>;
   enterRecord(output);
   const oneofs = new Map<string, string>();
@@ -49,7 +49,7 @@ function writeField(field: Field, value: unknown, output: ByteWriter): void {
     if (!isImplicit(field) || !isDefault(field, value)) writeTagged(field, value, output);
     return;
   }
-  if (!Array.isArray(value)) refuseData(`${show(value)} is no list`);
+  if (!Array.isArray(value)) refuseData(`${show(value)} is not an array`);
   if (value.length === 0) return;
   const isBlock = isPacked(field);
   const target = isBlock ? createInner(output) : output;
@@ -75,7 +75,7 @@ function isDefault({ type }: Field, value: unknown): boolean {
 }
 
 function writeMap(field: Field, value: unknown, output: ByteWriter): void {
-  if (!isObject(value) || (value as unknown) instanceof Uint8Array) refuseData(`${show(value)} is no object`);
+  if (!isObject(value) || (value as unknown) instanceof Uint8Array) refuseData(`${show(value)} is not an object`);
   for (const [key, item] of Object.entries(value)) {
     output.place.push(key);
     const entry = createInner(output);
@@ -94,7 +94,7 @@ function parseKey(type: string, key: string): unknown {
   if (type === 'string') return key;
   if (type === 'bool')
     return key === 'true' || (key === 'false' ? false : refuseData(`the key ${show(key)} is neither true nor false`));
-  return /^-?\d+$/.test(key) ? BigInt(key) : refuseData(`the key ${show(key)} is no integer`);
+  return /^-?\d+$/.test(key) ? BigInt(key) : refuseData(`the key ${show(key)} is not an integer`);
 }
 
 function writeTagged(field: Field, value: unknown, output: ByteWriter): void {
@@ -110,7 +110,7 @@ function writeValue({ type, isGroup }: Field, value: unknown, output: ByteWriter
   }
   if (!isMessage(type)) {
     const number = typeof value === 'string' ? numbersOf(type).get(value) : value;
-    if (number === undefined) refuseData(`${show(value)} is no value of ${type.fullName}`);
+    if (number === undefined) refuseData(`${show(value)} is not a value of ${type.fullName}`);
     writeScalar('int32', number, output);
     return;
   }

@@ -52,7 +52,7 @@ class Parser {
         tokens.expect('=');
         this.syntax = tokens.string();
         if (word === 'syntax' && !/^proto[23]$/.test(this.syntax))
-          tokens.refuse(`the syntax ${this.syntax} is unknown; allowed are proto2 and proto3`);
+          tokens.refuse(`the syntax ${this.syntax} is unknown; it must be proto2 or proto3`);
         tokens.expect(';');
         return;
       case 'package':
@@ -82,7 +82,7 @@ class Parser {
         return;
       default:
         tokens.refuse(
-          `${word} begins no definition; allowed are message, enum, import, package, option, service, extend`,
+          `${word} does not begin a definition; expected one of message, enum, import, package, option, service, extend`,
         );
     }
   }
@@ -148,7 +148,7 @@ class Parser {
     tokens.expect('=');
     const number = tokens.integer('the number of a field');
     if (number < 1 || number > maxNumber || (number >= 19_000 && number < 20_000)) {
-      tokens.refuse(`${name} has the number ${number}; allowed are 1 to ${maxNumber} without 19000 to 19999`);
+      tokens.refuse(`${name} has the number ${number}; it must be from 1 to ${maxNumber}, excluding 19000 to 19999`);
     }
     const options = tokens.next === '[' ? tokens.rest(']') : '';
     // A group field also defines its message type.
@@ -186,7 +186,8 @@ class Parser {
     tokens.expect('map');
     tokens.expect('<');
     const keyType = tokens.name('the type of keys');
-    if (!keyTypes.has(keyType)) tokens.refuse(`${keyType} is no type of keys; allowed are integers, bool and string`);
+    if (!keyTypes.has(keyType))
+      tokens.refuse(`${keyType} is not a valid map key type; it must be an integer type, bool or string`);
     tokens.expect(',');
     const valueType = tokens.fullName('the type of values');
     tokens.expect('>');

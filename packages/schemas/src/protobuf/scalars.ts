@@ -48,14 +48,15 @@ export function readScalar(type: Scalar, input: ByteReader): unknown {
 
 export function readLength(input: ByteReader): number {
   const length = input.varint();
-  return typeof length === 'number' ? length : refuseData(`${length} is no length`);
+  return typeof length === 'number' ? length : refuseData(`${length} is not a valid length`);
 }
 
 /** @throws SchemaError INVALID_DATA */
 export function writeScalar(type: Scalar, value: unknown, output: ByteWriter): void {
   if (type === 'string' || type === 'bytes') {
     const bytes = type === 'bytes' ? value : typeof value === 'string' ? encodeText(value) : undefined;
-    if (!(bytes instanceof Uint8Array)) refuseData(`${show(value)} is no ${type === 'bytes' ? 'Uint8Array' : 'text'}`);
+    if (!(bytes instanceof Uint8Array))
+      refuseData(`${show(value)} is not a ${type === 'bytes' ? 'Uint8Array' : 'string'}`);
     output.varint(bytes.length);
     output.raw(bytes);
     return;
@@ -63,7 +64,7 @@ export function writeScalar(type: Scalar, value: unknown, output: ByteWriter): v
   if (type === 'bool') {
     output.varint(typeof value === 'boolean' ? Number(value) : refuseData(`${show(value)} is neither true nor false`));
   } else if (type === 'double' || type === 'float') {
-    output[type](typeof value === 'number' ? value : refuseData(`${show(value)} is no number`));
+    output[type](typeof value === 'number' ? value : refuseData(`${show(value)} is not a number`));
   } else writeInteger(type, checkInteger(type, value), output);
 }
 
@@ -75,7 +76,7 @@ function writeInteger(type: Scalar, value: bigint, output: ByteWriter): void {
 }
 
 function checkInteger(type: Scalar, value: unknown): bigint {
-  if (typeof value !== 'bigint' && !Number.isInteger(value)) return refuseData(`${show(value)} is no integer`);
+  if (typeof value !== 'bigint' && !Number.isInteger(value)) return refuseData(`${show(value)} is not an integer`);
   if (typeof value === 'number' && !Number.isSafeInteger(value)) {
     return refuseData(`${value} may have been rounded; use a bigint beyond ${Number.MAX_SAFE_INTEGER}`);
   }
@@ -85,5 +86,5 @@ function checkInteger(type: Scalar, value: unknown): bigint {
   const integer = BigInt(value as number | bigint);
   return integer >= least && integer <= most
     ? integer
-    : refuseData(`${integer} does not fit into ${type}: allowed are ${least} to ${most}`);
+    : refuseData(`${integer} does not fit into ${type}: it must be from ${least} to ${most}`);
 }

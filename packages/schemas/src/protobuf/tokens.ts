@@ -73,7 +73,7 @@ export class Tokens {
   }
 
   string(): string {
-    if (!/^["']/.test(this.next)) this.refuse(`a text in quotes is expected, not ${this.next}`);
+    if (!/^["']/.test(this.next)) this.refuse(`a quoted string is expected, not ${this.next}`);
     return this.take().slice(1, -1);
   }
 

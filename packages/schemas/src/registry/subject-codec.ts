@@ -83,7 +83,7 @@ function createAsk({ registry, headers = {} }: SubjectOptions): AskRegistry {
         // All addresses serve the same schemas, so another one would return the same client error.
         if (response.status < 500) break;
       } catch (thrown) {
-        failures.push(new Error(`${address} does not answer`, { cause: thrown }));
+        failures.push(new Error(`${address} does not respond`, { cause: thrown }));
       }
     }
     throw failures.at(-1) ?? new Error('no address of a schema registry was given');

@@ -76,18 +76,18 @@ describe('values of Avro records', () => {
   });
 
   it.each([
-    ['int', 1.5, 'value: 1.5 is no integer'],
+    ['int', 1.5, 'value: 1.5 is not an integer'],
     ['int', 2 ** 31, 'value: 2147483648 does not fit into int'],
     ['long', 2 ** 60, 'value: 1152921504606847000 may have been rounded; use a bigint'],
-    ['string', undefined, 'value: a missing value is no text'],
-    ['string', '\ud800', 'value: the text has a surrogate without its other half'],
-    [{ type: 'array', items: 'int' }, [1, 'x'], 'value[1]: "x" is no integer'],
-    [{ type: 'map', values: 'int' }, { a: null }, 'value.a: null is no integer'],
-    [{ type: 'enum', name: 'E', symbols: ['A', 'B'] }, 'C', 'value: "C" is none of A, B'],
+    ['string', undefined, 'value: a missing value is not a string'],
+    ['string', '\ud800', 'value: the string has a lone surrogate'],
+    [{ type: 'array', items: 'int' }, [1, 'x'], 'value[1]: "x" is not an integer'],
+    [{ type: 'map', values: 'int' }, { a: null }, 'value.a: null is not an integer'],
+    [{ type: 'enum', name: 'E', symbols: ['A', 'B'] }, 'C', 'value: "C" is not one of A, B'],
     [
       { type: 'bytes', logicalType: 'decimal', precision: 4, scale: 2 },
       '1.234',
-      'value: "1.234" has 3 digits behind the point',
+      'value: "1.234" has 3 digits after the decimal point',
     ],
     [
       { type: 'bytes', logicalType: 'decimal', precision: 4, scale: 2 },
@@ -117,9 +117,11 @@ describe('values of Avro records', () => {
     const bytes = schema.encode({ id: 'a', tags: [true, false] });
     expect(problemOf(() => schema.decode(bytes.subarray(0, 4)))).toContain('tags[1]: the record has 4 bytes and ends');
     expect(problemOf(() => schema.decode(Buffer.concat([bytes, bytes])))).toContain(
-      '6 bytes are left behind the record',
+      '6 bytes are left after the record',
     );
-    expect(problemOf(() => schema.decode(Uint8Array.of(2, 0xff, 0)))).toContain('id: the text at byte 1 is not UTF-8');
+    expect(problemOf(() => schema.decode(Uint8Array.of(2, 0xff, 0)))).toContain(
+      'id: the string at byte 1 is not UTF-8',
+    );
     expect(problemOf(() => schema.decode(Uint8Array.of(0, 2, 9)))).toContain('tags[0]: 9 is neither true nor false');
   });
 });

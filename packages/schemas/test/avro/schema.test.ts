@@ -25,7 +25,7 @@ describe('Avro schemas', () => {
   it.each([
     ['', 'not JSON'],
     ['{"type": "record",}', 'line 1 column 19'],
-    ['null', 'null is no type'],
+    ['null', 'null is not a type'],
     ['{"type": "record"}', 'the record needs a name'],
     ['{"type": "array"}', '"array" needs the attribute "items"'],
     ['{"type": "record", "name": "A", "fields": [{"name": "b", "type": "strin"}]}', 'A.b: unknown type "strin"'],
@@ -37,7 +37,7 @@ describe('Avro schemas', () => {
       '{"type": "record", "name": "A", "fields": [{"name": "b", "type": "int"}, {"name": "b", "type": "int"}]}',
       'b exists twice',
     ],
-    ['{"type": "enum", "name": "E", "symbols": ["A"], "default": "B"}', 'E: the default "B" is none of its symbols'],
+    ['{"type": "enum", "name": "E", "symbols": ["A"], "default": "B"}', 'E: the default "B" is not one of its symbols'],
     ['["int", "int"]', 'the union has int twice'],
   ])('%s is refused', (text, problem) => {
     expect(problemOf(text)).toMatch(/^INVALID_SCHEMA: /);
@@ -112,6 +112,6 @@ describe('hostile Avro schemas and records', () => {
   it('may contain themselves, but not too often', () => {
     const schema = new AvroSchema('{"type":"record","name":"N","fields":[{"name":"next","type":["null","N"]}]}');
     expect(schema.decode(Uint8Array.of(2, 2, 0))).toEqual({ next: { next: { next: null } } });
-    expect(() => schema.decode(new Uint8Array(100_000).fill(2))).toThrow('more than 250 records inside of each other');
+    expect(() => schema.decode(new Uint8Array(100_000).fill(2))).toThrow('more than 250 levels of nested records');
   });
 });

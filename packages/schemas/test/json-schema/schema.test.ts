@@ -18,10 +18,10 @@ const problemWith = (schema: unknown, text: string): string => problemOf(() => p
 
 describe('JSON Schemas', () => {
   it.each([
-    [{ type: 'text' }, '"type" is "text"; allowed are null, boolean'],
+    [{ type: 'text' }, '"type" is "text"; it must be one of null, boolean'],
     [{ properties: { a: { minimum: 'x' } } }, 'properties.a: "minimum" is "x", not a number'],
-    [{ properties: { a: { pattern: '(' } } }, 'properties.a: "(" is no regular expression'],
-    [{ items: 5 }, 'items: 5 is no schema'],
+    [{ properties: { a: { pattern: '(' } } }, 'properties.a: "(" is not a regular expression'],
+    [{ items: 5 }, 'items: 5 is not a schema'],
     [{ $ref: '#/definitions/a' }, 'nothing is at the $ref "#/definitions/a"'],
     [{ $ref: 'place.json' }, 'nothing is at the $ref "place.json"; other schemas need a reference'],
   ])('%j is refused', (schema, problem) => {
@@ -67,7 +67,7 @@ describe('JSON Schemas', () => {
       'the property "b" is not allowed',
     ],
     [{ prefixItems: [{}], unevaluatedItems: false }, '[1, 2]', '[1]: 2 is not allowed'],
-    [{ multipleOf: 0.01 }, '0.075', '0.075 is no multiple of 0.01'],
+    [{ multipleOf: 0.01 }, '0.075', '0.075 is not a multiple of 0.01'],
     [{ uniqueItems: true }, '[{"a": 1, "b": 2}, {"b": 2, "a": 1}]', 'an item exists twice'],
     [
       { anyOf: [{ type: 'string' }, { properties: { a: { type: 'null' } } }] },
@@ -109,16 +109,11 @@ describe('hostile JSON Schemas and documents', () => {
   it.each([
     ['a pattern that backtracks', { pattern: '^(a+)+$' }, JSON.stringify(`${'a'.repeat(50_000)}!`), 'does not match'],
     ['a schema that applies itself', { $ref: '#' }, '1', 'none'],
-    [
-      'a choice that contains itself',
-      { anyOf: [{ $ref: '#' }, { type: 'null' }] },
-      '1',
-      'schemas inside of each other',
-    ],
-    ['deep nesting', {}, '['.repeat(100_000), 'lists and objects inside of each other'],
+    ['a choice that contains itself', { anyOf: [{ $ref: '#' }, { type: 'null' }] }, '1', 'levels of nested schemas'],
+    ['deep nesting', {}, '['.repeat(100_000), 'levels of nested arrays and objects'],
   ])('%s gets an answer', (_, schema, text, problem) => {
     const found = problemWith({ $schema: 'https://json-schema.org/draft/2020-12/schema', ...schema }, text);
-    if (problem === 'none') expect(found).toMatch(/schemas inside of each other|none/);
+    if (problem === 'none') expect(found).toMatch(/levels of nested schemas|none/);
     else expect(found).toContain(problem);
   });
 

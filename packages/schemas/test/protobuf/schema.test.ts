@@ -93,9 +93,9 @@ describe('Protobuf records', () => {
   });
 
   it.each([
-    [{ lines: [{ sku: 5 }] }, 'lines[0].sku: 5 is no text'],
+    [{ lines: [{ sku: 5 }] }, 'lines[0].sku: 5 is not a string'],
     [{ i32: 2 ** 31 }, 'i32: 2147483648 does not fit into int32'],
-    [{ state: 'LOST' }, 'state: "LOST" is no value of acme.All.State'],
+    [{ state: 'LOST' }, 'state: "LOST" is not a value of acme.All.State'],
     [{ card: 'x', voucher: {} }, 'card and voucher exclude each other'],
     [{ lins: [] }, 'acme.All has no field "lins"'],
   ])('%j is refused', (value, problem) => {
@@ -113,7 +113,7 @@ describe('Protobuf records', () => {
       const length = nested.length;
       nested = Uint8Array.of(18, ...(length < 128 ? [length] : [(length % 128) + 128, length >> 7]), ...nested);
     }
-    expect(problemOf(() => node.decode(nested))).toContain('more than 250 records inside of each other');
+    expect(problemOf(() => node.decode(nested))).toContain('more than 250 levels of nested records');
   });
 });
 
@@ -123,7 +123,7 @@ describe('Protobuf schemas', () => {
     ['syntax = "proto3";\nmessage A {\n  string id;\n}', 'line 3: = is expected, not ;'],
     ['syntax = "proto3"; message A { text id = 1; }', 'A.id: unknown type text'],
     ['syntax = "proto3"; message A { string a = 1; string b = 1; }', 'line 1: A has two fields with the number 1'],
-    ['syntax = "proto3"; message A { string a = 19000; }', 'line 1: a has the number 19000; allowed are'],
+    ['syntax = "proto3"; message A { string a = 19000; }', 'line 1: a has the number 19000; it must be from'],
     ['syntax = "proto3"; import "b.proto";', 'the import "b.proto" needs a reference with this name'],
     ['syntax = "proto3"; /* ', 'a comment is not closed'],
   ])('%s is refused', (text, problem) => {

@@ -25,7 +25,7 @@ const longestName = 1_000;
 export function entityProblem(entity: QuotaEntity): string | undefined {
   const { user, clientId, ip } = entity;
   if (user === undefined && clientId === undefined && ip === undefined) {
-    return 'the entity is empty; allowed are a user, a client id, both, or an ip';
+    return 'the entity is empty; it must be a user, a client id, both, or an ip';
   }
   if (ip !== undefined && (user !== undefined || clientId !== undefined)) {
     return 'an ip cannot be combined with a user or a client id';

@@ -146,7 +146,7 @@ export class LoginSteps {
 /** Why a request cannot be handled before the login. */
 export function reasonToRefuse(apiKey: number): string {
   const name = apiByKey(apiKey)?.name ?? `API ${apiKey}`;
-  return `${name} came before the login: this listener needs security.protocol=SASL_PLAINTEXT or SASL_SSL in the client`;
+  return `${name} came before authentication: this listener needs security.protocol=SASL_PLAINTEXT or SASL_SSL in the client`;
 }
 
 function lengthOf(reply: Uint8Array): Uint8Array {

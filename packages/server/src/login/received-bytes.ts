@@ -42,7 +42,7 @@ export class ReceivedBytes {
     const length = new DataView(this.#bytes.buffer).getInt32(0);
     if (length < 0) throw new KafkaError('KAFKA_MALFORMED', `frame length is ${length}; it must be at least 0`);
     if (length > this.#maxFrameBytes) {
-      const limit = `the limit before the login is ${this.#maxFrameBytes} bytes`;
+      const limit = `the limit before authentication is ${this.#maxFrameBytes} bytes`;
       throw new KafkaError('KAFKA_FRAME_TOO_LARGE', `frame length is ${length}; ${limit}`);
     }
     const end = lengthBytes + length;

@@ -193,7 +193,7 @@ export class Acceptor {
       type === 'question'
         ? // Whoever answers may take for ever; a connection does not.
           await Promise.race([this.#its.answer(content, link.remoteAddress, peer), link.untilClosed()])
-        : ({ reason: 'malformed', detail: 'an answer to no question' } as const);
+        : ({ reason: 'malformed', detail: 'a response without a request' } as const);
     if (answer === undefined) return;
     if (!(answer instanceof Uint8Array)) {
       await this.#refuse(pending, link, answer, undefined);

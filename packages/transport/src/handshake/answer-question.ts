@@ -9,14 +9,14 @@ export async function answerQuestion(
   answer: AnswerQuestion | undefined,
   logger: Logger,
 ): Promise<Uint8Array | Refusal> {
-  if (answer === undefined) return { reason: 'unknown-node', detail: 'this node answers no questions' };
+  if (answer === undefined) return { reason: 'unknown-node', detail: 'this node accepts no one-off requests' };
   try {
     const content = await answer(question, asker);
     if (content.length <= maxBodyBytes) return content;
-    throw inputError(new RangeError(`the answer has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
+    throw inputError(new RangeError(`the response has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
   } catch (thrown) {
     reportIfProgrammingError(thrown);
-    logger.warn({ err: toError(thrown), address: asker.address }, 'could not answer a question');
-    return { reason: 'stopping', detail: 'this node cannot answer now' };
+    logger.warn({ err: toError(thrown), address: asker.address }, 'could not handle a one-off request');
+    return { reason: 'stopping', detail: 'this node cannot respond now' };
   }
 }

@@ -50,7 +50,7 @@ export async function ask(options: AskOptions, dependencies: AskDependencies): P
   const { address, question, timeoutMs = defaultTimeoutMs, signal = new AbortController().signal } = options;
   signal.throwIfAborted();
   if (question.length > maxBodyBytes) {
-    const message = `the question has ${question.length} bytes; at most ${maxBodyBytes} are allowed`;
+    const message = `the request has ${question.length} bytes; at most ${maxBodyBytes} are allowed`;
     throw new TransportError('TRANSPORT_INVALID_OPTION', message);
   }
   const security = securityOf(options, dependencies);
@@ -67,7 +67,7 @@ export async function ask(options: AskOptions, dependencies: AskDependencies): P
   signal.throwIfAborted();
   if (result instanceof Uint8Array) return result;
   const { host, port } = address;
-  throw new TransportError('TRANSPORT_UNANSWERED', `${host}:${port} does not answer: ${result.detail}`, {
+  throw new TransportError('TRANSPORT_UNANSWERED', `${host}:${port} does not respond: ${result.detail}`, {
     retriable: passing.includes(result.failure),
   });
 }
@@ -86,7 +86,7 @@ async function converse({ link, peer }: SecureLink, question: Uint8Array): Promi
 function judge(message: Handshake): Uint8Array | FailedAttempt {
   if (message.type === 'answer') return message.content;
   if (message.type === 'refusal') return failed(message.refusal);
-  return failed({ reason: 'malformed', detail: `a ${message.type} in answer to a question` });
+  return failed({ reason: 'malformed', detail: `a ${message.type} in response to a one-off request` });
 }
 
 function failed({ reason, detail }: Refusal): FailedAttempt {

@@ -164,7 +164,8 @@ async function greet({ link, peer }: SecureLink, options: DialOptions, links: Op
     link.destroy();
     return { type: 'failed', failure: answer.refusal.reason, detail: answer.refusal.detail };
   }
-  if (answer.type !== 'hello') return refuse({ reason: 'malformed', detail: `a ${answer.type} in answer to a hello` });
+  if (answer.type !== 'hello')
+    return refuse({ reason: 'malformed', detail: `a ${answer.type} in response to a hello` });
   const refusal = judgeAnswer(answer.hello, options.hello, options.peerId);
   return refusal === undefined ? { type: 'connected', link, hello: answer.hello } : refuse(refusal);
 }

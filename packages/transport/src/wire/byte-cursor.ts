@@ -76,7 +76,7 @@ export class FieldReader {
     try {
       return decoder.decode(bytes);
     } catch {
-      throw new ProtocolViolation(`${what} is no UTF-8`);
+      throw new ProtocolViolation(`${what} is not valid UTF-8`);
     }
   }
 

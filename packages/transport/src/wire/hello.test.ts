@@ -168,7 +168,7 @@ describe('what is no handshake is refused with the byte that shows it', () => {
     ],
     ['a hello without its versions', handshake(1, new Uint8Array(0)), '0 bytes where at least 1 are needed'],
     ['a hello that ends early', handshake(1, Uint8Array.of(1, 1, 200, 65)), '4 bytes where at least 203 are needed'],
-    ['a cluster id that is no UTF-8', helloWith(3, 0xff), 'the cluster id is no UTF-8'],
+    ['a cluster id that is not UTF-8', helloWith(3, 0xff), 'the cluster id is not valid UTF-8'],
     [
       'a node id that is too large',
       helloWith(4, 0x00, 0x20, 0, 0, 0, 0, 0, 0),
@@ -195,7 +195,11 @@ describe('what is no handshake is refused with the byte that shows it', () => {
     ],
     ['a refusal without a reason', handshake(2, new Uint8Array(0)), '0 bytes where at least 1 are needed'],
     ['a refusal that ends early', handshake(2, Uint8Array.of(1, 5, 65)), '3 bytes where at least 7 are needed'],
-    ['a refusal that is no UTF-8', handshake(2, Uint8Array.of(1, 1, 0x80)), 'the detail of a refusal is no UTF-8'],
+    [
+      'a refusal that is not UTF-8',
+      handshake(2, Uint8Array.of(1, 1, 0x80)),
+      'the detail of a refusal is not valid UTF-8',
+    ],
   ];
 
   it.each(garbage)('%s', (_what, bytes, message) => {

@@ -18,7 +18,7 @@ testInBrowser('a record is written with a schema, shown by it and found by its f
     await expect.poll(() => value.inputValue()).toBe('{\n  "item": ""\n}');
     await value.fill('{"item": 7}');
     await form.getByRole('button', { name: 'Produce', exact: true }).click();
-    await form.getByText('the value does not fit meals-value: item: 7 is no text').waitFor();
+    await form.getByText('the value does not fit meals-value: item: 7 is not a string').waitFor();
     await value.fill(JSON.stringify({ item }));
     await form.getByRole('button', { name: 'Produce', exact: true }).click();
     await form.waitFor({ state: 'detached' });

@@ -147,13 +147,13 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
           authority.issue({ notBefore: future }),
           'the certificate is not valid before 2090-01-01T00:00:00.000Z',
         ],
-        ['of a foreign authority', trusting(foreign.issue()), 'the certificate was not issued by a trusted authority'],
+        ['of a foreign authority', trusting(foreign.issue()), 'the certificate was not issued by a trusted CA'],
         [
           'of one that took the name of ours',
           trusting(impostor.issue()),
-          'the certificate was not issued by a trusted authority',
+          'the certificate was not issued by a trusted CA',
         ],
-        ['without the one between', withoutChain(notSent), 'the certificate was not issued by a trusted authority'],
+        ['without the one between', withoutChain(notSent), 'the certificate was not issued by a trusted CA'],
         ['for the other role', narrow, `the certificate may not be used by a ${role}`],
       ])('%s: is told why over the secured connection', async (_what, credentials, problem) => {
         const { self, other } = await secureWith(role, credentials);

@@ -21,7 +21,7 @@ export function checkHeartbeat(
   if (memberEpoch === awayEpoch && instanceId === null)
     return invalidRequest(`epoch ${awayEpoch} is for members with an instance id`);
   if (memberEpoch < awayEpoch)
-    return invalidRequest(`the member epoch is ${memberEpoch}; allowed are integers from ${awayEpoch}`);
+    return invalidRequest(`the member epoch is ${memberEpoch}; it must be at least ${awayEpoch}`);
   return checkAssignor(serverAssignor, assignors);
 }
 
@@ -39,6 +39,6 @@ function checkAssignor(name: string | null, assignors: readonly string[]): Refus
   if (name === null || assignors.includes(name)) return undefined;
   return new Refusal(
     'UNSUPPORTED_ASSIGNOR',
-    `there is no assignor ${JSON.stringify(name)}; allowed are ${assignors.join(', ')}`,
+    `there is no assignor ${JSON.stringify(name)}; it must be one of ${assignors.join(', ')}`,
   );
 }

@@ -24,7 +24,7 @@ export function checkSubscription(
   if (!isKnown && compileTopicPattern(regex) === undefined)
     return new Refusal(
       'INVALID_REGULAR_EXPRESSION',
-      `${JSON.stringify(regex.slice(0, 200))} is not a regular expression of RE2, or is too large; allowed are ${maxPatternLength} characters`,
+      `${JSON.stringify(regex.slice(0, 200))} is not an RE2 regular expression, or is too large; the limit is ${maxPatternLength} characters`,
     );
   if (subscribedTopicNames === null) return undefined;
   const topicNames = sortedNames(subscribedTopicNames);

@@ -16,7 +16,7 @@ export function checkHeartbeat(request: ShareGroupHeartbeatRequest): Refusal | u
     if (!isStorable(text)) return invalidRequest(`${name} has more than 32767 bytes`);
   }
   if (memberEpoch < leaveEpoch)
-    return invalidRequest(`the member epoch is ${memberEpoch}; allowed are integers from ${leaveEpoch}`);
+    return invalidRequest(`the member epoch is ${memberEpoch}; it must be at least ${leaveEpoch}`);
   if (memberEpoch === 0 && (subscribedTopicNames ?? []).length === 0)
     return invalidRequest('a member that joins must subscribe to a topic');
   return undefined;

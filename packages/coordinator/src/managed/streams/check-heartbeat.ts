@@ -43,7 +43,7 @@ function updateProblem(request: StreamsGroupHeartbeatRequest): string | undefine
   const { memberEpoch, instanceId, topology, activeTasks, standbyTasks, warmupTasks } = request;
   if (memberEpoch < awayEpoch) return `the member epoch is ${memberEpoch}; the lowest is ${awayEpoch}`;
   if (memberEpoch === awayEpoch && instanceId === null)
-    return 'only a member with an instance id can leave for a while';
+    return 'only a member with an instance id can leave temporarily';
   if (topology !== null) return 'only a member that joins can give a topology';
   const missing = [activeTasks, standbyTasks, warmupTasks].filter((tasks) => tasks === null).length;
   return missing === 0 || missing === 3 ? undefined : 'a member must give its tasks of every role, or none';

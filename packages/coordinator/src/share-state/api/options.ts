@@ -55,6 +55,6 @@ function checkOption(name: OptionName, value: number): number {
   if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
   throw new CoordinatorError(
     'COORDINATOR_OPTION_INVALID',
-    `${name} is ${value}; allowed are integers from ${lowest} to ${highest}`,
+    `${name} is ${value}; it must be an integer from ${lowest} to ${highest}`,
   );
 }

@@ -117,6 +117,6 @@ function batchesOf(record: StoredOffsetsRecord, batches: readonly StoredBatch[])
   return batches.map((batch) => {
     const { deliveryState } = batch;
     if (deliveryState === 0 || deliveryState === 2 || deliveryState === 4) return { ...batch, deliveryState };
-    throw invalidRecord(record, `deliveryState is ${deliveryState}; allowed are 0, 2 and 4`);
+    throw invalidRecord(record, `deliveryState is ${deliveryState}; it must be 0, 2 or 4`);
   });
 }

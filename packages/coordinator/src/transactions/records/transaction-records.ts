@@ -67,7 +67,7 @@ function storedOf(record: StoredOffsetsRecord, value: MessageOf<typeof transacti
   const { producerId, nextProducerId, transactionStatus, transactionPartitions } = value;
   const state = states[transactionStatus];
   if (state === undefined)
-    throw invalidRecord(record, `transactionStatus is ${transactionStatus}; allowed are 0 to ${states.length - 1}`);
+    throw invalidRecord(record, `transactionStatus is ${transactionStatus}; it must be 0 to ${states.length - 1}`);
   const hasNext = isDecided({ state }) && nextProducerId >= 0;
   return {
     state,

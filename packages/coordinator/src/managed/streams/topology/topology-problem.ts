@@ -12,7 +12,7 @@ export function topologyProblem(topology: Topology): string | undefined {
     if (problem !== undefined) return `subtopology ${id} ${problem}`;
   }
   const unknown = undecidedRepartitionTopic(topology);
-  return unknown === undefined ? undefined : `nothing decides how many partitions repartition topic ${unknown} needs`;
+  return unknown === undefined ? undefined : `cannot determine the partition count of repartition topic ${unknown}`;
 }
 
 function subtopologyProblem(subtopology: Subtopology): string | undefined {
