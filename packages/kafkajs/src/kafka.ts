@@ -16,19 +16,19 @@ import type { Logger } from './types/logger.ts';
 import type { Producer, ProducerConfig } from './types/producer.ts';
 
 /** The state of a `Kafka` instance. Private fields would make the class type incompatible with that of kafkajs. */
-interface Memory {
+interface KafkaState {
   readonly config: KafkaConfig;
   readonly logger: Logger;
   readonly members: RunningMembers;
 }
 
-const memories = new WeakMap<Kafka, Memory>();
+const states = new WeakMap<Kafka, KafkaState>();
 
 /** The entry point: creates producers, consumers and admins for one cluster. */
 export class Kafka {
   constructor(config: KafkaConfig) {
     const logger = createLogger(nodeClock, config.logLevel, config.logCreator);
-    memories.set(this, { config, logger, members: new RunningMembers() });
+    states.set(this, { config, logger, members: new RunningMembers() });
   }
 
   producer(config: ProducerConfig = {}): Producer {
@@ -37,12 +37,12 @@ export class Kafka {
   }
 
   consumer(config: ConsumerConfig): Consumer {
-    const tellFetch: RequestListener = (apiName, _broker, duration) => {
+    const emitFetchEvents: RequestListener = (apiName, _broker, duration) => {
       if (apiName !== 'Fetch') return;
       if (duration === undefined) emitter.emit(consumerEvents.FETCH_START, { nodeId: -1 });
       else emitter.emit(consumerEvents.FETCH, { numberOfBatches: 0, duration, nodeId: -1 });
     };
-    const { emitter, ...common } = openSession(this, 'Consumer', consumerEvents, config?.retry, tellFetch);
+    const { emitter, ...common } = openSession(this, 'Consumer', consumerEvents, config?.retry, emitFetchEvents);
     return createConsumer({ ...common, emitter, config, retry: common.retry ?? {} });
   }
 
@@ -51,12 +51,12 @@ export class Kafka {
   }
 
   logger(): Logger {
-    return memoryOf(this).logger;
+    return stateOf(this).logger;
   }
 }
 
-function memoryOf(kafka: Kafka): Memory {
-  return memories.get(kafka) as Memory;
+function stateOf(kafka: Kafka): KafkaState {
+  return states.get(kafka) as KafkaState;
 }
 
 function openSession(
@@ -66,7 +66,7 @@ function openSession(
   ownRetry: RetryOptions | undefined,
   onRequest?: RequestListener,
 ) {
-  const { config, logger: root, members } = memoryOf(kafka);
+  const { config, logger: root, members } = stateOf(kafka);
   const logger = root.namespace(part);
   const emitter = new Emitter(nodeClock, logger, events);
   const retry = config.retry || ownRetry ? { ...config.retry, ...ownRetry } : undefined;

@@ -42,7 +42,7 @@ const responseHeadBytes = 8;
 export function observeRequests(connection: Connection, broker: string, observer: RequestObserver): Connection {
   const { clock, emitter, events, clientId, requestTimeoutMs, onRequest } = observer;
   const waiting = new Map<number, Sent>();
-  const tellQueueSize = (): void =>
+  const emitQueueSize = (): void =>
     emitter.emit(events.REQUEST_QUEUE_SIZE, { broker, clientId, queueSize: waiting.size });
   const send = (frame: Uint8Array): void => {
     const { apiKey, apiVersion, correlationId } = readCommonRequestHeader(frame.subarray(lengthBytes));
@@ -52,14 +52,14 @@ export function observeRequests(connection: Connection, broker: string, observer
       ...{ apiKey, apiName, apiVersion, correlationId, broker, clientId },
       ...{ createdAt: nowMs, sentAt: nowMs, pendingDuration: 0 },
     });
-    tellQueueSize();
+    emitQueueSize();
     onRequest?.(apiName, broker);
   };
-  const answer = (correlationId: number, size: number): void => {
+  const onResponse = (correlationId: number, size: number): void => {
     const sent = waiting.get(correlationId);
     if (sent === undefined) return;
     waiting.delete(correlationId);
-    tellQueueSize();
+    emitQueueSize();
     const duration = clock.wallTimeMs() - sent.sentAt;
     emitter.emit(events.REQUEST, { ...sent, duration, size });
     onRequest?.(sent.apiName, broker, duration);
@@ -69,7 +69,7 @@ export function observeRequests(connection: Connection, broker: string, observer
       if (clock.wallTimeMs() - sent.sentAt >= requestTimeoutMs) emitter.emit(events.REQUEST_TIMEOUT, sent);
     waiting.clear();
   };
-  const frames = new ResponseFrames(answer);
+  const frames = new ResponseFrames(onResponse);
   return observeConnection(connection, {
     onData: (chunk) => frames.push(chunk),
     // The client writes one request at a time, and its first chunk has the whole header.

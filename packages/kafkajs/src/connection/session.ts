@@ -80,11 +80,11 @@ export class Session {
     const { config, retry = config.retry, logger } = this.#parts;
     const { brokers, sasl, requestTimeout = defaults.requestMs, connectionTimeout = defaults.connectionMs } = config;
     const addresses = parseBrokers(typeof brokers === 'function' ? await brokers() : brokers);
-    const pausesMs = totalPause(retry);
+    const backoffMs = totalPause(retry);
     const settings = readOptions({
       clientId: this.#clientId,
-      patienceMs: retry === undefined ? defaults.patienceMs : pausesMs + requestTimeout,
-      connectTimeoutMs: Math.min(maxTimerMs, retry === undefined ? defaults.contactMs : pausesMs + minContactMs),
+      patienceMs: retry === undefined ? defaults.patienceMs : backoffMs + requestTimeout,
+      connectTimeoutMs: Math.min(maxTimerMs, retry === undefined ? defaults.contactMs : backoffMs + minContactMs),
       requestTimeoutMs: requestTimeout,
       ...(sasl && { sasl: loginOf(sasl, logger) }),
     });

@@ -60,19 +60,19 @@ class Reader {
   }
 
   text(): string {
-    return this.#take(this.int16()).toString();
+    return this.#readBytes(this.int16()).toString();
   }
 
   bytes(): Buffer {
     // Members may omit the trailing field.
-    return this.#at < this.#buffer.length ? this.#take(this.int32()) : Buffer.alloc(0);
+    return this.#at < this.#buffer.length ? this.#readBytes(this.int32()) : Buffer.alloc(0);
   }
 
   list<T>(read: () => T): T[] {
     return Array.from({ length: this.int32() }, read);
   }
 
-  #take(length: number): Buffer {
+  #readBytes(length: number): Buffer {
     const start = this.#at;
     this.#at += Math.max(0, length);
     return this.#buffer.subarray(start, this.#at);

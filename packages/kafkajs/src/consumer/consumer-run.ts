@@ -42,7 +42,7 @@ export interface ConsumerRunParts {
 
 const rebalanceInProgress = 27;
 /** These errors indicate a bug in the application, so retrying does not help. */
-const mistakes: ReadonlySet<string> = new Set(['RangeError', 'ReferenceError', 'SyntaxError', 'TypeError']);
+const programmingErrors: ReadonlySet<string> = new Set(['RangeError', 'ReferenceError', 'SyntaxError', 'TypeError']);
 
 /** A consumer between `run` and `stop`: it is a member of the group and passes messages to the handlers. */
 export class ConsumerRun implements RunningMember {
@@ -125,7 +125,7 @@ export class ConsumerRun implements RunningMember {
     try {
       await this.#committer.commit(this.assigned, topics);
     } catch (thrown) {
-      this.#heed(thrown, generation);
+      this.#handleCoordinatorError(thrown, generation);
       throw convertError(thrown);
     }
   }
@@ -161,7 +161,7 @@ export class ConsumerRun implements RunningMember {
         return await this.#joinOnce();
       } catch (thrown) {
         if (membershipProblem(thrown) === undefined) throw thrown;
-        this.#heed(thrown, undefined);
+        this.#handleCoordinatorError(thrown, undefined);
       }
     }
   }
@@ -197,13 +197,13 @@ export class ConsumerRun implements RunningMember {
         // New partitions need a rebalance to be assigned.
         if (growth.check()) generation.end();
       } catch (thrown) {
-        this.#heed(thrown, generation);
+        this.#handleCoordinatorError(thrown, generation);
       }
     });
   }
 
   /** Handles a coordinator error, which may mean that the group is rebalancing or that the coordinator has moved. */
-  #heed(thrown: unknown, generation: Generation | undefined): void {
+  #handleCoordinatorError(thrown: unknown, generation: Generation | undefined): void {
     const problem = membershipProblem(thrown);
     // The error may belong to a generation that has already ended.
     if (generation?.isOver === true) return;
@@ -251,7 +251,7 @@ export class ConsumerRun implements RunningMember {
       await this.#commit();
     } catch (thrown) {
       await this.#commit();
-      if (!generation.isOver) await this.#pauseAfter(partition, thrown);
+      if (!generation.isOver) await this.#backOff(partition, thrown);
     } finally {
       // Fetch the unprocessed rest of the batch again.
       if (!partition.isStale && partition.position !== batch.nextOffset) generation.reader.begin(partition);
@@ -260,8 +260,8 @@ export class ConsumerRun implements RunningMember {
   }
 
   /** Backs off after a handler failure, before the message is redelivered. @throws if no retry is left */
-  async #pauseAfter(partition: AssignedPartition, thrown: unknown): Promise<void> {
-    this.#requireHope(thrown, ++partition.failures);
+  async #backOff(partition: AssignedPartition, thrown: unknown): Promise<void> {
+    this.#requireRetriable(thrown, ++partition.failures);
     await delay(this.#parts.clock, pauseAfter(partition.failures, this.#parts.retry), this.#stopping.signal).catch(
       () => {},
     );
@@ -271,14 +271,14 @@ export class ConsumerRun implements RunningMember {
   async #recover(thrown: unknown): Promise<void> {
     const error = convertError(thrown);
     if (error instanceof KafkaJSNumberOfRetriesExceeded || error instanceof KafkaJSNonRetriableError) throw error;
-    this.#requireHope(error, ++this.#failures);
+    this.#requireRetriable(error, ++this.#failures);
     await delay(this.#parts.clock, pauseAfter(this.#failures, this.#parts.retry), this.#stopping.signal);
   }
 
-  #requireHope(thrown: unknown, failures: number): void {
+  #requireRetriable(thrown: unknown, failures: number): void {
     const error = toError(thrown);
     const { retriable = true } = error as { readonly retriable?: boolean };
-    if (!retriable || mistakes.has(error.name)) throw new KafkaJSNonRetriableError(error, { cause: error });
+    if (!retriable || programmingErrors.has(error.name)) throw new KafkaJSNonRetriableError(error, { cause: error });
     const { retry } = this.#parts;
     if (failures <= retriesOf(retry)) return;
     const retryTime = pauseAfter(failures, retry);
@@ -322,7 +322,7 @@ export class ConsumerRun implements RunningMember {
       await this.#committer.commit(this.assigned);
     } catch (thrown) {
       // A failed commit loses nothing: the messages are redelivered to this member or to another one.
-      this.#heed(thrown, generation);
+      this.#handleCoordinatorError(thrown, generation);
       const { message } = toError(thrown);
       this.#parts.logger.warn(`Offsets could not be committed: ${message}`, { groupId: this.identity.groupId });
     }

@@ -241,7 +241,7 @@ class RunningConsumer {
     const { groupId } = consumer;
     logger.error(`Crash: ${error.name}: ${error.message}`, { groupId, stack: error.stack });
     await this.disconnect();
-    const restart = mayRestart(error) && (await this.#asksToRestart(error));
+    const restart = mayRestart(error) && (await this.#shouldRestart(error));
     emitter.emit(consumerEvents.CRASH, { error, groupId, restart });
     if (!restart) return;
     const retryTime = pauseAfter(1, retry);
@@ -249,7 +249,7 @@ class RunningConsumer {
     this.#restart = session.clock.setTimer(retryTime, () => void this.run(config));
   }
 
-  async #asksToRestart(error: Error): Promise<boolean> {
+  async #shouldRestart(error: Error): Promise<boolean> {
     const { restartOnFailure } = this.#parts.retry;
     if (restartOnFailure === undefined) return true;
     try {

@@ -79,7 +79,7 @@ export class GroupMembership {
     const { groupId, memberId, generation } = this.identity;
     const request = { groupId, memberId, generationId: generation, groupInstanceId: null };
     const { errorCode } = await this.#link.call(this.#target, apis.heartbeat, request, { lane: this.#lane });
-    this.#require(errorCode);
+    this.#throwOnError(errorCode);
   }
 
   /** Leaves the group, so that the other members take over its partitions without waiting for the session timeout. */
@@ -105,15 +105,15 @@ export class GroupMembership {
     const assignments = isLeader && !joined.skipAssignment ? await this.#assign(joined) : [];
     const { groupId } = this.#settings;
     const request = { groupId, generationId, memberId, groupInstanceId: null, protocolType, protocolName, assignments };
-    const answer = await this.#link.call(this.#target, apis.syncGroup, request, this.#patience);
-    this.#require(answer.errorCode);
+    const response = await this.#link.call(this.#target, apis.syncGroup, request, this.#rebalanceCallOptions);
+    this.#throwOnError(response.errorCode);
     this.#generation = generationId;
-    const decoded = AssignerProtocol.MemberAssignment.decode(Buffer.from(answer.assignment));
+    const decoded = AssignerProtocol.MemberAssignment.decode(Buffer.from(response.assignment));
     return { leaderId: leader, isLeader, groupProtocol: protocolName ?? '', assignment: decoded?.assignment ?? {} };
   }
 
   /** The coordinator responds only when all members have joined, so the timeout includes the rebalance timeout. */
-  get #patience() {
+  get #rebalanceCallOptions() {
     const timeoutMs = this.#settings.rebalanceTimeoutMs + this.#link.settings.requestTimeoutMs;
     return { lane: this.#lane, timeoutMs };
   }
@@ -125,12 +125,12 @@ export class GroupMembership {
       ...{ groupId, sessionTimeoutMs, rebalanceTimeoutMs, memberId: this.#memberId, groupInstanceId: null },
       ...{ protocolType, protocols },
     };
-    const answer = await this.#link.call(this.#target, apis.joinGroup, request, this.#patience);
-    this.#memberId = answer.memberId || this.#memberId;
+    const response = await this.#link.call(this.#target, apis.joinGroup, request, this.#rebalanceCallOptions);
+    this.#memberId = response.memberId || this.#memberId;
     // The coordinator assigns a member id first, so that a lost response leaves no orphaned member (KIP-394).
-    if (answer.errorCode === errorCodes.MEMBER_ID_REQUIRED) return this.#requestJoin();
-    this.#require(answer.errorCode);
-    return answer;
+    if (response.errorCode === errorCodes.MEMBER_ID_REQUIRED) return this.#requestJoin();
+    this.#throwOnError(response.errorCode);
+    return response;
   }
 
   /** Computes the assignment. Only the group leader does this. */
@@ -143,12 +143,13 @@ export class GroupMembership {
       for (const topic of AssignerProtocol.MemberMetadata.decode(memberMetadata)?.topics ?? []) topics.add(topic);
     // A deleted topic must not prevent the assignment of the other topics.
     await this.#link.refresh();
-    for (const topic of topics) if (this.#link.view.topic(topic) === undefined) await this.#find(topic, topics);
+    for (const topic of topics)
+      if (this.#link.view.topic(topic) === undefined) await this.#dropIfMissing(topic, topics);
     const assigned = await assigner.assign({ members: joined, topics: [...topics] });
     return assigned.map(({ memberId, memberAssignment }) => ({ memberId, assignment: memberAssignment }));
   }
 
-  async #find(topic: string, topics: Set<string>): Promise<void> {
+  async #dropIfMissing(topic: string, topics: Set<string>): Promise<void> {
     try {
       await this.#link.topic(topic);
     } catch (thrown) {
@@ -158,7 +159,7 @@ export class GroupMembership {
     }
   }
 
-  #require(errorCode: number): void {
+  #throwOnError(errorCode: number): void {
     if (errorCode !== 0) throw protocolError(`cannot take part in the group ${this.#settings.groupId}`, errorCode);
   }
 }

@@ -20,7 +20,7 @@ export class GroupOffsets {
   readonly #link: ClusterLink;
   readonly #membership: GroupMembership;
   /** The start offsets that this consumer chose for partitions without a committed offset. */
-  readonly #beginnings = new Map<string, number>();
+  readonly #startOffsets = new Map<string, number>();
 
   constructor(link: ClusterLink, membership: GroupMembership) {
     this.#link = link;
@@ -72,11 +72,11 @@ export class GroupOffsets {
    * arrive in the meantime are not skipped after a rebalance.
    */
   async beginningOf({ name, topic, partition }: AssignedPartition, fromBeginning: boolean): Promise<number> {
-    const known = this.#beginnings.get(name);
+    const known = this.#startOffsets.get(name);
     if (known !== undefined) return known;
     const offsets = await findOffsets(this.#link, topic, fromBeginning ? 'earliest' : 'latest');
     const offset = offsets.find((found) => found.partition === partition)?.offset ?? 0;
-    this.#beginnings.set(name, offset);
+    this.#startOffsets.set(name, offset);
     return offset;
   }
 

@@ -122,14 +122,14 @@ export class PartitionReader {
     for (let next: FetchedBatch | undefined = first; next !== undefined; ) {
       last = next;
       bytes += next.bytes?.length ?? 0;
-      this.#tellMissing(next);
+      this.#warnOfMissing(next);
       for (const message of await readMessages(next)) messages.push(message);
       next = bytes < this.#settings.maxBytesPerPartition ? this.#fetcher.take((fetch) => fetch === source) : undefined;
     }
     return { partition, batch: new MessageBatch(partition, messages, last.nextOffset, source.endOffset) };
   }
 
-  #tellMissing({ missing, source: { topic, partition } }: FetchedBatch): void {
+  #warnOfMissing({ missing, source: { topic, partition } }: FetchedBatch): void {
     if (missing === undefined) return;
     const { reason, from, to } = missing;
     this.#link.ports.logger.warn({ topic, partition, from, to }, `messages were ${reason} before they were read`);

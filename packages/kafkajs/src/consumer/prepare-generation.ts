@@ -26,7 +26,7 @@ export interface GenerationParts {
 /** Determines the position of each assigned partition and starts fetching. @throws ClientError */
 export async function prepareGeneration(parts: GenerationParts): Promise<Generation> {
   const { link, joined, topics, offsets, seeks } = parts;
-  tellUnsubscribed(parts);
+  reportUnsubscribed(parts);
   const partitions: AssignedPartition[] = [];
   for (const [topic, indexes] of Object.entries(joined.assignment))
     if (topics.has(topic) && (await exists(link, topic, Math.max(0, ...indexes))))
@@ -76,7 +76,7 @@ async function resolveSeek(
 }
 
 /** The group leader may be another client, which can assign topics that this member did not subscribe to. */
-function tellUnsubscribed({ joined, identity, topics, logger, emitter }: GenerationParts): void {
+function reportUnsubscribed({ joined, identity, topics, logger, emitter }: GenerationParts): void {
   const assignedTopics = Object.keys(joined.assignment);
   const topicsNotSubscribed = assignedTopics.filter((topic) => !topics.has(topic));
   if (topicsNotSubscribed.length === 0) return;

@@ -11,7 +11,7 @@ export class TopicGrowth {
   readonly #topics: readonly string[];
   readonly #maxAgeMs: number;
   readonly #known: number;
-  #lookedMs: number;
+  #refreshedMs: number;
 
   constructor(link: ClusterLink, clock: Clock, topics: readonly string[], maxAgeMs: number) {
     this.#link = link;
@@ -19,17 +19,17 @@ export class TopicGrowth {
     this.#topics = topics;
     this.#maxAgeMs = maxAgeMs;
     this.#known = this.#count();
-    this.#lookedMs = clock.monotonicMs();
+    this.#refreshedMs = clock.monotonicMs();
   }
 
   /** Refreshes stale metadata in the background. @returns whether the partition count has grown */
   check(): boolean {
     const missing = this.#topics.filter((topic) => this.#link.view.topic(topic) === undefined);
-    const ageMs = this.#clock.monotonicMs() - this.#lookedMs;
+    const ageMs = this.#clock.monotonicMs() - this.#refreshedMs;
     if (ageMs >= (missing.length > 0 ? Math.min(missingMs, this.#maxAgeMs) : this.#maxAgeMs)) {
-      this.#lookedMs = this.#clock.monotonicMs();
-      const looking = missing.length > 0 ? missing.map((topic) => this.#link.topic(topic)) : [this.#link.refresh()];
-      for (const look of looking) look.catch(() => {});
+      this.#refreshedMs = this.#clock.monotonicMs();
+      const refreshes = missing.length > 0 ? missing.map((topic) => this.#link.topic(topic)) : [this.#link.refresh()];
+      for (const refresh of refreshes) refresh.catch(() => {});
     }
     return this.#count() > this.#known;
   }

@@ -39,8 +39,8 @@ export function convertError(thrown: unknown): Error {
   if (!(thrown instanceof ClientError)) return toError(thrown);
   const converted = convertOne(thrown);
   // A retriable error with a cause means that the client retried until its deadline.
-  const isGivenUp = thrown.retriable && thrown.cause instanceof ClientError;
-  return isGivenUp ? new KafkaJSNumberOfRetriesExceeded(converted, { retryCount: 0, retryTime: 0 }) : converted;
+  const isExhausted = thrown.retriable && thrown.cause instanceof ClientError;
+  return isExhausted ? new KafkaJSNumberOfRetriesExceeded(converted, { retryCount: 0, retryTime: 0 }) : converted;
 }
 
 /** Conditions that the client detects locally, but that kafkajs reports as protocol errors. */

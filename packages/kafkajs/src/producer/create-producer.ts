@@ -120,7 +120,7 @@ class RunningProducer {
 
   async send(batch: ProducerBatch, isIdempotent: boolean): Promise<RecordMetadata[]> {
     checkBatch(batch, isIdempotent);
-    const { sender, compressor } = this.#require();
+    const { sender, compressor } = this.#requireConnected();
     const change = compressor.use(batch);
     if (change !== undefined) await change;
     return sender.send(batch);
@@ -138,17 +138,17 @@ class RunningProducer {
       this.#transactional ??= new TransactionalProducer(link, transactionalId, transactionTimeout);
       const open = await OpenTransaction.begin(this.#transactional);
       this.#transaction = open;
-      return this.#present(link, open, new Compressor(this.#transactional));
+      return this.#wrapTransaction(link, open, new Compressor(this.#transactional));
     } finally {
       this.#isBeginning = false;
     }
   }
 
-  #present(link: ClusterLink, open: OpenTransaction, compressor: Compressor): Transaction {
+  #wrapTransaction(link: ClusterLink, open: OpenTransaction, compressor: Compressor): Transaction {
     const sender = this.#senderFor(link, (topic, record) => open.send(topic, record));
     const sendBatch = async (batch: ProducerBatch): Promise<RecordMetadata[]> => {
       checkBatch(batch, true);
-      this.#require();
+      this.#requireConnected();
       const change = compressor.use(batch);
       if (change !== undefined) await change;
       return sender.send(batch);
@@ -178,7 +178,7 @@ class RunningProducer {
     });
   }
 
-  #require(): Connected {
+  #requireConnected(): Connected {
     if (this.#isDisconnecting) throw new KafkaJSNonRetriableError('The producer is disconnecting');
     if (this.#connected === undefined) throw new KafkaJSError('The producer is disconnected');
     return this.#connected;

@@ -21,7 +21,7 @@ export interface MessageSenderParts {
 }
 
 /** A message in flight. */
-interface Sending {
+interface PendingSend {
   readonly topic: string;
   readonly message: Message;
   readonly result: Promise<SentRecord>;
@@ -31,47 +31,47 @@ interface Sending {
 export class MessageSender {
   readonly #parts: MessageSenderParts;
   /** Pending metadata lookups by topic. Calls share one lookup, so that they resume in their original order. */
-  readonly #introductions = new Map<string, Promise<void>>();
+  readonly #lookups = new Map<string, Promise<void>>();
 
   constructor(parts: MessageSenderParts) {
     this.#parts = parts;
   }
 
   async send({ topicMessages = [], acks }: ProducerBatch): Promise<RecordMetadata[]> {
-    const sendings: Sending[] = [];
-    for (const batch of topicMessages) await this.#begin(batch, sendings);
-    if (acks !== 0) return this.#settle(sendings);
-    this.#settle(sendings).catch(({ message }) =>
+    const sends: PendingSend[] = [];
+    for (const batch of topicMessages) await this.#startSends(batch, sends);
+    if (acks !== 0) return this.#collectResults(sends);
+    this.#collectResults(sends).catch(({ message }) =>
       this.#parts.logger.error(`Messages without acknowledgement were not written: ${message}`),
     );
     return [];
   }
 
-  async #begin({ topic, messages }: TopicMessages, sendings: Sending[]): Promise<void> {
+  async #startSends({ topic, messages }: TopicMessages, sends: PendingSend[]): Promise<void> {
     const { link, window } = this.#parts;
-    if (link.view.topic(topic) === undefined || this.#introductions.has(topic)) await this.#introduce(topic);
+    if (link.view.topic(topic) === undefined || this.#lookups.has(topic)) await this.#lookUpTopic(topic);
     for (const message of messages) {
       const bytes = sizeOf(message);
       if (!window.take(bytes)) await window.wait(bytes);
       const result = this.#sendOne(topic, message);
       const free = (): void => window.free(bytes);
       result.then(free, free);
-      sendings.push({ topic, message, result });
+      sends.push({ topic, message, result });
     }
   }
 
-  #introduce(topic: string): Promise<void> {
-    const begun = this.#introductions.get(topic);
+  #lookUpTopic(topic: string): Promise<void> {
+    const begun = this.#lookups.get(topic);
     if (begun !== undefined) return begun;
-    const introduction = this.#parts.link
+    const lookup = this.#parts.link
       .topic(topic, { mayCreate: this.#parts.mayCreateTopics })
       .then(
         () => {},
         (thrown) => Promise.reject(convertError(thrown)),
       )
-      .finally(() => this.#introductions.delete(topic));
-    this.#introductions.set(topic, introduction);
-    return introduction;
+      .finally(() => this.#lookups.delete(topic));
+    this.#lookups.set(topic, lookup);
+    return lookup;
   }
 
   async #sendOne(topic: string, message: Message): Promise<SentRecord> {
@@ -91,13 +91,13 @@ export class MessageSender {
     });
   }
 
-  async #settle(sendings: readonly Sending[]): Promise<RecordMetadata[]> {
-    const results = await Promise.allSettled(sendings.map(({ result }) => result));
+  async #collectResults(sends: readonly PendingSend[]): Promise<RecordMetadata[]> {
+    const results = await Promise.allSettled(sends.map(({ result }) => result));
     const written = new Map<string, RecordMetadata>();
     const failed: FailedMessage<Message>[] = [];
     let failure: unknown;
     for (const [at, result] of results.entries()) {
-      const { topic, message } = sendings[at] as Sending;
+      const { topic, message } = sends[at] as PendingSend;
       if (result.status === 'fulfilled') note(written, result.value);
       else {
         failure ??= result.reason;

@@ -36,7 +36,7 @@ export interface ListPartitionReassignmentsResponse {
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: kafkajs does not type these responses.
-type Answer = Promise<any>;
+type UntypedResponse = Promise<any>;
 
 /** Declared for type compatibility. This package never passes a broker to assigners. */
 export type Broker = {
@@ -45,14 +45,14 @@ export type Broker = {
   disconnect(): Promise<void>;
   apiVersions(): Promise<ApiVersions>;
   metadata(topics: string[]): Promise<BrokerMetadata>;
-  describeGroups: (options: { groupIds: string[] }) => Answer;
+  describeGroups: (options: { groupIds: string[] }) => UntypedResponse;
   offsetCommit(request: {
     groupId: string;
     groupGenerationId: number;
     memberId: string;
     retentionTime?: number;
     topics: TopicOffsets[];
-  }): Answer;
+  }): UntypedResponse;
   offsetFetch(request: { groupId: string; topics: TopicOffsets[] }): Promise<{ responses: TopicOffsets[] }>;
   fetch(request: {
     replicaId?: number;
@@ -65,7 +65,7 @@ export type Broker = {
       partitions: Array<{ partition: number; fetchOffset: string; maxBytes: number }>;
     }>;
     rackId?: string;
-  }): Answer;
+  }): UntypedResponse;
   produce(request: {
     topicData: Array<{
       topic: string;
@@ -77,8 +77,8 @@ export type Broker = {
     acks?: number;
     timeout?: number;
     compression?: CompressionTypes;
-  }): Answer;
-  alterPartitionReassignments(request: { topics: PartitionReassignment[]; timeout?: number }): Answer;
+  }): UntypedResponse;
+  alterPartitionReassignments(request: { topics: PartitionReassignment[]; timeout?: number }): UntypedResponse;
   listPartitionReassignments(request: {
     topics?: TopicPartitions[];
     timeout?: number;

@@ -6,22 +6,22 @@
  * on the assumption are discarded. Negative results remain valid.
  */
 export class PairAnswers<T extends object> {
-  private readonly answers = new Map<T, Map<T, boolean>>();
+  private readonly results = new Map<T, Map<T, boolean>>();
   private readonly positive: [T, T][] = [];
 
   ask(reader: T, writer: T, compare: () => boolean): boolean {
-    let answers = this.answers.get(reader);
-    if (answers === undefined) {
-      answers = new Map();
-      this.answers.set(reader, answers);
+    let results = this.results.get(reader);
+    if (results === undefined) {
+      results = new Map();
+      this.results.set(reader, results);
     }
-    const known = answers.get(writer);
+    const known = results.get(writer);
     if (known !== undefined) return known;
     const start = this.positive.push([reader, writer]) - 1;
-    answers.set(writer, true);
+    results.set(writer, true);
     if (compare()) return true;
-    for (const [one, other] of this.positive.splice(start)) this.answers.get(one)?.delete(other);
-    answers.set(writer, false);
+    for (const [one, other] of this.positive.splice(start)) this.results.get(one)?.delete(other);
+    results.set(writer, false);
     return false;
   }
 }

@@ -29,12 +29,12 @@ export class ByteReader {
   }
 
   byte(): number {
-    return this.bytes[this.take(1)] as number;
+    return this.bytes[this.advance(1)] as number;
   }
 
   /** Returns the next bytes as a view, without copying. */
   raw(length: number): Uint8Array {
-    const start = this.take(length);
+    const start = this.advance(length);
     return this.bytes.subarray(start, start + length);
   }
 
@@ -82,22 +82,22 @@ export class ByteReader {
   }
 
   float(): number {
-    return this.view.getFloat32(this.take(4), true);
+    return this.view.getFloat32(this.advance(4), true);
   }
 
   double(): number {
-    return this.view.getFloat64(this.take(8), true);
+    return this.view.getFloat64(this.advance(8), true);
   }
 
   fixed32(): number {
-    return this.view.getUint32(this.take(4), true);
+    return this.view.getUint32(this.advance(4), true);
   }
 
   fixed64(): bigint {
-    return this.view.getBigUint64(this.take(8), true);
+    return this.view.getBigUint64(this.advance(8), true);
   }
 
-  private take(length: number): number {
+  private advance(length: number): number {
     const start = this.position;
     if (length > this.bytes.length - start) {
       refuseData(`the record has ${this.bytes.length} bytes and ends in the middle of this value`);

@@ -10,7 +10,7 @@ interface Reference {
   readonly version: number;
 }
 
-interface Answer {
+interface SchemaResponse {
   readonly id?: number;
   readonly schema: string;
   readonly schemaType?: SchemaType;
@@ -24,7 +24,7 @@ export async function readRegistered(
   ask: AskRegistry,
   path: string,
 ): Promise<{ readonly id: number; readonly schema: Schema }> {
-  const { id = 0, schema, schemaType = 'AVRO', references = [] } = (await ask(path)) as Answer;
+  const { id = 0, schema, schemaType = 'AVRO', references = [] } = (await ask(path)) as SchemaResponse;
   const found = new Map<string, SchemaReference>();
   const seen = new Set<string>();
   const read = async ({ name, subject, version }: Reference): Promise<void> => {
@@ -34,7 +34,7 @@ export async function readRegistered(
     seen.add(name);
     // Old records may depend on versions that have since been soft-deleted.
     const place = `/subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`;
-    const inner = (await ask(place)) as Answer;
+    const inner = (await ask(place)) as SchemaResponse;
     // A schema's dependencies must be listed before it.
     for (const one of inner.references ?? []) await read(one);
     found.set(name, { name, text: inner.schema });

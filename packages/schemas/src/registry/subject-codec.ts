@@ -77,9 +77,9 @@ function createAsk({ registry, headers = {} }: SubjectOptions): AskRegistry {
         const response = await fetch(`${address.replace(/\/+$/, '')}${path}`, {
           headers: { accept: 'application/vnd.schemaregistry.v1+json', ...headers },
         });
-        const answer = (await response.json()) as { readonly message?: string };
-        if (response.ok) return answer;
-        failures.push(new Error(`${address}${path}: ${answer.message ?? `status ${response.status}`}`));
+        const body = (await response.json()) as { readonly message?: string };
+        if (response.ok) return body;
+        failures.push(new Error(`${address}${path}: ${body.message ?? `status ${response.status}`}`));
         // All addresses serve the same schemas, so another one would return the same client error.
         if (response.status < 500) break;
       } catch (thrown) {
