@@ -23,10 +23,10 @@ export interface CertificateOptions {
 
 /** A certificate with its key, in PEM form: a `TlsCredentials` of `@streambus/runtime`. */
 export interface IssuedCertificate {
-  /** The certificate, followed by those of the intermediate authorities. */
+  /** The certificate, followed by those of the intermediate CAs. */
   readonly certificate: string;
   readonly privateKey: string;
-  /** The certificate of the root authority. */
+  /** The certificate of the root CA. */
   readonly authorities: string;
 }
 
@@ -34,15 +34,15 @@ export interface IssuedCertificate {
 export interface CertificateAuthority {
   /** Its own certificate, in PEM form. */
   readonly certificate: string;
-  /** Its key, in PEM form. Whoever has it can issue certificates that the whole cluster trusts. */
+  /** The CA's private key in PEM format. Keep it secret: it can issue certificates that the whole cluster trusts. */
   readonly privateKey: string;
   /** Generates a key and signs a certificate for it. */
   issue(options: CertificateOptions): IssuedCertificate;
   /** Generates a key and signs a certificate with the names and roles of an earlier one. */
   renew(certificate: X509Certificate, validity: Validity): IssuedCertificate;
-  /** Signs a new certificate of this root authority for its present key, so that the certificates that it has issued stay valid. */
+  /** Renews the certificate of this root CA with its current key, so that the certificates it has issued stay valid. */
   renewOwn(validity: Validity): CertificateAuthority;
-  /** Creates an authority whose certificate this one signs. */
+  /** Creates an intermediate CA that is signed by this one. */
   createIntermediate(options: AuthorityOptions): CertificateAuthority;
 }
 
@@ -52,7 +52,7 @@ interface AuthorityOptions {
   readonly validity: Validity;
 }
 
-/** Creates a root authority, which signs its own certificate. */
+/** Creates a self-signed root CA. */
 export function createAuthority({ name, validity }: AuthorityOptions): CertificateAuthority {
   const { publicKey, privateKey } = newKeys();
   const subject = nameOf(name);
@@ -61,7 +61,7 @@ export function createAuthority({ name, validity }: AuthorityOptions): Certifica
   return new KeyedAuthority({ certificate, privateKey, chain: [], root: certificate });
 }
 
-/** Opens a stored root authority. Throws an error when either text cannot be parsed, or the key does not match the certificate. */
+/** Opens a stored root CA. Throws if the certificate or the key cannot be parsed, or if they do not match. */
 export function openAuthority(stored: Pick<CertificateAuthority, 'certificate' | 'privateKey'>): CertificateAuthority {
   const certificate = new X509Certificate(stored.certificate);
   const privateKey = createPrivateKey(stored.privateKey);

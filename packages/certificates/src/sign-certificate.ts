@@ -25,7 +25,7 @@ export interface Validity {
   readonly notAfter: Date;
 }
 
-/** The authority that signs a certificate. */
+/** The CA that signs a certificate. */
 export interface Issuer {
   readonly name: Name;
   readonly keyIdentifier: KeyIdentifier;
@@ -72,12 +72,12 @@ export function signCertificate({ subject, publicKey, issuer, extensions, validi
   return toPem(AsnConvert.serialize(new Certificate({ tbsCertificate, signatureAlgorithm, signatureValue })));
 }
 
-/** The issuer of a root authority's own certificate. */
+/** The issuer of a self-signed root certificate. */
 export function selfIssuer(name: Name, publicKey: KeyObject, privateKey: KeyObject): Issuer {
   return { name, keyIdentifier: keyIdentifier(publicKey), privateKey };
 }
 
-/** An authority as issuer. */
+/** Describes a CA as the issuer of new certificates. */
 export function issuerOf(certificate: X509Certificate, privateKey: KeyObject): Issuer {
   const { subject, extensions = [] } = contentOf(certificate);
   const own = extensions.find(({ extnID }) => extnID === id_ce_subjectKeyIdentifier);
@@ -108,7 +108,10 @@ function contentOf(certificate: X509Certificate): TBSCertificate {
   return AsnConvert.parse(certificate.raw, Certificate).tbsCertificate;
 }
 
-/** Unique by the key, or by the validity if an authority keeps its key. Positive, and written in the fewest bytes, as DER requires. */
+/**
+ * Unique by the key, or by the validity if a CA keeps its key. Positive, and written in the fewest bytes, as DER
+ * requires.
+ */
 function serialNumber(publicKey: KeyObject, { notBefore, notAfter }: Validity): ArrayBuffer {
   const hash = createHash('sha256').update(`${notBefore.getTime()} ${notAfter.getTime()}`).update(keyInfo(publicKey));
   const bytes = Uint8Array.from(hash.digest().subarray(0, 16));

@@ -34,7 +34,7 @@ export function formatOfLevel(level: number): number {
 const what = 'metadata state';
 const fields = { brokers: 6, topics: 7, resourceConfigs: 8, accessRules: 9, delegationTokens: 12 } as const;
 
-/** Access rules and the like are passed on in groups of this size, which is quicker than one by one. */
+/** Security entries such as ACLs are passed on in batches of this size, which is faster than one at a time. */
 const entriesAtOnce = 500;
 
 /** The part of the state that is being read. The fields are in this order. */
@@ -50,7 +50,7 @@ export class MetadataStateDecoder {
   #stage: Stage = 'head';
   /** The fields of the head so far. */
   readonly #head: Uint8Array[] = [];
-  /** Access rules and the like that were not passed on yet. */
+  /** Security entries that have not been passed on yet. */
   #entries: Uint8Array[] = [];
   #partitionOf: (partition: wire.Partition.$Properties) => Partition = partitionFromWire;
   #topicName: string | undefined;
@@ -107,7 +107,7 @@ export class MetadataStateDecoder {
     this.#refuseViolation();
   }
 
-  /** The access rules, credentials, quotas and tokens of one piece are separate fields. They are gathered so that they are filed together. */
+  /** ACLs, credentials, quotas and tokens are separate fields. They are collected so that they can be added in bulk. */
   #addSecurity(whole: Uint8Array): void {
     if (this.#stage === 'head') this.#endHead();
     else if (this.#stage !== 'access rules') throw misplaced('an ACL, user, quota or token', this.#stage);

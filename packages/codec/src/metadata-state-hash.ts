@@ -6,10 +6,13 @@ import { encodeBroker, encodeHead, encodeTopicPieces, securityParts } from './me
 const digests = new WeakMap<object, Uint8Array>();
 
 /**
- * A hash of a state, as 64 hexadecimal digits. Replicas with the same log have the same hash, and different states have different ones. It is the SHA-256 of
- * several SHA-256 hashes: one of the general part, one of all access rules and the like, and one of each broker and each topic, as encoded in a snapshot.
+ * A hash of a state, as 64 hexadecimal digits. Replicas with the same log have the same hash, and different states have
+ * different ones. It is the SHA-256 of
+ * several SHA-256 hashes: one of the general part, one of all security entries, and one of each broker and each topic,
+ * as encoded in a snapshot.
  *
- * The first hash takes as long as a snapshot. For a later version only changed parts are hashed, plus a few microseconds per topic.
+ * The first hash takes as long as a snapshot. For a later version only changed parts are hashed, plus a few
+ * microseconds per topic.
  *
  * @throws CodecError `CODEC_NOT_ENCODABLE`
  */

@@ -61,14 +61,14 @@ export function encodeHead(state: MetadataState): Uint8Array {
   });
 }
 
-/** The entries of one kind, such as all access rules, and how they are encoded. */
+/** The entries of one kind, such as all ACLs, and how they are encoded. */
 interface SecurityPart {
   readonly entries: SortedMap<string, unknown>;
   /** Pieces of at most {@link maxEntriesPerPiece} entries. */
   encode(): Iterable<Uint8Array>;
 }
 
-/** Access rules, credentials, client quotas and delegation tokens, in the order in which they are written. */
+/** ACLs, credentials, client quotas and delegation tokens, in the order in which they are written. */
 export function securityParts(state: SecurityState): readonly SecurityPart[] {
   const { accessRules, scramCredentials, clientQuotas, delegationTokens } = state;
   return [

@@ -14,7 +14,7 @@ import {
   tokenToWire,
 } from './security-fields.ts';
 
-/** Commands about access rules, users, quotas of clients and delegation tokens. */
+/** Commands for ACLs, users, client quotas and delegation tokens. */
 export const securityCommands: CommandCodecs<SecurityCommand['kind']> = {
   changeAccessRules: {
     toWire: ({ add, remove }) => ({ add: add.map(ruleToWire), remove: remove.map(ruleToWire) }),

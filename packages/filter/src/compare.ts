@@ -1,6 +1,6 @@
 import { formatExactly } from '@streambus/runtime';
 
-/** What a field is compared with. */
+/** A value that a field is compared with. */
 export type Literal = string | number | bigint | boolean | null;
 
 /** Whether a value of a record has a relation to the literal. */

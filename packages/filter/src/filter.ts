@@ -8,12 +8,13 @@ export type Filter = (record: Filterable) => boolean;
 
 /** Options of {@link compileFilter}. */
 export interface FilterOptions {
-  /** Where times are that have no zone of their own, such as `Asia/Tokyo`. Default: `UTC`. */
+  /** The time zone for times that specify none, such as `Asia/Tokyo`. Default: `UTC`. */
   readonly timeZone?: string;
 }
 
 /**
- * Compiles a filter expression, such as `value.total > 100 and not headers.source == web`. Words and quoted text by themselves are searched everywhere in a
+ * Compiles a filter expression, such as `value.total > 100 and not headers.source == web`. Bare words and quoted
+ * strings are searched everywhere in a
  * record.
  *
  * @returns undefined for an empty expression

@@ -1,9 +1,9 @@
 import { refuseFilter } from './tokens.ts';
 
 /**
- * Returns milliseconds since 1970, from themselves or from a date.
+ * Parses a date or a number as Unix time in milliseconds.
  *
- * @param timeZone - where the date is, if it does not say so itself, such as `Asia/Tokyo`
+ * @param timeZone - the zone for a date that specifies none, such as `Asia/Tokyo`
  * @throws FilterError
  */
 export function timeOf(text: string, at: number, timeZone: string): number {

@@ -1,5 +1,5 @@
 /**
- * What a broker for the Kafka protocol needs beside the main entry: answers and large messages in steps, validation of
+ * Functions that only a Kafka broker needs: responses, incremental coding of large messages, validation of
  * appended records, worker threads, and compaction.
  *
  * @packageDocumentation

@@ -441,7 +441,7 @@ export type {
   WriteTxnMarkersResponse,
   WriteTxnMarkersResponseInput,
 } from './apis/write-txn-markers.ts';
-// What a broker alone needs. These names are older than the entry `@streambus/kafka/broker`.
+// Broker-only exports. They remain here because they predate the entry point `@streambus/kafka/broker`.
 export * from './broker.ts';
 export { createProtocolClient, type ProtocolClient, type ProtocolClientOptions } from './client/protocol-client.ts';
 export {

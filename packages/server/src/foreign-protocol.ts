@@ -1,4 +1,4 @@
-/** What a client speaks that is no Kafka client, and what to change, by the first bytes that it sends. */
+/** Recognizes other protocols by their first bytes, and says which configuration to change. */
 const protocols: readonly { readonly starts: readonly string[]; readonly advice: string }[] = [
   {
     starts: ['\x16\x03'],

@@ -17,7 +17,7 @@ export interface RequestContext {
   readonly clientId: string;
   /** As of the last ApiVersions request on this connection. */
   readonly software: ClientSoftware;
-  /** Who has logged in on this connection, or `anonymous`. */
+  /** The principal that authenticated on this connection, or `anonymous`. */
   readonly principal: Principal;
   /** The client's address. */
   readonly remoteAddress: SocketAddress;

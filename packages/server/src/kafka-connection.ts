@@ -54,7 +54,7 @@ export interface ListenerOptions {
   readonly advertised: SocketAddress | undefined;
   /** Encrypts an accepted connection. Default: clients connect without TLS. */
   readonly secure?: ((connection: Connection) => Promise<IdentifiedConnection>) | undefined;
-  /** Clients must log in first; undefined: all are `anonymous`. */
+  /** If set, clients must authenticate first. Otherwise all clients are `anonymous`. */
   readonly login?: LoginService | undefined;
   /** Serves clients that speak HTTP. Default: their connections are closed. */
   readonly serveHttp?: ServeHttp | undefined;
@@ -65,7 +65,7 @@ export interface ConnectionOptions extends ListenerOptions {
   readonly maxFrameBytes: number;
   /** Requests without a response; at this number the server stops reading from the connection. */
   readonly maxInflightRequests: number;
-  /** Largest request of a client that has not logged in. Default 64 KiB, enough for long tokens. */
+  /** The largest request of an unauthenticated client. Default 64 KiB, enough for long tokens. */
   readonly maxLoginFrameBytes?: number | undefined;
 }
 
@@ -82,9 +82,9 @@ export interface ConnectionDependencies {
   readonly logger: Logger;
   /** Undefined: clients have no quotas. */
   readonly quotas: ClientQuotas | undefined;
-  /** The client has logged in, or failed to. @param mechanism - undefined if it has not chosen one that exists */
+  /** Authentication has succeeded or failed. @param mechanism - undefined if the client chose no known mechanism */
   onLogin(mechanism: string | undefined, isAccepted: boolean): void;
-  /** A client that speaks HTTP has logged in. */
+  /** An HTTP client has authenticated. */
   onHttpLogin(): void;
   /** The connection is closed. */
   onClosed(connection: KafkaConnection): void;
@@ -116,7 +116,7 @@ export class KafkaConnection implements BufferHolder {
   #router: Routes<RequestContext, Route, RequestUsage> | undefined;
   readonly #advertised: SocketAddress;
   readonly #software: ClientSoftware = { name: '', version: '' };
-  /** Receives the data until the client has logged in. */
+  /** Receives the data until the client has authenticated. */
   #login: ConnectionLogin | undefined;
   #principal: Principal;
   readonly #quotas: ConnectionQuotas | undefined;
@@ -180,7 +180,7 @@ export class KafkaConnection implements BufferHolder {
     return this.#pending.length > 0 || this.isLoggingIn ? this.#dependencies.clock.monotonicMs() : this.#lastActiveMs;
   }
 
-  /** Whether the client waits for an answer to its login. */
+  /** Whether the client is waiting for a response during authentication. */
   get isLoggingIn(): boolean {
     return this.#login?.isAnswering === true;
   }

@@ -31,9 +31,9 @@ export interface KafkaServerOptions extends ConnectionOptions {
   readonly maxConnections: number;
   readonly maxConnectionsPerIp: number;
   readonly maxIdleMs: number;
-  /** Connections whose clients have not completed their TLS handshake or login. Default 1,000. */
+  /** The limit on connections that have not completed their TLS handshake or authentication. Default 1,000. */
   readonly maxLogins?: number;
-  /** Time for the TLS handshake and the login, without the time that the server takes. Default 10 seconds. */
+  /** The timeout for the TLS handshake and authentication, excluding the server's own time. Default 10 seconds. */
   readonly maxLoginMs?: number;
   /** Bytes of all requests without a response. */
   readonly maxInflightBytes: number;

@@ -42,7 +42,7 @@ export interface ServerMetrics {
   /** Bytes of responses that were not read, but sent from their files. */
   readonly sentFileBytes: Counter;
   connectionRefused(reason: ConnectionRefusal): void;
-  /** Counts a login. @param mechanism - undefined if the client has not chosen one that exists */
+  /** Counts an authentication. @param mechanism - undefined if the client chose no known mechanism */
   login(mechanism: string | undefined, isAccepted: boolean): void;
   /** All metrics, for the exposition. */
   readonly families: readonly MetricFamily[];

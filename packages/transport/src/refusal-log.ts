@@ -31,7 +31,7 @@ export class RefusalLog {
     );
   }
 
-  /** Anybody can send this as the first message, so the peer id is not verified. */
+  /** Any process can send this as its first message, so the peer id is not verified. */
   noteByDialler({ reason, detail }: Refusal, address: SocketAddress, peer: number | undefined): void {
     const more = this.#byDiallers.admit(reason);
     if (more === undefined) return;

@@ -1,7 +1,7 @@
 import { CredentialsError, type CredentialsErrorCode } from './credentials-error.ts';
 import { type KeyStore, readKeyStore, readTrustStore, type StoreOptions } from './read-store.ts';
 
-/** Where a store is, and the names of its settings for messages. */
+/** The location of a store, and the names of its settings for error messages. */
 export interface StoreSource extends StoreOptions {
   /** The path of a file, or the content of a PEM file. */
   readonly from: { readonly path: string } | { readonly text: string };
@@ -16,11 +16,11 @@ export interface StoreSource extends StoreOptions {
 /** The stores of one side of TLS connections. */
 export interface CredentialSources {
   readonly keyStore: StoreSource;
-  /** The authorities that issue the certificates of the other side. */
+  /** The CAs that issue the peers' certificates. */
   readonly trustStore?: StoreSource | undefined;
 }
 
-/** A certificate with its key, and trusted authorities, in PEM form. */
+/** A certificate with its key, and the trusted CAs, in PEM format. */
 export interface StoredCredentials extends KeyStore {
   readonly authorities?: string | undefined;
 }

@@ -24,7 +24,7 @@ export interface StoreOptions {
 
 /** A private key and its certificate, in PEM form. */
 export interface KeyStore {
-  /** The certificate, followed by those of its intermediate authorities. */
+  /** The certificate, followed by those of its intermediate CAs. */
   readonly certificate: string;
   /** Not encrypted. */
   readonly privateKey: string;
@@ -161,7 +161,7 @@ function parseKey({ label, text }: PemBlock, { password, keyPassword = password 
   }
 }
 
-/** The authorities between a certificate and its root, which clients have. */
+/** The intermediate CAs between a certificate and its root. The root is omitted, because clients have it. */
 function intermediatesOf(certificate: X509Certificate, others: readonly X509Certificate[]): readonly X509Certificate[] {
   const chain: X509Certificate[] = [];
   for (let last = certificate; ; ) {

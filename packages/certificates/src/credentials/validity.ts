@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto';
 
-/** What operators need to know about a certificate. */
+/** The details of a certificate that operators need. */
 export interface CertificateFacts {
   /** Such as `CN=broker-1`. */
   readonly subject: string;
-  /** Milliseconds since 1970-01-01T00:00Z. */
+  /** Unix time in milliseconds. */
   readonly validUntilMs: number;
 }
 

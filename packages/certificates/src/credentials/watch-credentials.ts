@@ -15,8 +15,8 @@ export interface WatchPorts {
 }
 
 /**
- * Interval at which files are read. Notifications of the system do not tell about all changes: Kubernetes replaces a link
- * to the folder, and shared folders have none.
+ * The polling interval. File system notifications miss some changes: Kubernetes replaces a symlink to the
+ * directory, and network file systems send none.
  */
 const intervalMs = 2000;
 

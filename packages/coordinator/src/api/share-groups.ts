@@ -36,7 +36,7 @@ export interface ShareOffsetsOutcome {
   readonly errorMessage: string | null;
 }
 
-/** Where a group continues in a partition. */
+/** The position of a share group in a partition. */
 export interface ShareOffset {
   readonly topicName: string;
   readonly partitionIndex: number;

@@ -13,7 +13,7 @@ export interface ShareStateBatch {
   readonly deliveryCount: number;
 }
 
-/** What survives of the deliveries in a partition when its leader changes. */
+/** The delivery state of a partition that survives a leader change. */
 export interface ShareState {
   /** Grows when the group starts again at another offset. */
   readonly stateEpoch: number;

@@ -46,6 +46,6 @@ export interface CommittedOffset {
   readonly partitionIndex: number;
   readonly offset: number;
   readonly leaderEpoch: number;
-  /** Wall time of the commit, in milliseconds since 1970-01-01T00:00Z. */
+  /** The time of the commit, as Unix time in milliseconds. */
   readonly commitTimestampMs: number;
 }

@@ -19,7 +19,7 @@ export interface ReadBatch {
 /** A member's request for records. */
 export interface AcquireRequest {
   readonly memberId: string;
-  /** Where the log was read. */
+  /** The offset at which the log was read. */
   readonly fromOffset: number;
   /** The batches that were found there. */
   readonly batches: readonly ReadBatch[];

@@ -2,7 +2,7 @@ import type { ShareState } from '../api/share-state.ts';
 import { type AcquiredRecords, type AcquireRequest, acquireRecords, type DeliverySettings } from './acquire-records.ts';
 import { isFinished, type RecordRun, RecordRuns, recordStates, untouched } from './record-runs.ts';
 
-/** What a member did with a record, with Kafka's numbers. */
+/** The acknowledgement types of a record, numbered as in Kafka. */
 export const acknowledgeTypes = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const;
 
 /** From this number on, ranges of finished records are forgotten. */

@@ -1,8 +1,9 @@
 import type { ShareStateBatch } from '../api/share-state.ts';
 
 /**
- * The states of a record, with Kafka's numbers. A refused record is given up once the dead-letter queue has it. Until then it
- * is stored as available, like an acquired one, with the delivery counted.
+ * The states of a record, numbered as in Kafka. A rejected record (`refused`) is archived (`givenUp`) once the
+ * dead-letter queue has it. Until then it is stored like an acquired record: as available, with the delivery
+ * counted.
  */
 export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3, givenUp: 4 } as const;
 
@@ -26,7 +27,7 @@ export interface RecordRun {
 /** The part of a run that is the same for all of its records. */
 export type RecordStatus = Omit<RecordRun, 'firstOffset' | 'lastOffset'>;
 
-/** A record that nobody has received yet. */
+/** The status of a record that has never been delivered. */
 export const untouched: RecordStatus = {
   state: recordStates.available,
   deliveryCount: 0,

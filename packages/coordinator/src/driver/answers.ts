@@ -12,7 +12,7 @@ import type {
 import type { AnswerEffect, CallToken } from '../state/effects.ts';
 import { OpenCalls } from './open-calls.ts';
 
-/** Each answer is encoded and sent afterwards. A rebalance answers all members of a group at once. */
+/** Limits the work per event loop turn: each response is encoded and sent, and a rebalance completes all at once. */
 const deliveredPerTurn = 50;
 
 /** The waiting calls of each API, to which answers are delivered. */

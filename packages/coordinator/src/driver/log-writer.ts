@@ -64,7 +64,8 @@ export class LogWriter {
     const { clock } = this.#dependencies;
     for (;;) {
       await nextTurn(clock);
-      // Nothing may be awaited between this look and the end, or an append that comes meanwhile would wake nobody.
+      // Do not await between this check and the end of the loop, or an append that arrives meanwhile would never
+      // run.
       if (this.#queue.length === 0) break;
       const effects = await this.#takeBatch();
       if (this.#ended) break;

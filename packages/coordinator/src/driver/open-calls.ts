@@ -18,7 +18,7 @@ export class OpenCalls<Response> {
   }
 
   /**
-   * Waits for the answer with this token.
+   * Waits for the response with this token.
    *
    * @param onAbort - called when the signal is aborted; the promise then rejects with `COORDINATOR_CALL_CANCELLED`
    */

@@ -10,7 +10,7 @@ import type { ManagedContinuation } from '../state/pending-append.ts';
 /** How long a group writes nothing after a failed append. */
 const retryDelayMs = 250;
 
-/** The answer of a call that changes a managed group. */
+/** The response to a call that changes a managed group. */
 export interface ChangeAnswer {
   readonly token: CallToken;
   /** Given when the change, and every earlier one, is durable. */
@@ -21,8 +21,8 @@ export interface ChangeAnswer {
 }
 
 /**
- * Appends the records of a change that the group's state already has, and answers the call when they are durable. Without
- * records, the answer waits for earlier changes, which it may show.
+ * Appends the records of a change that is already applied to the group's state, and responds when they are durable.
+ * Without records, the response still waits for earlier changes, because it may reveal them.
  */
 export function appendChange(
   turn: Turn,

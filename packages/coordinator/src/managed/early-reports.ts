@@ -1,8 +1,9 @@
 /**
- * What a member reports right after it was given partitions or tasks.
+ * Filters the reports that a member sends right after it was assigned partitions or tasks.
  *
- * A client repeats its former report while it begins with what the last response gave it. Taken at its word it would have none of that, and if another member
- * got it at once, both would work on it. So a report counts when it names something of what was given, or half a heartbeat interval after the response.
+ * A client repeats its previous report while it is still starting the new assignment. Taken literally, that report
+ * says it owns none of it, and if another member got it at once, both would process it. So a report counts only if
+ * it names a part of the new assignment, or half a heartbeat interval after the response.
  */
 export class EarlyReports<Given, Report> {
   readonly #names: (report: Report, given: Given) => boolean;
@@ -32,7 +33,7 @@ export class EarlyReports<Given, Report> {
     this.#untilMs = nowMs + this.#waitMs;
   }
 
-  /** The member begins anew, and has nothing. */
+  /** Resets the state when the member rejoins without an assignment. */
   clear(): void {
     this.#given = undefined;
     this.#latest = undefined;

@@ -4,7 +4,7 @@ import type { Group } from '../state/group.ts';
 import type { ManagedTimer } from '../state/managed-group.ts';
 import type { PartitionState, Turn } from '../state/partition-state.ts';
 
-/** What a protocol of managed groups adds to the state machine of a coordinator partition. */
+/** The hooks that a managed group protocol adds to the state machine of a coordinator partition. */
 export interface ManagedProtocol {
   /** The types of its records in the log. */
   readonly recordTypes: readonly number[];

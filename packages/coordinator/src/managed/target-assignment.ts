@@ -20,7 +20,7 @@ export interface AssignedGroup extends ManagedGroup {
   assignedAtMs: number;
 }
 
-/** What changes of all managed groups have. */
+/** The fields that changes of all managed group types share. */
 interface GroupChange {
   readonly turn: Turn;
   readonly group: Group;
@@ -76,7 +76,7 @@ export interface HandledHeartbeat {
   readonly memberEpoch: number;
   /** Whether the response has a new assignment or anything else that the client must hear. */
   readonly hasNews: boolean;
-  /** The answer if the partition is unloaded. */
+  /** The response to send if the partition is unloaded. */
   readonly refusal: AnswerEffect;
 }
 

@@ -1,6 +1,6 @@
 /** A timer that can be moved or switched off at any time. */
 export class Deadline<Event> {
-  /** What to do when it expires. */
+  /** The event to handle when the deadline expires. */
   readonly event: Event;
   /** Expiry time on the monotonic clock; infinite while the timer is off. */
   atMs: number = Number.POSITIVE_INFINITY;

@@ -115,5 +115,5 @@ export type NoticeEffect =
       readonly missed: 'heartbeat' | 'join' | 'rejoin' | 'sync' | 'revocation';
     };
 
-/** What the core asks its driver to do, in order. */
+/** An effect for the driver to execute. Effects are executed in order. */
 export type Effect = AnswerEffect | AppendEffect | NoticeEffect;

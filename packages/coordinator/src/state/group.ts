@@ -47,7 +47,7 @@ export interface Member {
   readonly session: Deadline<DeadlineEvent>;
 }
 
-/** What a group in `PreparingRebalance` waits for. */
+/** The condition that a group in `PreparingRebalance` waits for. */
 export type RebalanceWait =
   /** The initial rebalance delay, which is extended while new members join (KIP-134). */
   | { readonly kind: 'initial'; remainingMs: number; newMemberAdded: boolean }
@@ -69,7 +69,7 @@ export interface RunningAssignment {
   /** Yields the size of each step. Returns a function that takes over the result and adds its records to a list. */
   readonly steps: Iterator<number, (records: OffsetsRecord[]) => void, undefined>;
   readonly timer: Deadline<DeadlineEvent>;
-  /** What is done in the next turn. */
+  /** The amount of work for the next turn. */
   stepSize: number;
   readonly maxStepSize: number;
   isOutdated: boolean;

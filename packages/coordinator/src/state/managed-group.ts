@@ -28,8 +28,8 @@ export type ManagedTimer =
   | { readonly kind: 'topics' };
 
 /**
- * What a group has besides its offsets if the coordinator assigns its partitions. The fields of the classic protocol are
- * those of an empty group then.
+ * The state, other than offsets, of a group whose partitions the coordinator assigns. The fields of the classic
+ * protocol are those of an empty group then.
  *
  * Its state changes at once and is appended afterwards; responses wait until it is durable (`managed/changes.ts`).
  */

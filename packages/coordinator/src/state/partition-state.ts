@@ -29,7 +29,7 @@ export interface PartitionCounters {
   failedAppends: number;
 }
 
-/** What managed groups read from the cluster's metadata. */
+/** The cluster metadata that managed groups read. */
 export interface Surroundings {
   readonly topics: GroupTopics;
   settingsOf(groupId: string): GroupSettings;

@@ -36,7 +36,7 @@ export interface ManagedContinuation {
   readonly failedBefore: number;
 }
 
-/** What follows when an append completes. */
+/** The action to take when an append completes. */
 export type Continuation =
   | PendingCommit
   | ManagedContinuation

@@ -15,7 +15,7 @@ export function encodeUnsupportedApiVersions(correlationId: number, row: ApiVers
 
 const softwarePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
 
-/** Whether a client's software name or version is valid (KIP-511). If not, the answer is INVALID_REQUEST. */
+/** Whether a client's software name or version is valid (KIP-511). If not, the response is INVALID_REQUEST. */
 export function isClientSoftwareText(text: string): boolean {
   return softwarePattern.test(text);
 }

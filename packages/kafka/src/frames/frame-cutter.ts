@@ -10,8 +10,8 @@ export interface FrameCutterOptions {
    */
   readonly maxFrameBytes?: number;
   /**
-   * Frames are copies, so that the memory of a pushed chunk can be used again after the call. Whoever needs a frame no
-   * more may pass it to `returnMemory`. Default false: a frame that lies within a chunk is a view of it.
+   * Copies frames, so that the memory of a pushed chunk can be reused after the call. The caller may pass a frame
+   * to `returnMemory` when it is done with it. Default false: a frame that lies within one chunk is a view of it.
    */
   readonly copies?: boolean;
   /**

@@ -15,7 +15,7 @@ export interface TaskRequest {
   readonly maxBytes: number;
 }
 
-/** The answer of a worker thread: `result` or an error. */
+/** The reply of a worker thread: `result` or an error. */
 export interface TaskReply {
   readonly id: number;
   readonly result?: TaskResults[Task['kind']];

@@ -14,7 +14,7 @@ import {
 
 /** A search for a record by its timestamp. */
 export interface TimestampSearch {
-  /** In milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly timestamp: number;
   /** Ignores records below this offset. */
   readonly fromOffset: number;

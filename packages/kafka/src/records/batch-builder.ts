@@ -36,14 +36,14 @@ export interface RecordBatchBuilder {
   readonly records: Uint8Array;
   /** Returns the batch, which shares its memory with the builder. No record can be added afterwards. */
   finish(options?: RecordBatchOptions): Uint8Array;
-  /** Lets the memory be used for other batches, once nobody needs this one. */
+  /** Frees the memory for other batches. Call it only when this batch is no longer used. */
   release(): void;
 }
 
 /**
  * Creates an empty {@link RecordBatchBuilder}.
  *
- * @param defaultTimestamp - of records without one, in milliseconds since 1970
+ * @param defaultTimestamp - for records without one, as Unix time in milliseconds
  * @param expectedBytes - memory to begin with; a batch that outgrows it is copied
  */
 export function createRecordBatchBuilder(defaultTimestamp = -1, expectedBytes = 0): RecordBatchBuilder {

@@ -40,10 +40,7 @@ export const batchAttributes = {
   deleteHorizon: 0x40,
 } as const;
 
-/**
- * Who sets the timestamps of the records: the producer (`create`), or the broker when it appends the batch
- * (`append`).
- */
+/** The source of record timestamps: the producer (`create`), or the broker when it appends the batch (`append`). */
 export type TimestampType = 'create' | 'append';
 
 // The following functions read one field of the batch at `at` without creating an object. They require a complete
@@ -84,14 +81,14 @@ export function batchLastOffset(bytes: Uint8Array, at = 0): number {
   return batchBaseOffset(bytes, at) + batchLastOffsetDelta(bytes, at);
 }
 
-/** The timestamp to which those of the records are relative, in milliseconds since 1970; -1 for none. */
+/** The base for the records' timestamp deltas, as Unix time in milliseconds; -1 for none. */
 export function batchBaseTimestamp(bytes: Uint8Array, at = 0): number {
   return readInt64(bytes, at + batchPlaces.baseTimestamp);
 }
 
 /**
- * The latest timestamp of the records, in milliseconds since 1970; -1 for none. With append time, the timestamp of
- * every record.
+ * The latest timestamp of the records, as Unix time in milliseconds; -1 for none. With append time, the timestamp
+ * of every record.
  */
 export function batchMaxTimestamp(bytes: Uint8Array, at = 0): number {
   return readInt64(bytes, at + batchPlaces.maxTimestamp);
@@ -137,8 +134,8 @@ export function batchIsControl(bytes: Uint8Array, at = 0): boolean {
 }
 
 /**
- * When compaction may remove the tombstones of the batch, in milliseconds since 1970; undefined if not set yet. It
- * replaces the base timestamp, and the timestamps of the records are relative to it (KIP-534).
+ * When compaction may remove the tombstones of the batch, as Unix time in milliseconds; undefined if not set yet.
+ * It replaces the base timestamp, and the timestamps of the records are relative to it (KIP-534).
  */
 export function batchDeleteHorizon(bytes: Uint8Array, at = 0): number | undefined {
   return attributesOf(bytes, at) & batchAttributes.deleteHorizon ? batchBaseTimestamp(bytes, at) : undefined;

@@ -27,7 +27,7 @@ export interface RecordInput {
   readonly value?: Uint8Array | string | null;
   /** Default none. */
   readonly headers?: readonly RecordHeaderInput[];
-  /** In milliseconds since 1970. Default: the timestamp of the batch. */
+  /** Unix time in milliseconds. Default: the timestamp of the batch. */
   readonly timestamp?: number;
 }
 
@@ -37,7 +37,7 @@ export interface RecordBatchOptions {
   readonly baseOffset?: number;
   /** Default -1, for a batch that was not appended yet. */
   readonly partitionLeaderEpoch?: number;
-  /** Timestamp of records without one, in milliseconds since 1970. Default -1, for none. */
+  /** Timestamp of records without one, as Unix time in milliseconds. Default -1, for none. */
   readonly timestamp?: number;
   /** Default `create`. */
   readonly timestampType?: TimestampType;

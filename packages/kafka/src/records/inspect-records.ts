@@ -12,11 +12,11 @@ export interface RecordChecks {
 /** Additional checks of {@link inspectRecords}. */
 export interface RecordLimits extends RecordChecks {
   /**
-   * The earliest allowed timestamp in milliseconds since 1970. Records without a timestamp are always allowed.
+   * The earliest allowed timestamp, as Unix time in milliseconds. Records without a timestamp are always allowed.
    * Default: no limit.
    */
   readonly minTimestamp?: number;
-  /** The latest allowed timestamp in milliseconds since 1970. Default 2^53-1. */
+  /** The latest allowed timestamp, as Unix time in milliseconds. Default 2^53-1. */
   readonly maxTimestamp?: number;
   /** Accepts all timestamps, because the broker replaces them. Default false. */
   readonly ignoreTimestamps?: boolean;
@@ -36,7 +36,7 @@ export interface RejectedRecord {
 
 /** Summary of the records of a batch. */
 export interface RecordSummary {
-  /** The latest timestamp in milliseconds since 1970, -1 for none. */
+  /** The latest timestamp, as Unix time in milliseconds; -1 for none. */
   readonly maxTimestamp: number;
   /** The first records that exceed the limits, at most {@link maxRejectedRecords}. */
   readonly rejected: readonly RejectedRecord[];

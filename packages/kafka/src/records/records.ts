@@ -22,7 +22,7 @@ export interface RecordHeader {
 /** A decoded record. Its bytes are views of the batch, or of the decompressed records. */
 export interface KafkaRecord {
   readonly offset: number;
-  /** In milliseconds since 1970, -1 for none. */
+  /** Unix time in milliseconds; -1 for none. */
   readonly timestamp: number;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;

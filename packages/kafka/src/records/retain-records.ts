@@ -27,8 +27,8 @@ export interface RetainRecordsOptions {
   /** The codec of the batch. Default: no compression. */
   readonly codec?: CompressionCodec;
   /**
-   * When the tombstones or the transaction marker of the batch may be removed, in milliseconds since 1970. It is stored
-   * in the batch if some remain and no time is stored yet (KIP-534). Default: not stored.
+   * When the tombstones or the transaction marker of the batch may be removed, as Unix time in milliseconds. It is
+   * stored in the batch if some remain and no time is stored yet (KIP-534). Default: not stored.
    */
   readonly deleteHorizonMs?: number;
 }

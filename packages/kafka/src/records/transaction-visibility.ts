@@ -78,7 +78,7 @@ export interface AbortedTransactionStart {
   readonly firstOffset: number;
 }
 
-/** What a batch is to a read_committed reader. */
+/** How a read_committed consumer treats a batch. */
 export type BatchVisibility = 'visible' | 'aborted' | 'control';
 
 /** Applies the aborted transactions of one Fetch response to its batches. */

@@ -19,9 +19,9 @@ import {
 export interface BatchLimits {
   /** Maximum size of a batch in bytes: `max.message.bytes` of the topic. */
   readonly maxBatchBytes: number;
-  /** The latest allowed timestamp in milliseconds since 1970. Default: no limit. */
+  /** The latest allowed timestamp, as Unix time in milliseconds. Default: no limit. */
   readonly maxTimestamp?: number;
-  /** The earliest allowed timestamp in milliseconds since 1970. Default: no limit. */
+  /** The earliest allowed timestamp, as Unix time in milliseconds. Default: no limit. */
   readonly minTimestamp?: number;
   /** Accepts any max timestamp, because it is computed from the records. Default false. */
   readonly ignoreMaxTimestamp?: boolean;

@@ -41,14 +41,14 @@ export class LogSyncer {
     this.#unsynced.add(segment);
   }
 
-  /** A write that was durable by itself has finished, and everything before it is durable in the segments or in a journal. */
+  /** Records a write that needed no separate sync. Everything before it is durable in the segments or in a journal. */
   noteDurable(startedMs: number, bytes: number): void {
     this.#state.durableEndOffset = this.#state.writtenEndOffset;
     this.#events.onSync(this.#context.clock.monotonicMs() - startedMs, bytes);
     this.#events.onDurable();
   }
 
-  /** A write that was synced by itself has finished while {@link isIdle}, so everything written is durable. */
+  /** Records a synchronous write that finished while {@link isIdle}, so everything written is durable. */
   noteSynced(startedMs: number): void {
     this.#noteSynced(this.#covered(), startedMs);
   }

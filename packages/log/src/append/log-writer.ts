@@ -208,8 +208,8 @@ export class LogWriter {
   }
 
   /**
-   * Before the first write that is not synced by itself, the checkpoint must allow such writes. Otherwise recovery
-   * would report the loss of one as damage.
+   * Before the first write that is not synchronous, the checkpoint must allow such writes. Otherwise recovery would
+   * report the loss of one as damage.
    */
   async #saveOrder(): Promise<void> {
     if (this.#context.settings.sync.kind !== 'acked' && this.#checkpoints.savedOrder !== false)

@@ -1,9 +1,6 @@
 import { type Disk, makeDurableDirectory } from '@streambus/runtime';
 
-/**
- * The folder of a log. It is created with the first file in it, because most of a broker's logs may never contain
- * anything.
- */
+/** The directory of a log. It is created with its first file, because most of a broker's logs may stay empty. */
 export class LogDirectory {
   readonly #disk: Disk;
   readonly #path: string;
@@ -15,23 +12,23 @@ export class LogDirectory {
     this.#path = path;
   }
 
-  /** Whether the folder exists. */
+  /** Whether the directory exists. */
   get isThere(): boolean {
     return this.#isThere;
   }
 
-  /** Whether {@link make} created the folder. */
+  /** Whether {@link make} created the directory. */
   get wasMade(): boolean {
     return this.#wasMade;
   }
 
-  /** Checks whether the folder exists. */
+  /** Checks whether the directory exists. */
   async find(): Promise<boolean> {
     this.#isThere = (await this.#disk.stat(this.#path)) !== undefined;
     return this.#isThere;
   }
 
-  /** Creates the folder if it is missing, so that its name survives a loss of power. */
+  /** Creates the directory if it is missing, durably, so that it survives a power failure. */
   async make(): Promise<void> {
     if (this.#isThere) return;
     await makeDurableDirectory(this.#disk, this.#path);

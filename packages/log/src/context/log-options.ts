@@ -46,7 +46,10 @@ export interface LogSettings {
 
 /** Options of {@link openLog}. */
 export interface LogOptions extends LogSettings {
-  /** The folder of the log, created if it is missing. Each log needs its own folder. Other files in it are ignored. */
+  /**
+   * The directory of the log, created if it is missing. Each log needs its own directory. Other files in it are
+   * ignored.
+   */
   readonly folder: string;
   /** The format of the frames. */
   readonly format: FrameFormat;
@@ -63,14 +66,14 @@ export interface LogOptions extends LogSettings {
    */
   readonly verify?: 'tail' | 'all';
   /**
-   * Skips the check whether the folder exists, which saves time when thousands of new logs are opened. Set it only if
-   * the folder is missing. Default false.
+   * Skips the check whether the directory exists, which saves time when thousands of new logs are opened. Set it
+   * only if the directory is missing. Default false.
    */
   readonly isNew?: boolean;
   /**
-   * Locks the folder, so that another process can open the log only with `readOnly` and otherwise gets `LOG_LOCKED`.
-   * Default true; false with shared {@link LogDependencies.resources}, because an owner of many logs locks one folder
-   * above them.
+   * Locks the directory, so that another process can open the log only with `readOnly` and otherwise gets
+   * `LOG_LOCKED`. Default true; false with shared {@link LogDependencies.resources}, because an owner of many logs
+   * locks one directory above them.
    */
   readonly lock?: boolean;
   /**

@@ -4,7 +4,7 @@ export interface UnnumberedFrame {
   readonly payload: readonly Uint8Array[];
   /** The number of offsets that the frame takes. Default 1. */
   readonly count?: number;
-  /** The latest timestamp in milliseconds since 1970. Default -1, which stands for none. */
+  /** The latest timestamp, as Unix time in milliseconds. Default -1, for none. */
   readonly timestampMs?: number;
 }
 

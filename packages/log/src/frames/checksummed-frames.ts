@@ -11,7 +11,7 @@ import type { FrameFormat, FrameHeader } from './frame-format.ts';
  *   8  uint32  size of the whole frame, in bytes
  *  12  uint32  count of offsets
  *  16  int64   first offset
- *  24  int64   latest timestamp, in milliseconds since 1970; -1 for none
+ *  24  int64   latest timestamp, Unix time in milliseconds; -1 for none
  *  32          payload
  */
 const headerBytes = 32;

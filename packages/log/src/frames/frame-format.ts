@@ -14,7 +14,7 @@ export interface FrameHeader {
   firstOffset: number;
   /** The offset after the last record. */
   nextOffset: number;
-  /** The latest timestamp in milliseconds since 1970, -1 without one. */
+  /** The latest timestamp, as Unix time in milliseconds; -1 for none. */
   maxTimestampMs: number;
 }
 

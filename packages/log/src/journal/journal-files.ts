@@ -22,7 +22,7 @@ export function parseJournalFileName(name: string): { readonly id: string } | un
   return id === undefined ? undefined : { id };
 }
 
-/** Removes the files of a journal, and its folder if nothing else is in it. */
+/** Removes the files of a journal, and its directory if nothing else is in it. */
 export async function removeJournalFiles(disk: Disk, folder: string): Promise<void> {
   const names = (await disk.list(folder)).map(({ name }) => name);
   const isOwn = (name: string): boolean => parseJournalFileName(name) !== undefined;

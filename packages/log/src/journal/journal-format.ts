@@ -37,7 +37,7 @@ const trailerBytes = journalSecretBytes + 4;
 
 /** Bytes that were appended to a segment. */
 export interface JournalEntry {
-  /** Path of the log's folder below the journal's root, in UTF-8. */
+  /** Path of the log's directory below the journal's root, in UTF-8. */
   readonly name: Uint8Array;
   /** Names the segment. */
   readonly baseOffset: number;

@@ -18,7 +18,7 @@ interface JournalFile<Log> {
   readonly logs: Set<Log>;
 }
 
-/** Where a group goes. */
+/** The location of a group in the journal's files. */
 export interface JournalPlace<Log> {
   readonly file: number;
   readonly position: number;

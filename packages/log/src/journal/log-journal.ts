@@ -28,9 +28,9 @@ import { SyncQueue } from './sync-queue.ts';
 
 /** Options of a {@link LogJournal}. */
 export interface LogJournalOptions {
-  /** The folder of the journal's files. */
+  /** The directory of the journal's files. */
   readonly folder: string;
-  /** The folder that contains the folders of all logs. */
+  /** The directory that contains the directories of all logs. */
   readonly root: string;
   /** Maximum size of each of the two files. */
   readonly fileBytes: number;
@@ -96,7 +96,7 @@ export class LogJournal implements Journal {
   readonly #ownSyncs = new SyncQueue();
   readonly #encoder = new TextEncoder();
   readonly #names = new WeakMap<JournaledLog, Uint8Array>();
-  /** The logs that may have entries, by folder. */
+  /** The logs that may have entries, by directory. */
   readonly #logs = new Map<string, JournaledLog>();
   readonly #files: (Promise<OpenFile> | undefined)[] = [];
   readonly #waiting: WaitingGroup[] = [];
@@ -169,7 +169,7 @@ export class LogJournal implements Journal {
     return group.written.promise;
   }
 
-  /** The log that was in this folder before, if it may have entries here. */
+  /** The log that was in this directory before, if it may have entries here. */
   findEarlier(folder: string): JournaledLog | undefined {
     return this.#logs.get(folder);
   }

@@ -50,7 +50,7 @@ export async function* followLog(
       if (read === 'retry') continue;
       if (read.sizeBytes > 0) {
         for (const frame of framesIn(context.format, read.chunks)) {
-          // What was read before a truncation may no longer be in the log.
+          // Frames that were read before a truncation may no longer be in the log.
           if (isAborted() || state.cuts !== cuts) break;
           follower.nextOffset = frame.nextOffset;
           yield frame;

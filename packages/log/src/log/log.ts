@@ -37,12 +37,12 @@ export interface LogObserver {
    * `LOG_FAILED` with an unknown outcome.
    */
   onRejected?(log: Log, error: LogError): void;
-  /** A sync, or a write that was synced by itself, has finished. `bytes` is the amount that it made durable. */
+  /** A sync or a synchronous write has finished. `bytes` is the amount that it made durable. */
   onSync?(durationMs: number, bytes: number): void;
 }
 
 /**
- * A segmented, checksummed, append-only log in one folder, with one owner.
+ * A segmented, checksummed, append-only log in one directory, with one owner.
  *
  * Invariants:
  * 1. startOffset <= durableEndOffset <= writtenEndOffset <= endOffset.
@@ -164,7 +164,7 @@ export interface Log extends AsyncDisposable {
 
   /** Writes and syncs all queued frames, and releases all files and memory. A second call has no effect. */
   close(): Promise<void>;
-  /** Closes the log and removes its folder. Queued frames are rejected. */
+  /** Closes the log and removes its directory. Queued frames are rejected. */
   destroy(): Promise<void>;
 }
 

@@ -6,15 +6,16 @@ import { type JournalRecovery, restoreJournal } from '../recovery/restore-journa
 
 /** Options of {@link openJournal}. */
 export interface JournalOptions {
-  /** The folder of the journal. It exists only while the journal has entries. */
+  /** The directory of the journal. It exists only while the journal has entries. */
   readonly folder: string;
-  /** The folder that contains the folders of all logs, at any depth. */
+  /** The directory that contains the directories of all logs, at any depth. */
   readonly root: string;
   /** Maximum size of each of the two files in bytes, at least 64 KiB. Default 32 MiB. */
   readonly fileBytes?: number;
   /**
-   * Larger writes of a log are synced by themselves, because writing them twice costs more than a sync; 32 times as large ones while the
-   * syncs of logs wait for each other. Default 8 KiB.
+   * The largest write that goes through the journal. Larger ones are synced in their own log, because writing them
+   * twice costs more than a sync. The limit is 32 times as high while the logs' syncs wait for each other. Default
+   * 8 KiB.
    */
   readonly maxWriteBytes?: number;
 }
@@ -31,7 +32,7 @@ export interface JournalDependencies {
 /** The result of {@link openJournal}. */
 export interface OpenedJournal {
   readonly journal: Journal;
-  /** What was written back to the logs; undefined if the last journal was closed. */
+  /** The result of replaying the journal into the logs; undefined if the last journal was closed cleanly. */
   readonly recovery: JournalRecovery | undefined;
 }
 

@@ -19,7 +19,7 @@ const ownResources = { maxOpenFiles: 8, maxIndexCacheBytes: 1024 * 1024, maxTail
 const maxReadOnlyAttempts = 5;
 
 /**
- * Opens the log in a folder, or creates a new one. After a crash it reads the frames after the recovery point and
+ * Opens the log in a directory, or creates a new one. After a crash it reads the frames after the recovery point and
  * truncates a torn tail.
  *
  * @throws LogError `LOG_DAMAGED` with the file and the byte, and no segment changed; `LOG_LOCKED`;

@@ -264,7 +264,7 @@ export class SegmentedLog implements Log {
     this.#state.closing = true;
     this.#state.dropWaiting(new LogError('LOG_CLOSED', `the log in ${folder} was destroyed`));
     this.#destroying = true;
-    // The folder is removed even if closing the log failed.
+    // The directory is removed even if closing the log failed.
     await this.close().catch(() => {});
     if (!directory.isThere) return;
     try {

@@ -12,14 +12,14 @@ export interface LogDamage {
 export interface MoveDamagedPartOptions {
   readonly folder: string;
   readonly damage: LogDamage;
-  /** The folder that receives the files. It is created if it is missing; existing files in it are kept. */
+  /** The directory that receives the files. It is created if it is missing; existing files in it are kept. */
   readonly to: string;
 }
 
 const copiedBytes = 1024 * 1024;
 
 /**
- * Moves the damaged part of a log to another folder, so that the frames before it can be opened. Nothing is deleted.
+ * Moves the damaged part of a log to another directory, so that the frames before it can be opened. Nothing is deleted.
  * If the damage has no known position in a segment, all files are moved.
  *
  * The log must be closed. After a crash, call it again: the remaining files are the start of the log at every moment.

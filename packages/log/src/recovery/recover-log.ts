@@ -101,7 +101,7 @@ class Recovery {
       saveFirst: !this.#clean && !this.#isCheap,
       mustSave: this.#checkpoint?.resetting === true || this.#marks.length > 0,
       marks: this.#marks,
-      // A folder that was created for the lock contained no log either.
+      // A directory that was created for the lock contained no log either.
       report: this.#report(startedMs, isNew || (this.#context.directory.wasMade && found.length === 0)),
     };
   }

@@ -1,6 +1,6 @@
 /** The result of recovery when a log is opened. */
 export interface RecoveryReport {
-  /** Whether the log is new. Its folder is created with the first frame. */
+  /** Whether the log is new. Its directory is created with the first frame. */
   readonly isNew: boolean;
   /** Whether the log was closed properly, so that no frames had to be read. */
   readonly clean: boolean;

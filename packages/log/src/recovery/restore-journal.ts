@@ -44,10 +44,11 @@ interface FoundEntry extends JournalEntry {
 }
 
 /**
- * Writes what a journal has to the segments that may lack it, and removes the journal. Nothing else may read or write the
+ * Writes what a journal has to the segments that may lack it, and removes the journal. Nothing else may read or write
+ * the
  * logs before.
  *
- * @param root - the folder that contains the folders of all logs
+ * @param root - the directory that contains the directories of all logs
  * @returns undefined if there is no journal
  * @throws DiskError if the disk is full or no file can be opened. Nothing is lost: call it again.
  */

@@ -20,7 +20,7 @@ export type BadBytes = Exclude<NonNullable<RecoveryReport['truncated']>['reason'
 export interface ScanResult {
   /** All frames before this position are valid and continue the log. */
   readonly position: number;
-  /** What follows at that position; undefined at the end of the file. */
+  /** The invalid bytes at that position; undefined at the end of the file. */
   readonly bad: BadBytes | undefined;
 }
 

@@ -65,8 +65,8 @@ export class SharedResources implements LogResources {
   readonly indexes: MemoryBudget;
   readonly readAhead: SharedLimit;
   /**
-   * Where the last part ends that was sent from a file, by the path of each segment that has one. The system may still be sending it after the log was
-   * closed and opened again.
+   * The end of the last range that was sent from each segment file, by path. The kernel may still be sending it
+   * after the log was closed and reopened.
    */
   readonly sentEnds: Map<string, number> = new Map();
 

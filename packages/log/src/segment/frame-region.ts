@@ -21,7 +21,7 @@ export interface WalkPlace {
   readonly nextOffset: number;
 }
 
-/** Where to continue, with a larger read, because the frame was incomplete. */
+/** The position at which to retry with a larger read, because the frame was incomplete. */
 export interface ReadOn extends WalkPlace {
   readonly neededBytes: number;
 }

@@ -45,7 +45,7 @@ function lookupOf({ position, firstOffset }: ReadPlace): IndexLookup {
   return { position, firstOffset, timestampBefore: -1, nextPosition: position };
 }
 
-/** Where a read starts, and the size of its first frame if it is known; otherwise 0. */
+/** The start of a read, with the size of its first frame, or 0 if that is unknown. */
 interface ReadStart {
   readonly lookup: IndexLookup;
   readonly firstBytes: number;

@@ -13,8 +13,8 @@ export interface ReadPlace {
 const maxPlaces = 16;
 
 /**
- * Where the last reads of a segment ended. The next read of a sequential reader starts there without a search, and
- * knows whether the frame fits before it reads it.
+ * The positions at which recent reads of a segment ended. The next read of a sequential reader starts there without
+ * a search, and knows whether the frame fits before it reads it.
  *
  * Like an index entry, a place is compared with the frame that it points to.
  */

@@ -25,7 +25,7 @@ const noBytes: FileBytes = { offsets: 0, times: 0 };
 export interface IndexedSegment {
   readonly path: string;
   readonly baseOffset: number;
-  /** Where its last frame ends. */
+  /** The end position of its last frame. */
   readonly sizeBytes: number;
   /** Whether it is no longer part of the log. */
   readonly removed: boolean;
@@ -56,7 +56,7 @@ export class SegmentIndex implements MemoryHolder {
   readonly #offsetsPath: string;
   readonly #timesPath: string;
   readonly #files = new SerialQueue();
-  /** Where the last reads ended. */
+  /** The positions at which recent reads ended. */
   readonly places: ReadPlaces = new ReadPlaces();
   /** Entries that are not yet in the files. */
   #recent = new SparseIndex();

@@ -84,7 +84,7 @@ function isInMemory(
 ): boolean {
   const headerBytes = end.position === segment.sizeBytes ? 0 : format.headerBytes;
   const isSendable = file.isSendable?.(start, end.position - start + headerBytes);
-  // What the system reads from the disk again has to be checked again.
+  // Data that has left the page cache is read from disk again, so it must be verified again.
   if (isSendable === false) segment.checked.cut(0);
   return isSendable === true && !segment.removed && segment.checked.endFrom(start) >= end.position;
 }

@@ -39,7 +39,7 @@ export class LogState {
   /** Bytes written and synced since the log was opened. */
   writtenBytes = 0;
   durableBytes = 0;
-  /** {@link writtenBytes} after the last write that was not synced by itself. */
+  /** {@link writtenBytes} after the last write that was not synchronous. */
   unorderedBytes = 0;
   /** The error after which the log accepts no frames. */
   failure: LogError | undefined;

@@ -9,7 +9,7 @@ export interface TailBlock {
   frames: number;
 }
 
-/** Where a frame is stored. */
+/** The memory that holds a frame. */
 export interface StoredFrame {
   readonly chunks: readonly Uint8Array[];
   readonly blocks: readonly TailBlock[];
@@ -48,7 +48,7 @@ export class TailMemory {
     return { chunks, blocks };
   }
 
-  /** Frees the memory of a frame, which nobody may read any more. */
+  /** Frees the memory of a frame, which must not be read afterwards. */
   release(blocks: readonly TailBlock[]): void {
     for (const block of blocks) {
       block.frames--;

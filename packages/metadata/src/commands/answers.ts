@@ -129,7 +129,7 @@ export interface Refusal {
   readonly commandIndex?: number;
 }
 
-/** The answer of the state machine to a command, the same on every replica. */
+/** The state machine's result for a command, which is the same on every replica. */
 export type CommandAnswer<Kind extends CommandKind = CommandKind> =
   | {
       readonly status: 'applied';

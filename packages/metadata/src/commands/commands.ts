@@ -27,9 +27,9 @@ export interface RegisterBrokerCommand {
   readonly machine?: number;
   readonly supportedFeatures?: readonly SupportedFeature[];
   /**
-   * The incarnation with which this data folder was last registered; `null` for a new folder. If another one is
-   * registered, the data is that of another disk or an old backup and lacks acknowledged records: the broker leaves
-   * every ISR and all {@link Partition.eligibleReplicas}. Absent: assumed to be the registered one.
+   * The incarnation with which this data directory was last registered; `null` for a new directory. If another one
+   * is registered, the data is that of another disk or an old backup and lacks acknowledged records: the broker
+   * leaves every ISR and all {@link Partition.eligibleReplicas}. Absent: assumed to be the registered one.
    */
   readonly previousIncarnation?: string | null;
   /**

@@ -1,6 +1,6 @@
 import type { AccessRule, DelegationToken, QuotaEntity, ScramCredential, ScramMechanism } from '../state/security.ts';
 
-/** Adds and removes access rules. Rules that exist already, or do not exist, are ignored. Requires metadata level 4. */
+/** Adds and removes ACLs. Rules that exist already, or do not exist, are ignored. Requires metadata level 4. */
 export interface ChangeAccessRulesCommand {
   readonly kind: 'changeAccessRules';
   /** At most 1,000 in both lists. */

@@ -10,17 +10,22 @@ import { supportsLevel } from './feature-levels.ts';
  *   Partition.uncleanEpoch}; new partitions may have replicas on fenced brokers.
  * - 2: settings are stored as text and validated before they are proposed ({@link refusedSettings}), not by the state
  *   machine, so that a new version can add settings without a new level. There are {@link ResourceConfigs}.
- * - 3: several brokers can run on one machine ({@link Broker.machine}), and the replicas of a partition never share one.
- * - 4: access rules, SCRAM credentials, client quotas and delegation tokens ({@link SecurityState}).
+ * - 3: several brokers can run on one machine ({@link Broker.machine}), and the replicas of a partition never share
+ *   one.
+ * - 4: ACLs, SCRAM credentials, client quotas and delegation tokens ({@link SecurityState}).
  * - 5: transactions. The metadata stays the same, but partitions contain transactional records and markers.
- * - 6: groups whose partitions the coordinator assigns: the logs of coordinators contain their records, and brokers send each
+ * - 6: groups whose partitions the coordinator assigns: the logs of coordinators contain their records, and brokers
+ *   send each
  *   other the state of share groups. The removal of a replica begins a new leader epoch.
- * - 7: the credentials of a user's former password go together, and {@link ScramCredential.isOutdated} marks what is left of others.
- * - 8: the latest records of partitions may be in the journal of a data folder only. The metadata stays the same.
- * - 9: access rules for the schema registry.
- * - 10: partitions contain records that are due later, and brokers move them to an internal topic. The metadata stays the same.
+ * - 7: the credentials of a user's former password go together, and {@link ScramCredential.isOutdated} marks what is
+ *   left of others.
+ * - 8: the latest records of partitions may be in the journal of a data directory only. The metadata stays the same.
+ * - 9: ACLs for the schema registry.
+ * - 10: partitions contain records that are due later, and brokers move them to an internal topic. The metadata stays
+ *   the same.
  * - 11: there are mirrors of other clusters, and partitions contain the ends of them.
- * - 12: partitions have old records in the remote storage only ({@link Partition.startOffset}). There can be ten times as many users, access rules, client
+ * - 12: partitions have old records in the remote storage only ({@link Partition.startOffset}). There can be ten times
+ *   as many users, ACLs, client
  *   quotas and delegation tokens as before.
  * - 13: new formats of the journal, the backup and mirrors that guard against loss of data.
  */
@@ -47,7 +52,7 @@ const sessionsFeature = 'streambus.sessions';
 /** The metadata level from which on brokers write small batches to a journal first. */
 export const journalFromLevel = 8;
 
-/** The metadata level from which on there are access rules for the schema registry. */
+/** The metadata level from which on there are ACLs for the schema registry. */
 export const registryRulesFromLevel = 9;
 /** The metadata level from which on brokers keep records that are due later. */
 export const delaysFromLevel = 10;
@@ -58,7 +63,7 @@ export const mirrorsFromLevel = 11;
 /** The metadata level from which on partitions can have old records in the remote storage only. */
 export const remoteStorageFromLevel = 12;
 
-/** The metadata level from which on there can be 200,000 users, access rules, client quotas and delegation tokens. */
+/** The metadata level from which on there can be 200,000 users, ACLs, client quotas and delegation tokens. */
 export const moreUsersFromLevel = 12;
 
 /** The metadata level from which on brokers use the commands, files, objects and messages that level 12 cannot read. */

@@ -12,7 +12,7 @@ import {
 import { type ElectionRules, electionRules, requiredInsync } from './election-rules.ts';
 import { type Brokers, isActive, isFenced, nobody, only, withFields } from './partition-transitions.ts';
 
-/** The records that the data folder of a restarted broker may lack: none, the latest ones, or all. */
+/** The records that the data directory of a restarted broker may lack: none, the latest ones, or all. */
 export type Lack = 'nothing' | LostRecords;
 
 /** The requested properties of a partition; absent ones stay. Eligible replicas and the leader are derived from them. */

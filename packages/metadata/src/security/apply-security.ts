@@ -67,7 +67,7 @@ export function changeScramCredentials(draft: Draft, { set, remove }: ChangeScra
   return { kind: 'changeScramCredentials' };
 }
 
-/** Removed users cannot log in with what they created before. */
+/** A removed user must not be able to authenticate with tokens that they created earlier. */
 function removeTokensOf(draft: Draft, owners: ReadonlySet<string>): void {
   if (owners.size === 0) return;
   const { delegationTokens } = draft.security;

@@ -13,7 +13,7 @@ export function requireEntry(problem: string | undefined): void {
   if (problem !== undefined) throw new MetadataError('INVALID_REQUEST', problem);
 }
 
-/** Why an access rule cannot be stored. */
+/** Why an ACL cannot be stored. */
 export function accessRuleProblem({ resourceName, principal, host }: AccessRule): string | undefined {
   return (
     textProblem('the resource name of an access rule', resourceName) ??

@@ -15,7 +15,7 @@ const formerMaxEntries = 20_000;
 const maxChanges = 1_000;
 
 /**
- * The number of access rules, credentials or quotas that a broker changes with one command, because every broker applies a
+ * The number of ACLs, credentials or quotas that a broker changes with one command, because every broker applies a
  * log entry within one turn of the event loop.
  */
 export const maxSecurityChanges = 500;
@@ -50,7 +50,7 @@ export function requireChangeCount(count: number): void {
 /**
  * @param size - after the command
  * @param added - a command that adds nothing is always possible
- * @param what - in the plural, such as `access rules`
+ * @param what - in the plural, such as `ACLs`
  */
 export function requireRoom(
   state: Pick<MetadataState, 'featureLevels'>,

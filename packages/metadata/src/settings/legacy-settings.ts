@@ -61,7 +61,8 @@ const rules = {
 };
 
 /**
- * @throws MetadataError `INVALID_CONFIG` for a key that the first version does not know, or for a key that is no list
+ * @throws MetadataError `INVALID_CONFIG` for a key that the first version does not know, or for a key that is not a
+ * list
  * if `mustBeList`
  */
 export function requireFormerKey(scope: 'topic' | 'broker', key: string, mustBeList = false): void {

@@ -26,7 +26,7 @@ export function refusedSettings(state: MetadataState, command: MetadataCommand):
   return undefined;
 }
 
-/** The answer that a command would get now, without proposing it (`validateOnly` in Kafka). */
+/** The result that a command would get now, without proposing it (`validateOnly` in Kafka). */
 export function tryCommand(state: MetadataState, command: MetadataCommand): CommandAnswer {
   const refusal = refusedSettings(state, command);
   return refusal === undefined

@@ -1,6 +1,6 @@
 import { emptySortedMap, type SortedMap } from './sorted-map.ts';
 
-/** An access rule, which Kafka calls ACL. The fields are those of `AccessRule` in `@streambus/security`. */
+/** An ACL. The fields are those of `AccessRule` in `@streambus/security`. */
 export interface AccessRule {
   readonly resourceType:
     | 'topic'
@@ -41,7 +41,7 @@ export interface AccessRule {
 /** The SCRAM mechanisms that Kafka has. */
 export type ScramMechanism = 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
 
-/** What a server stores to check SCRAM logins (RFC 5802). The password cannot be computed from it. */
+/** The data that a server stores to verify SCRAM authentication (RFC 5802). It does not reveal the password. */
 export interface ScramCredential {
   readonly mechanism: ScramMechanism;
   readonly iterations: number;
@@ -49,8 +49,8 @@ export interface ScramCredential {
   readonly storedKey: Uint8Array;
   readonly serverKey: Uint8Array;
   /**
-   * Whether the user got a credential for another mechanism later. Clients can log in with its password by its own mechanism alone. Since level 7; of
-   * credentials that are older nobody knows the order.
+   * Set if the user later got a credential for another mechanism. The password of this credential then works only
+   * with its own mechanism. Since level 7; the order of older credentials is unknown.
    */
   readonly isOutdated?: true;
 }
@@ -79,11 +79,11 @@ export interface ClientQuota {
 /**
  * A delegation token. Its secret is not here: it is computed from the id with a key that only the brokers have.
  *
- * Times are in milliseconds since 1970.
+ * Times are Unix time in milliseconds.
  */
 export interface DelegationToken {
   readonly tokenId: string;
-  /** As `User:alice`. Whoever logs in with the token is this principal. */
+  /** Such as `User:alice`. A client that authenticates with the token becomes this principal. */
   readonly owner: string;
   /** The principal that has created the token. */
   readonly requester: string;
@@ -95,7 +95,7 @@ export interface DelegationToken {
   readonly expiresMs: number;
 }
 
-/** Who may do what, and how fast. Empty below metadata level 4. */
+/** ACLs, credentials, quotas and tokens. Empty below metadata level 4. */
 export interface SecurityState {
   /** By {@link accessRuleKey}. */
   readonly accessRules: SortedMap<string, AccessRule>;

@@ -187,7 +187,7 @@ function* nodesOf<Key, Value>(tree: Tree<Key, Value>): Generator<Node<Key, Value
 
 /** A walk through a tree that can pass over a whole subtree. */
 class Walk<Key, Value> {
-  /** What is left to visit, the next part last: subtrees, and nodes whose left subtree is done. */
+  /** A stack of the parts left to visit: subtrees, and nodes whose left subtree is done. */
   readonly #left: { readonly node: Node<Key, Value>; readonly isEntry: boolean }[] = [];
 
   constructor(tree: Tree<Key, Value>) {

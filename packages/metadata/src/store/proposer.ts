@@ -12,14 +12,14 @@ export interface PreparedCommand {
   /**
    * Submits the command, or submits it again with the same identity.
    *
-   * @returns the state machine's answer when the command was applied here, in this attempt or an earlier one
+   * @returns the state machine's result when the command was applied here, in this attempt or an earlier one
    * @throws StreamBusError: `outcome` says whether this attempt can still be applied, `retriable` whether another
-   * attempt can get an answer. Submitting again is always safe
+   * attempt can get a result. Submitting again is always safe
    */
   submit(options: ProposerCallOptions): Promise<CommandAnswer>;
   /**
-   * Drops the answer, so that nothing is stored for it. The command can still be applied, once. Not called after an
-   * answer.
+   * Discards the result, so that nothing is stored for it. The command can still be applied, at most once. This is
+   * not called after a result has arrived.
    */
   abandon(): void;
 }

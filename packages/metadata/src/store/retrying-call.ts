@@ -14,11 +14,11 @@ export interface Attempt {
 export interface Work<T> {
   /** Makes an attempt. Called again after it has failed or its signal was aborted. */
   attempt(attempt: Attempt): Promise<T>;
-  /** The call has ended without an answer. */
+  /** The call has ended without a result. */
   abandon?(): void;
 }
 
-/** The errors of a call without an answer. */
+/** The errors of a call without a result. */
 type FailureCode = 'METADATA_CLOSED' | 'METADATA_OUTCOME_UNKNOWN' | 'METADATA_REJECTED' | 'METADATA_TIMEOUT';
 
 /** How a call is retried. */

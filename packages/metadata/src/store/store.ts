@@ -24,7 +24,7 @@ export interface MetadataStoreDependencies {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger?: Logger;
-  /** Returns why nothing can be committed now, for the errors of calls without an answer. Empty: no reason is known. */
+  /** Returns why nothing can be committed now, for the errors of calls without a result. Empty: no reason is known. */
   readonly explainWait?: () => string;
 }
 
@@ -336,7 +336,7 @@ function explained(error: unknown, call: PersistentCall, waitReason: string): un
   return error;
 }
 
-/** Asserts that the answer is for this kind of command. */
+/** Asserts that the result is for this kind of command. */
 function answerTo<Kind extends CommandKind>(command: CommandOf<Kind>, answer: CommandAnswer): CommandAnswer<Kind> {
   const kind = answer.status === 'applied' ? answer.result.kind : command.kind;
   assert(kind === command.kind, () => `a ${command.kind} is answered as a ${kind}`);

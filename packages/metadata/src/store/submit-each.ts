@@ -39,7 +39,7 @@ export async function checkEach(
   return mapInTurns(clock, commands, (command) => refusalOf(state, command));
 }
 
-/** The answer to one of several commands. */
+/** The result of one of several commands. */
 export type AnswerToOne =
   | { readonly status: 'applied'; readonly result: SingleResult }
   | { readonly status: 'refused'; readonly refusal: Refusal };

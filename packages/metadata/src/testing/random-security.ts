@@ -8,7 +8,7 @@ import type {
 import type { AccessRule, QuotaEntity, ScramMechanism } from '../state/security.ts';
 import type { MetadataState } from '../state/state.ts';
 
-/** A random command that changes access rules, credentials, client quotas or delegation tokens. */
+/** A random command that changes ACLs, credentials, client quotas or delegation tokens. */
 export function randomSecurityCommand(random: Random, state: MetadataState): SecurityCommand {
   switch (random.below(6)) {
     case 0:

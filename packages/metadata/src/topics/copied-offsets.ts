@@ -11,7 +11,7 @@ export function isReturning(configs: ConfigValues): boolean {
 /** A topic of another cluster that begins with the same records. */
 export interface CopiedOffsets {
   readonly topicId: string;
-  /** Where the common records of each partition end. */
+  /** For each partition, the offset up to which both topics have the same records. */
   readonly ends: readonly number[];
 }
 

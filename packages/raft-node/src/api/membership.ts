@@ -11,10 +11,13 @@ export interface RaftMember {
 /**
  * One part of a membership change.
  *
- * - `addLearner`: adds a node that receives the log and does not vote. Start it with `whenEmpty: 'join'`, before or after the change.
- * - `promote`: makes a learner a voter, once it is connected and has caught up. A node that is no member is added as a voter if it is connected.
+ * - `addLearner`: adds a node that receives the log and does not vote. Start it with `whenEmpty: 'join'`, before or
+ *   after the change.
+ * - `promote`: makes a learner a voter, once it is connected and has caught up. A node that is not a member is added as
+ *   a voter if it is connected.
  * - `demote`: makes a voter a learner.
- * - `remove`: removes a member. Stop it afterwards; its folder is not deleted. A node that is no member stays none, so a removal can be repeated.
+ * - `remove`: removes a member. Stop it afterwards; its directory is not deleted. Removing a non-member has no effect,
+ *   so a removal can be repeated.
  * - `update`: changes the `address` of a member, and nothing else.
  *
  * A leader that is demoted or removed transfers its leadership first.

@@ -1,27 +1,27 @@
 import type { RaftMember } from './membership.ts';
 
-/** Where a node stores its log and its snapshots. */
+/** The storage for a node's log and snapshots. */
 export type RaftNodeStorageOption =
   /** In memory: for tests. A node that restarts has forgotten its votes, so it must not join the same cluster again. */
   | 'memory'
   | {
-      /** A folder for this node alone. It is created if it is missing. */
+      /** A directory for this node alone. It is created if it is missing. */
       readonly folder: string;
       /**
-       * What to do when the folder is empty. Default `bootstrap`.
+       * The action when the directory is empty. Default `bootstrap`.
        *
        * - `bootstrap`: start a new cluster with `members` as its voters.
        * - `join`: wait until the leader of an existing cluster adds this node.
-       * - `refuse`: the folder should not be empty, so `start` fails with `RAFT_NODE_IDENTITY_MISSING`.
+       * - `refuse`: the directory should not be empty, so `start` fails with `RAFT_NODE_IDENTITY_MISSING`.
        */
       readonly whenEmpty?: 'bootstrap' | 'join' | 'refuse';
     };
 
 /** Options of a node. */
 export interface RaftNodeOptions {
-  /** Name of the cluster, 1 to 255 characters. The folder of another cluster is refused. */
+  /** Name of the cluster, 1 to 255 characters. The directory of another cluster is refused. */
   readonly clusterId: string;
-  /** Id of this node, from 1. The folder of another node is refused. */
+  /** Id of this node, from 1. The directory of another node is refused. */
   readonly nodeId: number;
   readonly storage: RaftNodeStorageOption;
   /**
@@ -40,7 +40,7 @@ export interface RaftNodeOptions {
   readonly heartbeatTimeoutTicks?: number;
   /** Largest proposal in bytes. Default 1 MiB. */
   readonly maxProposalBytes?: number;
-  /** Bytes of proposals without an answer. Further proposals are refused at once, but one is always accepted. Default 32 MiB. */
+  /** Bytes of pending proposals. Further proposals are refused at once, but one is always accepted. Default 32 MiB. */
   readonly maxQueuedProposalBytes?: number;
   /**
    * How long a proposal waits while no leader is known or reachable, in milliseconds. After that it is refused with `RAFT_NODE_NOT_LEADER`. With 0 it is

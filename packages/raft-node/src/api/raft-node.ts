@@ -55,8 +55,10 @@ export interface RaftNode extends Startable, AsyncDisposable {
    */
   start(): Promise<void>;
   /**
-   * Proposes `data`, and resolves with the answer of the state machine when the entry was applied here. It works on every node, and waits up to
-   * `maxLeaderWaitMs` while there is no leader. All proposals of one turn of the event loop share one append and one sync.
+   * Proposes `data`, and resolves with the state machine's result when the entry was applied here. It works on every
+   * node, and waits up to
+   * `maxLeaderWaitMs` while there is no leader. All proposals of one turn of the event loop share one append and one
+   * sync.
    *
    * @param data - copied, so the caller may reuse it at once
    * @throws RaftNodeError its `outcome` says whether the proposal may still be applied

@@ -45,12 +45,13 @@ export interface Session {
 export interface SessionProposal {
   readonly sequence: number;
   /**
-   * Submits the proposal, and resolves with the answer of the state machine, which may come from an earlier attempt. After an error, submit it again or
+   * Submits the proposal, and resolves with the state machine's result, which may come from an earlier attempt. After
+   * an error, submit it again or
    * abandon it; it is applied at most once.
    *
    * @throws RaftNodeError as {@link RaftNode.propose}; `outcome` covers all attempts
    */
   submit(options?: { readonly signal?: AbortSignal }): Promise<Uint8Array>;
-  /** Gives up the answer and frees the place in the window. The proposal may still be applied, at most once. */
+  /** Discards the result and frees its slot in the window. The proposal may still be applied, at most once. */
   abandon(): void;
 }

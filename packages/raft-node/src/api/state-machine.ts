@@ -25,19 +25,23 @@ export interface StateMachineRestore {
 }
 
 /**
- * The replicated state machine, written by the user of this package. All methods are synchronous and deterministic: the same calls give the same answers and the
- * same bytes on every replica, in every version that runs in one cluster. Do not read clocks or draw random numbers here: the proposer puts such values into the
+ * The replicated state machine, written by the user of this package. All methods are synchronous and deterministic: the
+ * same calls give the same results and the
+ * same bytes on every replica, in every version that runs in one cluster. Do not read clocks or draw random numbers
+ * here: the proposer puts such values into the
  * proposal.
  *
  * Invariants (the implementation keeps them, the node relies on them):
- * 1. No method throws, except that restoring may throw for bytes that are no snapshot. A refusal is an answer.
- * 2. After `restore(snapshot())` a state machine gives the same answers as before.
+ * 1. No method throws, except that restoring may throw for bytes that are not a snapshot. A rejection is returned as a
+ *    result.
+ * 2. After `restore(snapshot())` a state machine gives the same results as before.
  * 3. Equal states have equal snapshot bytes.
  */
 export interface StateMachine {
   /**
-   * Applies one proposal and returns the answer for its proposer, which may be empty. The answer must not be changed later, because it is kept for repeats. One
-   * call should take well under a millisecond; the node yields to the event loop between calls.
+   * Applies one proposal and returns the result for its proposer, which may be empty. The result must not be
+   * changed later, because it is kept for retries. One call should take well under a millisecond; the node yields
+   * to the event loop between calls.
    */
   apply(entry: AppliedEntry): Uint8Array;
   /**

@@ -50,9 +50,9 @@ export interface RaftNodeStatus {
   readonly members: ConfState;
   /** Replication progress by member id; empty unless this node is the leader. */
   readonly progress: ProgressByNode;
-  /** Bytes of proposals without an answer; at most `maxQueuedProposalBytes`. */
+  /** Bytes of pending proposals; at most `maxQueuedProposalBytes`. */
   readonly queuedProposalBytes: number;
-  /** Proposals without an answer. */
+  /** The number of pending proposals. */
   readonly queuedProposals: number;
   /** Readers waiting in {@link RaftNode.readBarrier}; at most `maxWaitingReads`. */
   readonly waitingReads: number;

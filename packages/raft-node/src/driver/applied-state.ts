@@ -26,7 +26,7 @@ import type { CapturedSnapshot } from '../snapshots/snapshotter.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import { Applier } from './applier.ts';
 
-/** What entries are applied to, and what is told afterwards. */
+/** The components that entries are applied to, and the callbacks that run afterwards. */
 export interface AppliedStateParts {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;

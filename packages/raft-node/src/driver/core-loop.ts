@@ -32,7 +32,7 @@ import { AppliedState, type AppliedStateParts } from './applied-state.ts';
 import { CommitNotices } from './commit-notices.ts';
 import { ReadBarriers } from './read-barriers.ts';
 
-/** What the loop drives, and its callbacks. */
+/** The components that the loop drives, and its callbacks. */
 export interface CoreLoopParts extends AppliedStateParts {
   /** The connection to the peers; undefined for a node without a transport. */
   readonly network: PeerNetwork | undefined;
@@ -426,7 +426,7 @@ export class CoreLoop {
     this.#parts.network?.onMembers();
     this.waiters.look();
     this.#election.consider();
-    // The core has refused the answers of a leader that it did not know as a member yet.
+    // The core rejected responses from a leader that it did not yet know as a member, so repeat the reads.
     this.reads.repeat();
     this.scheduleTurn();
   }

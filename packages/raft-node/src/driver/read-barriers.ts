@@ -25,7 +25,7 @@ interface Confirmed {
 /** Options and callbacks of {@link ReadBarriers}. */
 export interface ReadBarrierParts {
   readonly maxWaitingReads: number;
-  /** Time without an answer after which a request is repeated. */
+  /** The timeout after which a request is retried. */
   readonly retryTicks: number;
   /** Makes the contexts of this process differ from those of earlier runs. */
   readonly incarnation: Uint8Array;
@@ -34,9 +34,9 @@ export interface ReadBarrierParts {
 }
 
 /**
- * Implements `readBarrier`. A request without an answer is repeated with a new context, never with the same one: a late answer to the first request
- * would give an index that is too old for readers who joined the second. It still serves its own readers, so that reads complete on a network that is
- * slower than the retries.
+ * Implements `readBarrier`. A request that gets no response is retried with a new context, never with the same one:
+ * a late response to the first request would give an index that is too old for readers who joined the second. It
+ * still serves its own readers, so that reads complete on a network that is slower than the retries.
  */
 export class ReadBarriers {
   readonly #parts: ReadBarrierParts;
@@ -121,7 +121,7 @@ export class ReadBarriers {
     this.ask();
   }
 
-  /** Repeats all requests with the next {@link ask}, because there may be no answer: the leader or the membership has changed. */
+  /** Retries all requests with the next {@link ask}. A leader or membership change may have lost their responses. */
   repeat(): void {
     for (const round of this.#rounds.values()) this.#askAgain(round);
     this.#rounds.clear();

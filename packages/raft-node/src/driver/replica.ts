@@ -48,7 +48,7 @@ export interface ReplicaInside {
   readonly log: Storage;
 }
 
-/** What exists between `start` and `stop`. */
+/** The components that exist between `start` and `stop`. */
 interface Running {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;

@@ -1,7 +1,6 @@
 import { type ConfState, type NodeId, noNode } from '@streambus/raft';
 import type { Clock, Random, Timer } from '@streambus/runtime';
 
-/** What an {@link EagerElection} needs. */
 export interface EagerElectionParts {
   readonly self: NodeId;
   readonly clock: Clock;

@@ -1,34 +1,51 @@
 import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 
 /**
- * Codes of {@link RaftNodeError}. `rejected` and `unknown` are outcomes: the proposal was certainly not applied, or may have been.
+ * Codes of {@link RaftNodeError}. `rejected` and `unknown` are outcomes: the proposal was certainly not applied, or may
+ * have been.
  *
- * - `RAFT_NODE_NOT_LEADER`: no leader was known or reachable for `maxLeaderWaitMs`, or the leader changed. Rejected, retriable.
- * - `RAFT_NODE_QUEUE_FULL`: `maxQueuedProposalBytes`, `maxWaitingReads` or `maxLogBytes` is reached. Rejected, retriable.
+ * - `RAFT_NODE_NOT_LEADER`: no leader was known or reachable for `maxLeaderWaitMs`, or the leader changed. Rejected,
+ *   retriable.
+ * - `RAFT_NODE_QUEUE_FULL`: `maxQueuedProposalBytes`, `maxWaitingReads` or `maxLogBytes` is reached. Rejected,
+ *   retriable.
  * - `RAFT_NODE_TOO_LARGE`: a proposal is larger than `maxProposalBytes`. Rejected.
- * - `RAFT_NODE_STOPPED`: the node is not running, or was stopped. Rejected if the proposal had not been sent to a log, unknown otherwise.
- * - `RAFT_NODE_ABORTED`: the caller's signal ended the wait. Rejected or unknown in the same way; `cause` is the signal's reason.
- * - `RAFT_NODE_LOST`: the leader was lost, or its entry was replaced by another leader's. Rejected if the other entry was committed, unknown otherwise. Retriable.
- * - `RAFT_NODE_STORAGE_FULL`: the disk is full. The node continues by itself when there is space. Rejected, retriable.
- * - `RAFT_NODE_STORAGE_FAILED`: a write or a sync failed, so it is not known what is on the disk. Restart the node. Unknown for proposals in flight, rejected
+ * - `RAFT_NODE_STOPPED`: the node is not running, or was stopped. Rejected if the proposal had not been sent to a log,
+ *   unknown otherwise.
+ * - `RAFT_NODE_ABORTED`: the caller's signal ended the wait. Rejected or unknown in the same way; `cause` is the
+ *   signal's reason.
+ * - `RAFT_NODE_LOST`: the leader was lost, or its entry was replaced by another leader's. Rejected if the other entry
+ *   was committed, unknown otherwise. Retriable.
+ * - `RAFT_NODE_STORAGE_FULL`: the disk is full. The node resumes automatically when there is space. Rejected,
+ *   retriable.
+ * - `RAFT_NODE_STORAGE_FAILED`: a write or a sync failed, so it is not known what is on the disk. Restart the node.
+ *   Unknown for proposals in flight, rejected
  *   for later ones.
- * - `RAFT_NODE_STORAGE_DAMAGED`: durable data is missing or wrong. The message names the file and the byte. The node does not start.
- * - `RAFT_NODE_STORAGE_LOCKED`: another process has opened the folder.
- * - `RAFT_NODE_IDENTITY_MISMATCH`: the folder belongs to another cluster or another node, or has an unknown format. Also: a node without `members` and
+ * - `RAFT_NODE_STORAGE_DAMAGED`: durable data is missing or wrong. The message names the file and the byte. The node
+ *   does not start.
+ * - `RAFT_NODE_STORAGE_LOCKED`: another process has opened the directory.
+ * - `RAFT_NODE_IDENTITY_MISMATCH`: the directory belongs to another cluster or another node, or has an unknown format.
+ *   Also: a node without `members` and
  *   `whenEmpty` was about to start a new cluster, and a peer has one already or refuses its connections.
- * - `RAFT_NODE_IDENTITY_MISSING`: the folder was deleted, in whole or in part, or restored from an older copy. The node has forgotten votes and must not vote
- *   again: remove it from the cluster, and add it on an empty folder.
- * - `RAFT_NODE_STATE_MACHINE_FAILED`: the state machine threw an error. The node has stopped applying entries. Unknown for proposals in flight.
- * - `RAFT_NODE_BROKEN`: an invariant is broken, which is a bug. The node has shut itself down. Unknown for proposals in flight.
- * - `RAFT_NODE_SESSION_EXPIRED`: the session was closed, or ended to make room for newer ones. Rejected for a first attempt, unknown for a later one.
- * - `RAFT_NODE_SESSION_WINDOW_FULL`: a session has `maxOutstanding` proposals without an answer. Rejected, retriable.
+ * - `RAFT_NODE_IDENTITY_MISSING`: the directory was deleted, in whole or in part, or restored from an older copy. The
+ *   node has forgotten votes and must not vote
+ *   again: remove it from the cluster, and add it on an empty directory.
+ * - `RAFT_NODE_STATE_MACHINE_FAILED`: the state machine threw an error. The node has stopped applying entries. Unknown
+ *   for proposals in flight.
+ * - `RAFT_NODE_BROKEN`: an invariant is broken, which is a bug. The node has shut itself down. Unknown for proposals in
+ *   flight.
+ * - `RAFT_NODE_SESSION_EXPIRED`: the session was closed, or ended to make room for newer ones. Rejected for a first
+ *   attempt, unknown for a later one.
+ * - `RAFT_NODE_SESSION_WINDOW_FULL`: a session has `maxOutstanding` pending proposals. Rejected, retriable.
  * - `RAFT_NODE_CHANGE_PENDING`: another membership change is in progress. Rejected, retriable.
  * - `RAFT_NODE_CHANGE_INVALID`: the membership change is invalid, or does not fit the current membership. Rejected.
- * - `RAFT_NODE_NOT_CAUGHT_UP`: a node is not connected, or lacks too many entries to become a voter. Rejected, retriable.
+ * - `RAFT_NODE_NOT_CAUGHT_UP`: a node is not connected, or lacks too many entries to become a voter. Rejected,
+ *   retriable.
  * - `RAFT_NODE_NO_MAJORITY`: a membership change would leave voters without a connected majority. Rejected, retriable.
- * - `RAFT_NODE_REMOVED`: this node was removed from the cluster. Unknown for proposals in flight, rejected for later ones. Stop the node; to add it again, start it
- *   on an empty folder with `whenEmpty: 'join'`.
- * - `RAFT_NODE_TRANSFER_FAILED`: leadership was not transferred in time, but may still be. Unknown, retriable. Rejected if a membership change needed the transfer:
+ * - `RAFT_NODE_REMOVED`: this node was removed from the cluster. Unknown for proposals in flight, rejected for later
+ *   ones. Stop the node; to add it again, start it
+ *   on an empty directory with `whenEmpty: 'join'`.
+ * - `RAFT_NODE_TRANSFER_FAILED`: leadership was not transferred in time, but may still be. Unknown, retriable. Rejected
+ *   if a membership change needed the transfer:
  *   nothing was changed.
  * - `RAFT_NODE_OPTIONS_INVALID`: an option is invalid, or two options contradict each other.
  */

@@ -3,7 +3,6 @@ import type { Logger } from '@streambus/runtime';
 import type { ConnectFailure, PeerFailure } from '@streambus/transport';
 import { RaftNodeError } from '../errors/errors.ts';
 
-/** What a {@link FoundingGuard} needs. */
 export interface FoundingGuardParts {
   readonly self: NodeId;
   /** This node is the only voter because the options name no members. It has peers, which may belong to an existing cluster. */

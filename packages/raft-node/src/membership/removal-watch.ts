@@ -1,6 +1,5 @@
 import { type ConfState, type LogIndex, type NodeId, namesMember } from '@streambus/raft';
 
-/** What a {@link RemovalWatch} needs of its node. */
 export interface RemovalWatchParts {
   readonly self: NodeId;
   /** The last applied entry. */

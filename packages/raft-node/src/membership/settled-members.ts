@@ -4,7 +4,6 @@ import type { SettleMessage } from '../messages/forward-message.ts';
 import type { Appended } from '../proposals/leader-appender.ts';
 import type { ConditionWaiters } from './condition-waiters.ts';
 
-/** What {@link SettledMembers} needs. */
 export interface SettledMembersParts {
   readonly self: NodeId;
   /** The last applied entry, and the membership as of it. */
@@ -25,12 +24,13 @@ interface Seal extends Appended {
 }
 
 /**
- * Tells when a membership change is permanent, so that a removed node can be stopped. The commit index is only stored with later entries. If all nodes
- * lose power at once, the remaining ones may have the change in their logs without knowing that it is committed, and may then need votes of removed
- * nodes. So one more entry has to be committed, appended by a leader that knew that the change was committed. Whoever has that entry knows it too,
- * and nobody can become leader without it.
+ * Tells when a membership change is permanent, so that a removed node can be stopped. The commit index is only
+ * stored with later entries. If all nodes lose power at once, the remaining ones may have the change in their logs
+ * without knowing that it is committed, and may then need votes of removed nodes. So one more entry has to be
+ * committed, appended by a leader that knew that the change was committed. Any node that has that entry knows it
+ * too, and no node can become leader without it.
  *
- * A removed node no longer gets messages from the leader. So it asks all voters, and the leader answers.
+ * A removed node no longer gets messages from the leader. So it asks all voters, and the leader responds.
  */
 export class SettledMembers {
   readonly #parts: SettledMembersParts;
@@ -54,7 +54,7 @@ export class SettledMembers {
     return confState;
   }
 
-  /** Asks again until there is an answer. */
+  /** Retries until a response arrives. */
   onTick(): void {
     const index = this.#wanted;
     if (index === undefined) return;

@@ -23,7 +23,7 @@ export interface RaftChannels {
   readonly urgent: Channel<Message>;
   /** Entries. */
   readonly append: Channel<Message>;
-  /** Proposals that are forwarded to the leader, and its answers. */
+  /** Proposals that are forwarded to the leader, and its responses. */
   readonly forward: Channel<ForwardMessage>;
   /** Snapshots, in pieces. */
   readonly snapshot: Channel<Uint8Array>;

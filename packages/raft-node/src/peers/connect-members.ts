@@ -3,7 +3,6 @@ import { type Logger, type SocketAddress, silentLogger, toError } from '@streamb
 import type { Peer, Transport } from '@streambus/transport';
 import type { RaftNode } from '../api/raft-node.ts';
 
-/** What {@link connectMembers} may be told. */
 export interface ConnectMembersOptions {
   /**
    * The peers with which the transport was made. They stay until this node knows the membership. After that they are used for members without a

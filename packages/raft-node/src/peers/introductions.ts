@@ -4,7 +4,6 @@ import type { Introduce, Introduction, Refusal } from '../messages/introduction.
 import type { KnownPeers } from '../storage/known-peers.ts';
 import { hasMark } from '../storage/storage-marks.ts';
 
-/** What {@link Introductions} needs. */
 export interface IntroductionsParts {
   /** The storage id of this node. */
   readonly storageId: string;

@@ -49,7 +49,6 @@ export interface PeerNetworkIdentity {
   readonly firstVoters: readonly number[];
 }
 
-/** What a {@link PeerNetwork} needs. */
 export interface PeerNetworkParts {
   readonly self: NodeId;
   readonly transport: RaftTransport;

@@ -3,7 +3,6 @@ import { RaftNodeError } from '../errors/errors.ts';
 import type { ForwardMessage, ForwardRequest } from '../messages/forward-message.ts';
 import type { LeaderAppender } from './leader-appender.ts';
 
-/** What a {@link ForwardReceiver} needs. */
 export interface ForwardReceiverParts {
   readonly self: NodeId;
   readonly appends: LeaderAppender;

@@ -3,12 +3,11 @@ import { RaftNodeError } from '../errors/errors.ts';
 import type { ForwardAnswer, ForwardMessage } from '../messages/forward-message.ts';
 import type { PendingProposal, PendingProposals } from './pending-proposals.ts';
 
-/** What a {@link ForwardSender} needs. */
 export interface ForwardSenderParts {
   readonly proposals: PendingProposals;
   /** @returns whether it was queued */
   readonly send: (to: NodeId, message: ForwardMessage) => boolean;
-  /** Time without an answer after which the batch or its answer counts as lost. */
+  /** The timeout after which the batch or its response counts as lost. */
   readonly timeoutTicks: number;
 }
 
@@ -18,7 +17,7 @@ interface Batch {
   ticks: number;
 }
 
-/** The proposer's side of forwarding: proposals that were sent to the leader and have no answer yet. */
+/** The proposer's side of forwarding: tracks proposals that were sent to the leader and await its response. */
 export class ForwardSender {
   readonly #parts: ForwardSenderParts;
   readonly #batches = new Map<number, Batch>();

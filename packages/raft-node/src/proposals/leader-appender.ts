@@ -94,7 +94,7 @@ function notMember(id: NodeId): RaftNodeError {
   return new RaftNodeError('RAFT_NODE_CHANGE_INVALID', `node ${id} is not a member, so its address cannot change`);
 }
 
-/** A vote for a node that nobody has started brings the cluster closer to the loss of its majority, with which the vote could not be taken back. */
+/** Making an unstarted node a voter risks losing the majority, and without a majority the change cannot be undone. */
 function stranger(id: NodeId): RaftNodeError {
   const message = `node ${id} is not a member and is not connected, so it cannot become a voter: first add it with 'addLearner', and start it with storage.whenEmpty 'join'`;
   return new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });

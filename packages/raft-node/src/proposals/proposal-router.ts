@@ -7,12 +7,11 @@ import { ForwardSender } from './forward-sender.ts';
 import { type Appended, LeaderAppender } from './leader-appender.ts';
 import type { PendingProposal, PendingProposals } from './pending-proposals.ts';
 
-/** What a {@link ProposalRouter} needs. */
 export interface ProposalRouterParts {
   readonly raft: Raft;
   readonly proposals: PendingProposals;
   readonly network: PeerNetwork | undefined;
-  /** Time without an answer after which forwarded proposals or their answer count as lost. */
+  /** The timeout after which forwarded proposals or their response count as lost. */
   readonly answerTicks: number;
   /** How long proposals wait while there is no known, reachable leader. */
   readonly maxLeaderWaitMs: number;

@@ -9,7 +9,6 @@ export interface ProposalAnswer {
   readonly index: LogIndex;
 }
 
-/** What a {@link ClientSession} needs. */
 export interface SessionParts {
   readonly id: SessionId;
   readonly maxOutstanding: number;

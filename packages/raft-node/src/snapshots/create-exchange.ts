@@ -4,7 +4,6 @@ import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import type { ExchangeParts } from './exchange-parts.ts';
 import { SnapshotExchange } from './snapshot-exchange.ts';
 
-/** What {@link createExchange} needs. */
 export interface ExchangeNode extends Pick<ExchangeParts, 'clock' | 'random' | 'logger' | 'observer' | 'emit'> {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;

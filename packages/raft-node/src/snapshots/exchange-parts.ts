@@ -5,7 +5,7 @@ import type { RaftNodeEvent } from '../api/events.ts';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import type { SnapshotStore } from '../storage/snapshot-store.ts';
 
-/** What the sender and the receiver of snapshots need. */
+/** The dependencies that the snapshot sender and receiver share. */
 export interface ExchangeParts {
   readonly self: NodeId;
   readonly snapshots: SnapshotStore;

@@ -8,7 +8,7 @@ export interface IncomingTransferOptions {
 }
 
 /**
- * What the caller has to do for a transfer.
+ * An effect that the caller must execute for a transfer.
  *
  * - `accept`, `received`: send this message to the sender.
  * - `write`: write these pieces, then call {@link IncomingTransfer.onWritten}.

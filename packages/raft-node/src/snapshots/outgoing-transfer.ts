@@ -13,7 +13,7 @@ export interface OutgoingTransferOptions {
 export type OutgoingFailure = RefusalReason | 'lost' | 'timeout' | 'confused';
 
 /**
- * What the caller has to do for a transfer.
+ * An effect that the caller must execute for a transfer.
  *
  * - `read`: read this part of the snapshot, then call {@link OutgoingTransfer.onRead}.
  * - `send`: send what was read last, then call {@link OutgoingTransfer.onSent}.

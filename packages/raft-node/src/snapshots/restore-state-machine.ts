@@ -7,7 +7,6 @@ import type { SnapshotIdentity, SnapshotReader, SnapshotStore } from '../storage
 /** Longest time that a restore blocks the event loop. */
 const turnMs = 5;
 
-/** What {@link restoreStateMachine} needs. */
 export interface RestoreParts {
   readonly snapshots: SnapshotStore;
   readonly machine: SessionedStateMachine;

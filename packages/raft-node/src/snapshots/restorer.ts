@@ -5,7 +5,6 @@ import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.
 import type { SnapshotStore } from '../storage/snapshot-store.ts';
 import { restoreStateMachine } from './restore-state-machine.ts';
 
-/** What a {@link Restorer} needs. */
 export interface RestorerParts {
   readonly snapshots: SnapshotStore;
   readonly machine: SessionedStateMachine;

@@ -3,7 +3,6 @@ import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
 import type { SnapshotFollowers } from './snapshotter.ts';
 
-/** What {@link createSnapshotFollowers} needs. */
 export interface SnapshotFollowersParts {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;

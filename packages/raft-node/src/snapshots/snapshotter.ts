@@ -25,7 +25,7 @@ export interface CapturedSnapshot {
   readonly snapshot: SessionedSnapshot;
 }
 
-/** What followers still need of this node's snapshot and log. */
+/** Reports which parts of this node's snapshot and log its followers still need. */
 export interface SnapshotFollowers {
   /** Whether the newest snapshot is being sent, or a follower is expected to resume its transfer. */
   areReceiving(): boolean;
@@ -35,7 +35,6 @@ export interface SnapshotFollowers {
   lackAfter(): number;
 }
 
-/** What a {@link Snapshotter} needs. */
 export interface SnapshotterParts {
   readonly thresholds: SnapshotThresholds;
   readonly storage: ReplicaStorage;

@@ -18,7 +18,6 @@ const sizeBytes = 12;
 /** Most time between a write and its sync. */
 const syncAfterMs = 1000;
 
-/** What an {@link AcknowledgedEnd} needs. */
 export interface AcknowledgedEndDependencies {
   readonly disk: Disk;
   readonly clock: Clock;

@@ -54,14 +54,13 @@ interface PendingBatch {
 /** The record that is being written. */
 interface RecordInFlight {
   readonly batches: readonly PendingBatch[];
-  /** Whether this record starts the log anew, so that earlier ones do not count. */
+  /** Whether this record restarts the log, so that earlier records are ignored. */
   readonly beginsAnew: boolean;
   readonly offset: number;
   readonly lastIndex: LogIndex;
   readonly sizeBytes: number;
 }
 
-/** What a {@link DurableStorage} needs. */
 export interface DurableStorageParts {
   readonly log: Log;
   readonly view: MemoryStorage;
@@ -71,7 +70,7 @@ export interface DurableStorageParts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly observer: StorageObserver;
-  /** The lock of the folder, released by `close`. */
+  /** The lock of the directory, released by `close`. */
   readonly lock: DiskLock;
 }
 

@@ -27,11 +27,12 @@ const incomingName: RegExp = /^snapshot\.incoming-([0-9]+)-[0-9]+-[0-9a-f]{8}$/;
 const reserveBytes = 16 * 1024 * 1024;
 
 /**
- * Snapshots in a folder:
+ * Snapshots in a directory:
  *
  *     snapshot                                    the newest one
  *     snapshot.tmp                                one that is being written
- *     snapshot.incoming-<index>-<term>-<checksum> one that is being received; it is kept when the transfer is interrupted
+ *     snapshot.incoming-<index>-<term>-<checksum> one that is being received; it is kept when the transfer is
+ *     interrupted
  */
 export class FileSnapshotStore implements SnapshotStore {
   readonly #disk: Disk;
@@ -53,7 +54,7 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 
   /**
-   * Reads the folder, and removes files that are no longer needed.
+   * Reads the directory, and removes files that are no longer needed.
    *
    * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED` with the position at which the newest snapshot is invalid
    * @throws DiskError

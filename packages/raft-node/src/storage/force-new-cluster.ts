@@ -32,13 +32,12 @@ export interface ForceNewClusterOptions {
   readonly nodeId: number;
   readonly folder: string;
   /**
-   * Every other member, voters and learners, as this node knows them. Naming them says that they are lost for good, and that they will never be started
-   * again on the folders that they had.
+   * Every other member that this node knows, voters and learners. Listing them confirms that they are permanently
+   * lost and will never be restarted with their old directories.
    */
   readonly lostMembers: readonly number[];
 }
 
-/** What it takes from outside. */
 export interface ForceNewClusterDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -47,14 +46,17 @@ export interface ForceNewClusterDependencies {
 }
 
 /**
- * Makes a stopped node the only member of its cluster, when so many others are lost for good that no majority will ever be there again. The node then leads by itself,
- * and others can be added on empty folders.
+ * Makes a stopped node the only member of its cluster, when so many others are permanently lost that there will never
+ * be a majority again. The node then leads alone,
+ * and others can be added on empty directories.
  *
- * This may lose what was acknowledged: an entry that is on the lost nodes alone is gone. Run it on the node with the highest `lastIndex` among those that are
+ * This may lose acknowledged data: entries that only the lost nodes had are gone. Run it on the node with the highest
+ * `lastIndex` among those that are
  * left. Proposals that were never acknowledged may be applied.
  *
  * @returns the index of the last entry that the node has kept
- * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` when `lostMembers` are not the other members, with nothing changed; `RAFT_NODE_STORAGE_LOCKED` while the node
+ * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` when `lostMembers` are not the other members, with nothing changed;
+ * `RAFT_NODE_STORAGE_LOCKED` while the node
  *   runs; and as {@link RaftNode.start}
  */
 export async function forceNewCluster(

@@ -20,9 +20,9 @@ export interface FoundClusterOptions {
   /** As in the node's {@link RaftNodeOptions}. */
   readonly clusterId: string;
   readonly nodeId: number;
-  /** An empty folder, or one that does not exist. */
+  /** An empty directory, or one that does not exist. */
   readonly folder: string;
-  /** What the state machine restores. */
+  /** The snapshot that the state machine starts from. */
   readonly state: StateMachineSnapshot;
 }
 
@@ -39,9 +39,11 @@ const stateIndex = logIndex(2);
 const stateTerm = term(1);
 
 /**
- * Writes the folder of a node that is the only member of a new cluster, whose state machine does not begin empty. Other nodes can be added once it runs.
+ * Writes the directory of a node that is the only member of a new cluster, whose state machine does not begin empty.
+ * Other nodes can be added once it runs.
  *
- * @throws RaftNodeError `RAFT_NODE_IDENTITY_MISSING` when the folder has files of a node; and as {@link RaftNode.start}
+ * @throws RaftNodeError `RAFT_NODE_IDENTITY_MISSING` when the directory has files of a node; and as {@link
+ * RaftNode.start}
  */
 export async function foundCluster(
   options: FoundClusterOptions,
@@ -66,7 +68,7 @@ export async function foundCluster(
       } finally {
         await log.close();
       }
-      // Last: a folder without an identity is not opened.
+      // The identity is written last, because a directory without one is never opened.
       const identity = { clusterId, nodeId: self, firstVoters: [self], storageId: randomUuid(random) };
       await writeIdentity(disk, `${folder}/identity`, identity);
     } finally {

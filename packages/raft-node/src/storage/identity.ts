@@ -3,7 +3,7 @@ import type { MemberAddresses } from '@streambus/raft';
 import { type Disk, readWholeFile, replaceFile } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 
-/** The owner of a folder. */
+/** The owner of a directory. */
 export interface Identity {
   readonly clusterId: string;
   readonly nodeId: number;
@@ -13,7 +13,7 @@ export interface Identity {
   readonly firstAddresses?: MemberAddresses | undefined;
   /** Set by {@link forceNewCluster}. It distinguishes the new cluster from the old one, whose other members may come back. */
   readonly forcedMark?: number | undefined;
-  /** A random id for each new folder. It shows whether a folder was deleted and created again. */
+  /** A random id for each new directory. It shows whether a directory was deleted and created again. */
   readonly storageId: string;
 }
 
@@ -73,7 +73,7 @@ export function clusterVoters({ firstVoters, forcedMark }: Identity): readonly n
   return forcedMark === undefined ? firstVoters : [...firstVoters, forcedMark];
 }
 
-/** @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH` unless the folder is this node's */
+/** @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH` unless the directory is this node's */
 export function assertSameIdentity(path: string, found: Identity, clusterId: string, nodeId: number): void {
   const wrong: string[] = [];
   if (found.clusterId !== clusterId) wrong.push(`cluster "${found.clusterId}", not "${clusterId}"`);

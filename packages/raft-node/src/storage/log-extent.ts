@@ -25,7 +25,7 @@ export class LogExtent {
     this.#uncoveredBytes += sizeBytes;
   }
 
-  /** Forgets all appends, because the log starts anew. */
+  /** Forgets all appends, because the log restarts. */
   clear(): void {
     this.#runs = [];
     this.#coveredRuns = 0;

@@ -30,7 +30,6 @@ export interface DurableStorageOptions {
   readonly addresses?: MemberAddresses | undefined;
 }
 
-/** What it needs. */
 export interface DurableStorageDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -40,7 +39,7 @@ export interface DurableStorageDependencies {
 }
 
 /**
- * Opens the folder and reads its content:
+ * Opens the directory and reads its content:
  *
  *     identity   the cluster and the node that it belongs to
  *     peers      the storage ids of the known peers
@@ -138,8 +137,8 @@ class Stopwatch {
 }
 
 /**
- * Initializes an empty folder for a new member. The first log record, which has no entries, is durable before the identity is. So if there is an
- * identity and no record, the log was deleted.
+ * Initializes an empty directory for a new member. The first log record, which has no entries, is durable before
+ * the identity is. So if there is an identity and no record, the log was deleted.
  */
 async function becomeNew(
   { folder, whenEmpty, clusterId, nodeId: self, members, addresses }: DurableStorageOptions,

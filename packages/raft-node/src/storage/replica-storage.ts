@@ -4,7 +4,7 @@ import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { KnownPeers } from './known-peers.ts';
 import type { SnapshotStore } from './snapshot-store.ts';
 
-/** What one `ready` of the core asks to store. */
+/** The data of one `ready` that must be stored. */
 export interface StorageBatch {
   /** A snapshot from the leader, completely received with {@link SnapshotStore.receive}. It replaces the log, before `entries` are appended. */
   readonly snapshot?: SnapshotMetadata | undefined;
@@ -22,7 +22,10 @@ export interface StorageObserver {
   onFailed(error: RaftNodeError): void;
 }
 
-/** What stays in the log when a snapshot covers it, for followers that are only slightly behind. A snapshot would take longer to send. */
+/**
+ * The entries to keep although a snapshot covers them. For followers that are only slightly behind, they are faster
+ * to send than a snapshot.
+ */
 export interface LogKeep {
   /** The lowest index that all followers have. */
   readonly neededAfter: number;
@@ -66,6 +69,6 @@ export interface OpenedStorage {
   /** The first voters of the cluster; empty on a node that was added later. */
   readonly firstVoters: readonly number[];
   readonly knownPeers: KnownPeers;
-  /** Whether the folder was empty. */
+  /** Whether the directory was empty. */
   readonly isNew: boolean;
 }

@@ -2,7 +2,7 @@ import { checksummedFramePayload, checksummedFrames, createFrameHeader } from '@
 import { damagedSnapshot } from './snapshot-damage.ts';
 import type { SnapshotReader } from './snapshot-store.ts';
 
-/** Bytes per read. A larger frame is read by itself. */
+/** Bytes per read. A larger frame gets a separate read. */
 const blockBytes = 1024 * 1024;
 
 /**

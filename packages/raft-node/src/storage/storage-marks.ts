@@ -2,8 +2,9 @@ import { type Disk, SerialQueue } from '@streambus/runtime';
 import { readChecksummedLine, writeChecksummedLine } from './checksummed-line.ts';
 
 /**
- * Marks by which peers detect an older copy of a storage (decision 46). Every few seconds, if it has voted or acknowledged entries, a node adds a mark to
- * its storage, and its peers store the latest one. A folder that was restored from a copy lacks later marks.
+ * Marks by which peers detect an older copy of a storage (decision 46). Every few seconds, if it has voted or
+ * acknowledged entries, a node adds a mark to its storage, and its peers store the latest one. A directory that was
+ * restored from a copy lacks later marks.
  */
 export interface StorageMarks {
   /** The marks of this storage, oldest first. Only the latest ones are kept. */

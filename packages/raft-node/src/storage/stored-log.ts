@@ -30,7 +30,7 @@ const segmentBytes = 8 * 1024 * 1024;
 const maxFrameBytes = 64 * 1024 * 1024;
 const readBytes = 4 * 1024 * 1024;
 
-/** Opens the log of a folder and verifies all records. */
+/** Opens the log of a directory and verifies all records. */
 export async function openRecords(folder: string, dependencies: LogDependencies): Promise<Log> {
   const { log } = await openLog(
     // Records are not read again while the node is running.
@@ -86,7 +86,7 @@ export async function readView(
   return { view, extent, entryCount: entries.length };
 }
 
-/** What precedes the log: the snapshot, or the first membership of the cluster, or nothing. */
+/** The state before the log: the snapshot, or else the cluster's initial membership, or else an empty state. */
 function beginning(identity: Identity, metadata: SnapshotMetadata | undefined): Snapshot {
   if (metadata !== undefined) return { data: emptyBytes, metadata };
   // A node that joins has nothing. It gets the log and the membership from the leader.
@@ -96,7 +96,7 @@ function beginning(identity: Identity, metadata: SnapshotMetadata | undefined): 
   return createInitialSnapshot({ ...confState, ...(addresses && { addresses }) });
 }
 
-/** The folder lacks a file without which the node would not know its votes. */
+/** The directory lacks a file without which the node would not know its votes. */
 export function wiped(folder: string, what: string): RaftNodeError {
   const why = 'a node that has forgotten its votes must not vote again';
   return new RaftNodeError('RAFT_NODE_IDENTITY_MISSING', `${folder} ${what}: ${why}`, { file: `${folder}/identity` });

@@ -5,9 +5,9 @@ import { Replica, type ReplicaInside } from '../driver/replica.ts';
 export type { ReplicaInside } from '../driver/replica.ts';
 
 /**
- * What a node's interface does not show, for tests that hold the logs and the terms of several nodes against each other.
+ * Exposes a node's internals, for tests that compare the logs and terms of several nodes.
  *
- * @returns undefined while it does not run
+ * @returns undefined while the node is not running
  */
 export function lookInside(node: RaftNode): ReplicaInside | undefined {
   assert(node instanceof Replica, 'only nodes of createRaftNode can be looked into');

@@ -16,7 +16,6 @@ import { createRaftNode } from '../create-raft-node.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
 import { createMortalDisk, type MortalDisk } from './mortal-disk.ts';
 
-/** What a test may say; all of it optional. */
 export interface TestClusterOptions extends Partial<Omit<RaftNodeOptions, 'nodeId' | 'storage'>> {
   /** Nodes, with the ids from 1 on. Default 3. */
   readonly size?: number;
@@ -24,7 +23,7 @@ export interface TestClusterOptions extends Partial<Omit<RaftNodeOptions, 'nodeI
   readonly seed?: number;
   /** How long a message takes; default 0: it arrives in a later turn of the same moment. */
   readonly messageDelayMs?: number;
-  /** Where nodes keep what they keep. Default `disk`. */
+  /** The storage of the nodes. Default `disk`. */
   readonly storage?: 'disk' | 'memory';
   readonly logger?: Logger;
 }
@@ -50,7 +49,10 @@ export interface TestCluster<Machine extends StateMachine> extends AsyncDisposab
   member(id: number): TestMember<Machine>;
   /** Lets time pass until every living node follows one leader; gives its id. */
   leader(): Promise<number>;
-  /** Ends a node as a loss of power does, or `loss`: its peers find nobody, and its disk has what was synced. */
+  /**
+   * Kills a node with a power failure, or as `loss` says. Peers cannot reach it, and its disk keeps the synced
+   * data.
+   */
   kill(id: number, loss?: DiskLoss): Promise<void>;
   /** Starts a killed node on what its disk has kept, or on an empty one. */
   restart(id: number, options?: RestartOptions): Promise<void>;

@@ -5,11 +5,10 @@ import type { RaftNode } from '../api/raft-node.ts';
 import type { StateMachine } from '../api/state-machine.ts';
 import { createRaftNode } from '../create-raft-node.ts';
 
-/** What a test may say; all of it optional. */
 export interface TestNodeOptions extends Partial<RaftNodeOptions> {
   /** Default: one of its own. */
   readonly clock?: ManualClock;
-  /** With `storage: { folder }`; keep it to start a second life on what the first one left. Default: an empty one in memory. */
+  /** Used with `storage: { folder }`. Pass the same disk again to restart a node. Default: an empty in-memory disk. */
   readonly disk?: Disk;
   readonly logger?: Logger;
 }
@@ -18,7 +17,7 @@ export interface TestNodeOptions extends Partial<RaftNodeOptions> {
 export interface TestNode extends AsyncDisposable {
   readonly node: RaftNode;
   readonly clock: ManualClock;
-  /** Proposes, and lets time pass until the answer is there. */
+  /** Proposes, and advances the clock until the result arrives. */
   propose(data: Uint8Array): Promise<Uint8Array>;
 }
 

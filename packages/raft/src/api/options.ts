@@ -42,12 +42,13 @@ export interface RaftOptions {
   /** Bytes of entries in these messages. The message that exceeds the limit is still sent. At least `maxMessageBytes`. Default 64 MiB or `maxMessageBytes`. */
   readonly maxInflightBytes?: number;
   /**
-   * How long the leader waits for the answer to entries with which it probes a follower, before it sends them again with the next heartbeat response. Default 0: it does not
-   * wait, which is right for networks that lose messages silently. With a transport that keeps messages or reports losses ({@link Raft.reportUnreachable}), use an election
+   * How long the leader waits for a follower's response to probing entries, before it sends them again with the
+   * next heartbeat response. Default 0: it does not wait, which is right for networks that lose messages silently.
+   * With a transport that keeps messages or reports losses ({@link Raft.reportUnreachable}), use an election
    * timeout: otherwise the same entries queue up on a slow connection.
    */
   readonly probeTimeoutTicks?: number;
-  /** Unconfirmed reads of a leader. Further reads get no answer, and have to be repeated. Default 4096. */
+  /** Unconfirmed reads of a leader. Further reads are dropped and must be retried. Default 4096. */
   readonly maxPendingReads?: number;
   /**
    * A leader steps down when it has had no response from a quorum for an election timeout, and nodes do not vote while they hear a leader (sections 6.2 and 4.2.3).

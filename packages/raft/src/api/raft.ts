@@ -66,7 +66,8 @@ export interface Raft {
    */
   proposeConfChange(change: ConfChange | ConfChangeV2): void;
   /**
-   * Requests an index for a linearizable read. The answer is in {@link Ready.readStates} with the same context. It may never come: then repeat the request with a new
+   * Requests an index for a linearizable read. The result is in {@link Ready.readStates} with the same context. It may
+   * never come: then retry the request with a new
    * context.
    *
    * @param context - not empty, and unique among the pending reads of the cluster

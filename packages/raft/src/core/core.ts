@@ -13,7 +13,8 @@ import { ReadOnlyQueue } from './read-only.ts';
 import type { Settings } from './settings.ts';
 
 /**
- * The state of one node. The files beside this one handle its inputs: `step`, and one folder per role (`leader`, `follower`) and
+ * The state of one node. The files beside this one handle its inputs: `step`, and one directory per role (`leader`,
+ * `follower`) and
  * concern (`election`, `log`, `membership`, `progress`).
  *
  * Invariants ({@link checkCore} checks them after every input):

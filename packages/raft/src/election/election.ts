@@ -81,7 +81,7 @@ export function handleVoteResponse(core: Core, message: Message): void {
       broadcastAppend(core);
     }
   } else if (result === 'lost') {
-    // The answer to a pre-vote has the term of the request, which this node has not entered.
+    // A pre-vote response carries the term of the request, which this node has not entered.
     becomeFollower(core, core.term, noNode);
   }
 }
@@ -103,7 +103,7 @@ export function handleVoteRequest(core: Core, message: Message): void {
     core.outbox.send({ type: response, to: from, term: core.term, reject: true, ...objectionTo(core, message) });
     return;
   }
-  // The answer to a pre-vote has the term of the request. The sender would ignore any other.
+  // A pre-vote response must carry the term of the request, or the sender would ignore it.
   core.outbox.send({ type: response, to: from, term });
   if (real) {
     core.electionElapsedTicks = 0;

@@ -32,7 +32,10 @@ export function releasePostponedReads(core: Core): void {
   for (const read of reads) confirmRead(core, read);
 }
 
-/** Handles the answer to a heartbeat. It confirms the reads up to its context, because the follower still accepts this leader. */
+/**
+ * Handles a heartbeat response. It confirms the reads up to its context, because the follower still accepts this
+ * leader.
+ */
 export function handleReadAcknowledgement(core: Core, message: Message): void {
   if (message.context.length === 0) return;
   const read = core.pendingReads.get(message.context);

@@ -241,7 +241,7 @@ export class RaftLog {
     return this.#unstable.snapshot ?? this.#storage.snapshot();
   }
 
-  /** Starts the log anew after a snapshot. */
+  /** Restarts the log after a snapshot. */
   restore(snapshot: Snapshot): void {
     assert(snapshot.metadata.index > this.#committed, () => {
       return `snapshot ${snapshot.metadata.index} is not beyond committed ${this.#committed}`;

@@ -100,7 +100,7 @@ export class UnstableLog {
     this.#snapshotInProgress = false;
   }
 
-  /** Starts anew after a snapshot. */
+  /** Restarts the unstable log after a snapshot. */
   restore(snapshot: Snapshot): void {
     this.#offset = asIndex(snapshot.metadata.index + 1);
     this.#offsetInProgress = this.#offset;

@@ -28,9 +28,10 @@ export function isStuck(cluster: MemoryCluster): boolean {
 }
 
 /**
- * Whether a voter is in a later term than the leader, and nobody of that term will ever ask the leader for its vote: they campaign
- * among members long gone, or are no voters as far as they know. Without pre-vote and check-quorum a message of an earlier term is
- * ignored without a word, so the leader never learns of the term that would depose it.
+ * Whether a voter is in a later term than the leader, and no node in that term will ever request the leader's vote,
+ * because they campaign among former members or do not know that they are voters. Without pre-vote and
+ * check-quorum, a message from an earlier term is silently ignored, so the leader never learns of the term that
+ * would depose it.
  */
 export function hasUnheardVoter(cluster: MemoryCluster): boolean {
   const leader = cluster.leader();

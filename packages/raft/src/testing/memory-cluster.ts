@@ -17,13 +17,13 @@ export interface MemoryClusterOptions {
   readonly spares?: number;
   /** Draws all election timeouts. */
   readonly seed: number;
-  /** What all nodes have in common; `electionTimeoutTicks` defaults to 10, `heartbeatTimeoutTicks` to 1. */
+  /** Options for all nodes. `electionTimeoutTicks` defaults to 10, `heartbeatTimeoutTicks` to 1. */
   readonly raft?: Partial<SharedOptions>;
 }
 
 /**
- * A cluster in memory in which nothing happens by itself: a script decides what is delivered, lost, written and
- * applied, and when time passes. The same script on the same seed goes the same way.
+ * An in-memory cluster in which nothing happens automatically: a script decides what is delivered, lost, written
+ * and applied, and when time passes. The same script and seed always give the same run.
  */
 export interface MemoryCluster {
   /** Every node, by ascending id. */
@@ -76,7 +76,7 @@ export interface MemoryCluster {
   elect(id: number): MemoryNode;
 }
 
-/** Makes a {@link MemoryCluster} whose nodes all follow nobody. */
+/** Creates a {@link MemoryCluster} without a leader. */
 export function createMemoryCluster(options: MemoryClusterOptions): MemoryCluster {
   return new ScriptedCluster(options);
 }
@@ -247,7 +247,7 @@ class ScriptedCluster implements MemoryCluster {
     try {
       node.raft.step(message);
     } catch (error) {
-      // A network has nobody to tell of a refusal.
+      // On a real network the sender would not see these rejections either.
       if (!isProposalDropped(error) && !isRaftError(error, 'RAFT_PEER_UNKNOWN')) throw error;
     }
   }

@@ -24,7 +24,7 @@ import type { Message } from '../types/message.ts';
 import { isEmptySnapshot, type Snapshot } from '../types/snapshot.ts';
 import { Digest } from './digest.ts';
 
-/** What every node of a cluster has in common. */
+/** The options that all nodes of a cluster share. */
 export type SharedOptions = Omit<RaftOptions, 'id' | 'applied'>;
 
 /** A storage that has its snapshot renewed when it is asked for one. */
@@ -230,7 +230,7 @@ export class MemoryNode {
     try {
       this.storage.applySnapshot(snapshot);
     } catch (error) {
-      // It has compacted further by itself in the meantime.
+      // The node has already compacted past this index.
       if (!isRaftError(error, 'RAFT_SNAPSHOT_OUT_OF_DATE')) throw error;
       return;
     }
@@ -260,7 +260,7 @@ export class MemoryNode {
     }
   }
 
-  /** What cannot be made, such as removing the last voter, cannot be made on any node: it is passed over. */
+  /** An invalid change, such as removing the last voter, is invalid on every node, so it is skipped. */
   #changeMembership(change: ConfChange | ConfChangeV2): void {
     try {
       this.#confState = this.#raft.applyConfChange(change);

@@ -1,7 +1,6 @@
 import type { LogIndex } from '../types/identifiers.ts';
 import type { SharedOptions } from './memory-node.ts';
 
-/** What a random schedule may do. */
 export interface RandomScheduleOptions {
   /** Decides everything. */
   readonly seed: number;
@@ -11,11 +10,11 @@ export interface RandomScheduleOptions {
   readonly steps: number;
   /** Whether nodes 1 to `voters` + 2 join and leave. Default false. */
   readonly membershipChanges?: boolean;
-  /** What all nodes have in common. */
+  /** Options for all nodes. */
   readonly raft?: Partial<SharedOptions>;
 }
 
-/** What goes wrong in a schedule. */
+/** The faults that a schedule injects. */
 export type FaultKind =
   /** From now on, or no longer, messages to a node wait. */
   | 'delay'
@@ -32,7 +31,7 @@ export type FaultKind =
   | 'transfer'
   | 'unreachable';
 
-/** What came of it. */
+/** The result of a random schedule. */
 export interface RandomScheduleReport {
   /** The highest index committed. */
   readonly committed: LogIndex;
@@ -47,10 +46,10 @@ export interface RandomScheduleReport {
   /** Ticks from the end of the faults to a leader with every voter caught up. */
   readonly recoveryTicks: number;
   /**
-   * False where nobody can be elected, whatever the network does: members disagree on who votes, and who is needed has
-   * the longer log. It takes a leader that removes or demotes itself and is lost before anybody else hears of it. Or, without
-   * pre-vote and check-quorum, where a voter that missed a change of all it knew campaigns among nodes that are voters no
-   * more. Never where membership is fixed.
+   * False if no leader can be elected even on a healthy network: members disagree about the voters, and a required
+   * voter has the longer log. This happens when a leader removes or demotes itself and is lost before any other
+   * node learns of it. Without pre-vote and check-quorum it also happens when a voter missed the replacement of all
+   * members it knew, and campaigns among former voters. It never happens with a fixed membership.
    */
   readonly converged: boolean;
 }

@@ -18,10 +18,10 @@ import { SafetyCheck } from './safety-check.ts';
 
 /**
  * Breaks a cluster at random (messages delayed, reordered, duplicated and lost; nodes stopped and restarted; links cut;
- * logs compacted; leadership transferred), then heals it and demands that it converges. The safety properties are held
- * after every step, and that no read is stale.
+ * logs compacted; leadership transferred), then heals it and requires that it converges. The safety properties and the
+ * freshness of reads are checked after every step.
  *
- * Time passes on each node by itself; with `leaseBased` reads on all at once, as a lease demands of its clocks.
+ * Time passes on each node independently, but with `leaseBased` reads on all at once, as a lease demands of its clocks.
  *
  * @throws InvariantError with the seed and the step when something does not hold
  */
@@ -220,19 +220,19 @@ class Schedule {
     for (const node of group) this.#look(node, 0);
   }
 
-  /** Somebody stands against a leader that was not heard for a while, and may not notice. */
+  /** Starts an election against a leader that has been silent for a while and may not notice. */
   #depose(candidate: MemoryNode): void {
     for (const node of this.#cluster.nodes) {
       const { raft, id } = node;
       if (raft.role !== 'leader' || id === candidate.id) continue;
-      // What only it has may come back with it.
+      // Entries that only this node has may reappear when it returns.
       if (this.#random.below(2) === 0) this.#propose(node);
       if (this.#random.below(4) > 0) this.#inject('delay', () => this.#delayed.add(id));
     }
     this.#delayed.delete(candidate.id);
     for (let ticks = this.#random.below(this.#electionTimeoutTicks * 2); ticks > 0; ticks -= 1) this.#cluster.tickAll();
     this.#campaign(candidate);
-    // Rivals ask for votes of one term, and whoever voted may have stopped in between.
+    // Rival candidates request votes for one term, and a voter may have restarted between the requests.
     if (this.#random.below(3) === 0) this.#campaign(this.#pick(this.#cluster.nodes));
     for (let flows = this.#random.below(4); flows > 0; flows -= 1) {
       this.#flow();
@@ -268,7 +268,7 @@ class Schedule {
     this.#safety.check([node]);
   }
 
-  /** Half of the time somebody who takes itself for the leader: others can only pass things on. */
+  /** Half of the time, picks a node that believes it is the leader, because other nodes can only forward. */
   #leaderOr(node: MemoryNode): MemoryNode {
     const leaders = this.#cluster.nodes.filter(({ running, raft }) => running && raft.role === 'leader');
     return leaders.length === 0 || this.#random.below(2) === 0 ? node : this.#pick(leaders);
@@ -298,7 +298,7 @@ class Schedule {
     return { transition, changes, context: emptyBytes };
   }
 
-  /** Whoever is a voter now, about half of all nodes shall be then. */
+  /** Makes about half of all nodes voters, regardless of the current voters. */
   #replaceMembers(): ConfChangeV2 {
     const { addNode, removeNode } = ConfChangeType;
     const changes = this.#cluster.nodes.map(({ id }) => ({ type: this.#pick([addNode, removeNode]), nodeId: id }));

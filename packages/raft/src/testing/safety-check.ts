@@ -5,7 +5,7 @@ import { type Message, MessageType } from '../types/message.ts';
 import type { MemoryCluster } from './memory-cluster.ts';
 import type { MemoryNode } from './memory-node.ts';
 
-/** An entry as somebody first saw it committed. */
+/** An entry as it was first seen committed on any node. */
 interface CommittedEntry {
   readonly term: Term;
   /** The term of who saw it: it was committed in this term or before. */
@@ -18,7 +18,7 @@ interface KnownEntry {
   readonly previousTerm: number | undefined;
 }
 
-/** What was seen of a node so far, so that each look is at what has changed since. */
+/** The state of a node seen so far, so that each check examines only what has changed. */
 class Watch {
   /** By index - 1: the log as it was found right. */
   readonly log: (Entry | undefined)[] = [];
@@ -33,8 +33,8 @@ class Watch {
 }
 
 /**
- * Raft's five safety properties (dissertation, figure 3.2), and that nobody votes twice in a term, held over a whole
- * cluster's life.
+ * Checks Raft's five safety properties (dissertation, figure 3.2), and that no node votes twice in a term, over the
+ * whole life of a cluster.
  *
  * Call {@link check} after every step; it throws `InvariantError` with the property that was broken.
  */
@@ -51,7 +51,7 @@ export class SafetyCheck {
     this.#cluster = cluster;
   }
 
-  /** The highest index that anybody has seen committed. */
+  /** The highest index that any node has seen committed. */
   get committedIndex(): LogIndex {
     return asIndex(this.#committed.length);
   }
@@ -127,7 +127,7 @@ export class SafetyCheck {
     });
   }
 
-  /** What is committed stays: nobody commits another entry at the same index. */
+  /** Committed entries are permanent: no node commits another entry at the same index. */
   #checkCommitted(node: MemoryNode, watch: Watch): void {
     const { commit, term: nodeTerm } = node.raft;
     for (let index = watch.committed + 1; index <= commit; index += 1) {
@@ -185,7 +185,7 @@ export class SafetyCheck {
     }
   }
 
-  /** State Machine Safety: whoever has applied up to an index has applied the same. */
+  /** State Machine Safety: all nodes that have applied up to an index have applied the same entries. */
   #checkStateMachine(node: MemoryNode): void {
     const known = this.#digests.get(node.appliedIndex);
     assert(known === undefined || known === node.digest, () => {

@@ -66,7 +66,7 @@ function fieldsOf({ index, term: entryTerm, type, data }: Entry): readonly unkno
   return [index, entryTerm, type, data];
 }
 
-/** What every {@link Storage} does, one thing at a time. Each case needs an empty storage. */
+/** The compliance suite for {@link Storage}. Each case needs an empty storage. */
 export const storageCompliance: readonly ComplianceCase<StorageSubject>[] = [
   storageCase('Empty: the log begins at 1, and index 0 has term 0', async ({ storage }) => {
     const { hardState } = storage.initialState();

@@ -12,7 +12,7 @@ export type LogIndex = Brand<number, 'LogIndex'>;
 /**
  * Converts a number to a {@link NodeId}.
  *
- * @throws InvariantError when it is no integer from 0 to 2^53-1
+ * @throws InvariantError when it is not an integer from 0 to 2^53-1
  */
 export function nodeId(value: number): NodeId {
   assertSafeCount(value, 'node id');
@@ -22,7 +22,7 @@ export function nodeId(value: number): NodeId {
 /**
  * Converts a number to a {@link Term}.
  *
- * @throws InvariantError when it is no integer from 0 to 2^53-1
+ * @throws InvariantError when it is not an integer from 0 to 2^53-1
  */
 export function term(value: number): Term {
   assertSafeCount(value, 'term');
@@ -32,7 +32,7 @@ export function term(value: number): Term {
 /**
  * Converts a number to a {@link LogIndex}.
  *
- * @throws InvariantError when it is no integer from 0 to 2^53-1
+ * @throws InvariantError when it is not an integer from 0 to 2^53-1
  */
 export function logIndex(value: number): LogIndex {
   assertSafeCount(value, 'log index');

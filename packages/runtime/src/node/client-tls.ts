@@ -8,8 +8,8 @@ import { NodeConnection } from './node-connection.ts';
 import { reasonOf } from './node-errors.ts';
 
 /**
- * The authorities that a client trusts, and its own certificate, as Node's TLS options. Without `ca`, the authorities
- * of Node are trusted.
+ * The CAs that a client trusts and its own certificate, as Node's TLS options. Without `ca`, Node's default CAs
+ * apply.
  */
 export interface ClientTlsOptions
   extends Pick<tls.ConnectionOptions, 'ca' | 'cert' | 'key' | 'checkServerIdentity' | 'rejectUnauthorized'>,

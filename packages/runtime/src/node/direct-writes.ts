@@ -28,10 +28,10 @@ export interface DirectWritesDependencies {
 }
 
 /**
- * Decides which writes the event loop makes itself. The system only copies such a write to its page cache, which takes
- * a few microseconds. With a hundred busy partitions, handing it to other threads doubles the processor time of a record,
- * because each call wakes a thread. The system makes writers wait, however, when the
- * disk cannot keep up, and then the event loop must not write.
+ * Decides which writes the event loop makes itself. The kernel only copies such a write to its page cache, which
+ * takes a few microseconds. With a hundred busy partitions, handing it to other threads doubles the CPU time of a
+ * record, because each call wakes a thread. The kernel blocks writers, however, when the disk cannot keep up, and
+ * then the event loop must not write.
  */
 export class DirectWrites {
   readonly #dependencies: DirectWritesDependencies;

@@ -17,7 +17,7 @@ let part = Promise.resolve(range.from);
 let nextInPart = partSize;
 let unclaimedParts = 0;
 
-/** A port of the loopback interface that nobody listens on, for a server that keeps it over restarts. */
+/** Finds an unused loopback port, for a server that keeps its port across restarts. */
 export async function freePort(): Promise<number> {
   for (;;) {
     if (nextInPart === partSize) {
@@ -33,7 +33,7 @@ export async function freePort(): Promise<number> {
   }
 }
 
-/** Resolves with the first port of a part. When all belong to somebody, it is one of theirs. */
+/** Resolves with the first port of a free range. If all ranges are claimed, it shares one. */
 async function claimPart(): Promise<number> {
   for (let tried = 0; tried < partCount; tried++) {
     const first = firstOfPart(process.pid + tried);
@@ -49,7 +49,7 @@ function firstOfPart(index: number): number {
   return range.from + (index % partCount) * partSize;
 }
 
-/** Resolves with undefined when somebody has the port. */
+/** Resolves with undefined if the port is in use. */
 function listen(port: number): Promise<Server | undefined> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());

@@ -12,8 +12,8 @@ export interface QueuedHandshake {
 }
 
 /**
- * Node accepts one connection in each turn. If each turn had a handshake, clients would wait in the system's queue, where nobody can prefer them. A turn
- * without other work takes microseconds.
+ * Node accepts one connection per event loop turn. If every turn ran a handshake, clients would wait in the
+ * kernel's accept queue, where they cannot be prioritized. An idle turn takes only microseconds.
  */
 const turnsBetween = 8;
 

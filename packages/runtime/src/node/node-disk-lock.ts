@@ -21,7 +21,7 @@ const held = new Map<string, OperatingSystemLock | undefined>();
  *
  * 1. An operating-system lock on `PATH.db` excludes other processes.
  * 2. The text in `path` identifies the holder by process id, start time and host name. Earlier versions use only this
- *    file: they refuse a folder whose file names a running process, and this version detects them by it.
+ *    file: they refuse a directory whose file names a running process, and this version detects them by it.
  */
 export async function lockNodeFile(path: string): Promise<DiskLock> {
   const canonical = await canonicalPath(path);

@@ -5,7 +5,7 @@ import { describeCertificate } from '../ports/tls-certificates.ts';
 import { tlsProblems } from '../ports/tls-problems.ts';
 import { nodeClock } from './node-clock.ts';
 
-/** OpenSSL's error codes for a certificate whose issuer is not among the trusted authorities. */
+/** OpenSSL's error codes for a certificate whose issuer is not among the trusted CAs. */
 const foreignCodes: ReadonlySet<string> = new Set([
   'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',

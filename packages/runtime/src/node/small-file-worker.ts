@@ -2,7 +2,7 @@ import * as fs from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 import type { DiskEntry } from '../ports/disk.ts';
 
-/** Folders to read in a thread. */
+/** Directories to read in a thread. */
 export interface FoldersRequest {
   readonly paths: readonly string[];
   /** Files with such names are read. */
@@ -23,7 +23,7 @@ export type FoundEntry = readonly [
   length: number,
 ];
 
-/** The folders in the order of the request; undefined where one cannot be read. */
+/** The directories in the order of the request; undefined where one cannot be read. */
 export interface FoldersReply {
   readonly folders: readonly (readonly FoundEntry[] | undefined)[];
   /** The contents of all files, one after the other. */
@@ -69,7 +69,7 @@ class Contents {
   }
 }
 
-/** @returns undefined if anything cannot be read: the caller then reads the folder itself, and gets the error */
+/** @returns undefined if anything cannot be read: the caller then reads the directory itself, and gets the error */
 function readFolder(path: string, names: RegExp, contents: Contents): FoundEntry[] | undefined {
   try {
     const entries = fs.readdirSync(path, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -35,7 +35,7 @@ export class SmallFiles {
   #threads = 0;
   #files: WaitingFile[] = [];
 
-  /** @returns undefined for folders that cannot be read */
+  /** @returns undefined for directories that cannot be read */
   async readFolders(paths: readonly string[], names: RegExp): Promise<readonly (FolderContents | undefined)[]> {
     const reply = (await this.#run({ paths, names })) as FoldersReply | undefined;
     if (reply === undefined) return paths.map(() => undefined);

@@ -11,7 +11,7 @@ export interface SystemCalls {
   isCached(file: number, position: number, sizeBytes: number): boolean;
 }
 
-/** Where a position in a file has 64 bits without further ado. */
+/** The architectures on which file offsets (off_t) are always 64 bits. */
 const architectures: readonly string[] = ['x64', 'arm64'];
 
 /** Errors of one socket. After any other one the system does not let this process send files. */

@@ -5,7 +5,7 @@ const resumedPerRound = 256;
 /** Called functions that stay in memory at most. */
 const keptCallbacks = 1024;
 
-/** What a {@link TurnQueue} uses of Node. */
+/** The Node functions that a {@link TurnQueue} uses. */
 export interface TurnQueuePorts {
   monotonicMs(): number;
   setImmediate(callback: () => void): Pick<NodeJS.Immediate, 'ref' | 'unref'>;

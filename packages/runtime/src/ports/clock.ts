@@ -7,8 +7,8 @@ export interface Timer {
 /** Source of time and timers. */
 export interface Clock {
   /**
-   * Milliseconds since 1970-01-01T00:00Z. The wall clock may jump: use it for display and record timestamps, not to
-   * measure durations.
+   * Unix time in milliseconds. The wall clock may jump: use it for display and record timestamps, not to measure
+   * durations.
    */
   wallTimeMs(): number;
   /** Milliseconds since an arbitrary moment, with fractions; never decreases. */

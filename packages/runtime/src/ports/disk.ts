@@ -4,7 +4,7 @@ import type { DiskActivity } from './disk-calls.ts';
 /**
  * Error codes of a {@link Disk}.
  *
- * - `DISK_NOT_FOUND`: the file or folder does not exist.
+ * - `DISK_NOT_FOUND`: the file or directory does not exist.
  * - `DISK_EXISTS`: the file to create already exists.
  * - `DISK_FULL`: no space left, or quota exceeded (ENOSPC, EDQUOT). Retriable.
  * - `DISK_LOCKED`: another running process holds the lock.
@@ -37,14 +37,14 @@ export class DiskError extends StreamBusError<DiskErrorCode> {
   }
 }
 
-/** An entry of a folder. */
+/** An entry of a directory. */
 export interface DiskEntry {
   /** File name without the path. */
   readonly name: string;
   readonly kind: 'file' | 'directory' | 'other';
 }
 
-/** A folder and its small files; see {@link Disk.readFolders}. */
+/** A directory and its small files; see {@link Disk.readFolders}. */
 export interface FolderContents {
   readonly entries: readonly (DiskEntry & { readonly sizeBytes: number })[];
   /** The contents of the requested files by name. */
@@ -121,15 +121,16 @@ export interface Disk {
    * or cannot bypass it; see {@link openToVerify}.
    */
   openUncached?(path: string): Promise<DiskFile>;
-  /** The entries of a folder, sorted by code unit. */
+  /** The entries of a directory, sorted by code unit. */
   list(path: string): Promise<DiskEntry[]>;
   /**
-   * Reads many folders at once, each with the contents of the files whose names match. For thousands of folders this
-   * takes a tenth of the processor time of single calls. Undefined stands for a folder that cannot be read. Optional.
+   * Reads many directories at once, each with the contents of the files whose names match. For thousands of
+   * directories this takes a tenth of the CPU time of single calls. Undefined stands for a directory that cannot be
+   * read. Optional.
    */
   readFolders?(paths: readonly string[], names: RegExp): Promise<readonly (FolderContents | undefined)[]>;
   /**
-   * Writes a small file without syncing it. Thousands of such calls in one turn take a tenth of the processor time of
+   * Writes a small file without syncing it. Thousands of such calls in one turn take a tenth of the CPU time of
    * single ones. Optional.
    */
   writeFile?(path: string, content: Uint8Array): Promise<void>;
@@ -137,9 +138,9 @@ export interface Disk {
   stat(path: string): Promise<{ readonly kind: DiskEntry['kind']; readonly sizeBytes: number } | undefined>;
   /** Whether users without any right to the file can read it. Optional: a disk can have no users. */
   isReadableByAll?(path: string): Promise<boolean>;
-  /** Creates a folder and its parents if they do not exist. */
+  /** Creates a directory and its parents if they do not exist. */
   makeDirectory(path: string): Promise<void>;
-  /** Moves a file or folder atomically, replacing any file with the new name. */
+  /** Moves a file or directory atomically, replacing any file with the new name. */
   rename(from: string, to: string): Promise<void>;
   /**
    * Like {@link rename} for a file, but refuses with `DISK_EXISTS` if the new name is taken. If the process ends meanwhile, the file may keep both names.
@@ -148,15 +149,16 @@ export interface Disk {
    * @returns false, without an effect, on a file system that cannot do this: it has no hard links
    */
   renameNew?(from: string, to: string): Promise<boolean>;
-  /** Removes a file, or a folder with its contents; has no effect if the path does not exist. */
+  /** Removes a file, or a directory with its contents; has no effect if the path does not exist. */
   remove(path: string): Promise<void>;
-  /** Resolves when the entries of this folder are durable (fsync of the folder). */
+  /** Resolves when the entries of this directory are durable (fsync of the directory). */
   syncDirectory(path: string): Promise<void>;
   /**
-   * Locks the folder of `path` for this process. The lock is released when the process ends, for any reason, and also
+   * Locks the directory of `path` for this process. The lock is released when the process ends, for any reason, and
+   * also
    * excludes processes in other containers.
    *
-   * @throws DiskError `DISK_LOCKED`, which names the folder and, if known, the holder
+   * @throws DiskError `DISK_LOCKED`, which names the directory and, if known, the holder
    */
   lock(path: string): Promise<DiskLock>;
   /** Free space on the file system of `path` that an unprivileged process may use. */
@@ -192,7 +194,7 @@ export async function readWholeFile(disk: Disk, path: string): Promise<Uint8Arra
 
 /**
  * Replaces the content of a file atomically: after a crash at any moment it has either the old or the new content.
- * The new content is written to a temporary file and synced, the file is renamed, and the folder is synced.
+ * The new content is written to a temporary file and synced, the file is renamed, and the directory is synced.
  */
 export async function replaceFile(disk: Disk, path: string, content: Uint8Array): Promise<void> {
   const temporary = `${path}.tmp`;
@@ -209,8 +211,8 @@ export async function replaceFile(disk: Disk, path: string, content: Uint8Array)
 }
 
 /**
- * Creates a folder and its parents and makes their names durable: if the name of a folder is lost in a power failure,
- * so are the synced files in it. Costs one `stat` if the folder exists.
+ * Creates a directory and its parents and makes their names durable: if the name of a directory is lost in a power
+ * failure, so are the synced files in it. Costs one `stat` if the directory exists.
  */
 export async function makeDurableDirectory(disk: Disk, path: string): Promise<void> {
   if ((await disk.stat(path)) !== undefined) return;
@@ -220,7 +222,7 @@ export async function makeDurableDirectory(disk: Disk, path: string): Promise<vo
   await disk.syncDirectory(parent);
 }
 
-/** The parent folder of a path. */
+/** The parent directory of a path. */
 export function parentDirectory(path: string): string {
   const end = path.lastIndexOf('/');
   if (end < 0) return '.';

@@ -13,7 +13,7 @@ export interface FileRange {
   readonly length: number;
 }
 
-/** What a connection can send. */
+/** A piece of data that a connection can send. */
 export type SendablePiece = Uint8Array | FileRange;
 
 /** Tells a part of a file from bytes in memory. */

@@ -60,8 +60,9 @@ export interface ConnectionHandlers {
    */
   readonly borrowsData?: boolean;
   /**
-   * Where the next data should be written, such as the rest of a large message. `onData` then gets a view of it, which needs no copy. Connections
-   * that cannot do this pass any other chunk. Only with {@link borrowsData}; undefined for no wish.
+   * Supplies the buffer for the next incoming data, such as the rest of a large message. `onData` then gets a view
+   * of it, which avoids a copy. Connections that do not support this pass another chunk instead. Used only with
+   * {@link borrowsData}; return undefined for no preference.
    */
   nextMemory?(): Uint8Array | undefined;
   /** The write queue is empty again after {@link Connection.write} returned false. */

@@ -2,7 +2,7 @@ import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { toError } from '../base/errors.ts';
 import { type TlsCertificate, type TlsCredentials, TlsError, type TlsRole } from './tls.ts';
 
-/** A certificate, followed by the intermediate certificates up to an authority. */
+/** A certificate, followed by the intermediate certificates up to a CA. */
 export type CertificateChain = readonly [X509Certificate, ...X509Certificate[]];
 
 /** {@link TlsCredentials}, parsed. */

@@ -6,13 +6,13 @@ export const tlsProtocols = ['TLSv1.2', 'TLSv1.3'] as const;
 /** One of {@link tlsProtocols}. */
 export type TlsProtocol = (typeof tlsProtocols)[number];
 
-/** A server's certificate and key, and the authorities that it trusts. Each is PEM text. */
+/** A server's certificate and key, and the CAs that it trusts, in PEM format. */
 export interface TlsServerCredentials {
   /** The certificate, followed by the intermediate certificates, if any. */
   readonly certificate: string;
   /** The private key of the certificate, not encrypted. */
   readonly privateKey: string;
-  /** The authorities that issue the certificates of clients. Default: none, so that no client's certificate is valid. */
+  /** The CAs that issue client certificates. Default: none, so no client certificate is valid. */
   readonly authorities?: string | undefined;
 }
 

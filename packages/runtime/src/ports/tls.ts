@@ -4,7 +4,7 @@ import type { Connection } from './network.ts';
 /**
  * Error codes of {@link Tls}.
  *
- * - `TLS_CREDENTIALS`: the certificate, private key or list of authorities is invalid.
+ * - `TLS_CREDENTIALS`: the certificate, private key or CA bundle is invalid.
  * - `TLS_HANDSHAKE`: the peer does not support TLS 1.3, does not use TLS at all, or rejected the handshake.
  * - `TLS_TIMEOUT`: the handshake did not complete within the timeout.
  * - `TLS_CLOSED`: either side closed the connection before the handshake was complete.
@@ -27,13 +27,13 @@ export class TlsError extends StreamBusError<TlsErrorCode> {
 /** The role in the handshake. The side that opened the connection is the client. */
 export type TlsRole = 'client' | 'server';
 
-/** A certificate, its private key and the trusted authorities. Each is PEM text (RFC 7468). */
+/** A certificate, its private key and the trusted CAs, in PEM format (RFC 7468). */
 export interface TlsCredentials {
   /** The certificate, followed by the intermediate certificates, if any. */
   readonly certificate: string;
   /** The private key of the certificate, not encrypted. */
   readonly privateKey: string;
-  /** The certificates of the trusted authorities, at least one. The system's authorities are not trusted. */
+  /** The certificates of the trusted CAs, at least one. The system's CAs are not trusted. */
   readonly authorities: string;
 }
 
@@ -43,9 +43,9 @@ export interface TlsCertificate {
   readonly names: readonly string[];
   /** SHA-256 fingerprint, as upper-case hexadecimal bytes separated by colons. */
   readonly fingerprint: string;
-  /** Milliseconds since 1970-01-01T00:00Z. */
+  /** Unix time in milliseconds. */
   readonly validFromMs: number;
-  /** Milliseconds since 1970-01-01T00:00Z. */
+  /** Unix time in milliseconds. */
   readonly validUntilMs: number;
   /**
    * The roles that the certificate may be used for: both, unless its extended key usage (RFC 5280 section 4.2.1.12)
@@ -56,8 +56,8 @@ export interface TlsCertificate {
 
 /**
  * The peer of a connection. Verified means that the peer proved possession of the key of a certificate that is
- * currently valid, may be used for its role and was issued by a trusted authority. Nothing is known about an
- * unverified peer.
+ * currently valid, may be used for its role and was issued by a trusted CA. Nothing is known about an unverified
+ * peer.
  */
 export type TlsPeer =
   | ({ readonly verified: true } & TlsCertificate)

@@ -30,11 +30,11 @@ export interface DiskOperation {
 }
 
 /**
- * What a crash loses.
+ * The kind of data loss in a crash.
  *
  * - `none`: only the process is killed (kill -9): all written data remains, synced or not.
  * - `unsynced`: power failure: exactly the synced contents and names remain.
  * - `torn`: power failure in which a part of the unsynced data remains: each write whole, in part, as zeros or not at
- *   all; of the name changes of each folder the first few.
+ *   all; of the name changes of each directory the first few.
  */
 export type DiskLoss = 'none' | 'unsynced' | 'torn';

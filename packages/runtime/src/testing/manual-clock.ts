@@ -4,7 +4,7 @@ import type { Clock, Timer } from '../ports/clock.ts';
 
 /** Options of {@link createManualClock}. */
 export interface ManualClockOptions {
-  /** Milliseconds since 1970; default 2025-01-01T00:00Z. */
+  /** Unix time in milliseconds; default 2025-01-01T00:00Z. */
   readonly wallTimeMs?: number;
   /** Default 0. */
   readonly monotonicMs?: number;

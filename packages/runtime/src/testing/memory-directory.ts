@@ -2,13 +2,13 @@ import type { Random } from '../ports/random.ts';
 import type { DiskLoss } from './disk-operations.ts';
 import type { MemoryFile } from './memory-file.ts';
 
-/** What an entry refers to. */
+/** The target of a directory entry. */
 export type MemoryNode = MemoryFile | MemoryDirectory;
 
-/** Entries that are set (to a node) or removed (undefined) together: a rename within one folder is one change. */
+/** Entries that are set (to a node) or removed (undefined) together: a rename within one directory is one change. */
 export type NameChange = ReadonlyMap<string, MemoryNode | undefined>;
 
-/** A folder of the memory disk, which tracks which of its entries are durable. */
+/** A directory of the memory disk, which tracks which of its entries are durable. */
 export class MemoryDirectory {
   readonly kind = 'directory';
   #names = new Map<string, MemoryNode>();
@@ -38,7 +38,7 @@ export class MemoryDirectory {
     this.#syncedChanges += synced.length;
   }
 
-  /** Simulates a power failure of this folder and everything in it. */
+  /** Simulates a power failure of this directory and everything in it. */
   crash(loss: DiskLoss, random: Random): void {
     // File systems journal name changes in order, so a power failure keeps a prefix of the unsynced ones.
     const surviving = { none: this.#pending.length, unsynced: 0, torn: random.below(this.#pending.length + 1) }[loss];

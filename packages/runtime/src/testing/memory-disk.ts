@@ -24,7 +24,7 @@ export interface MemoryDiskOptions {
   readonly random?: Random;
   /** Total size of all files before `DISK_FULL`. Default 2^40. */
   readonly capacityBytes?: number;
-  /** Folders that exist from the beginning and survive every crash. Default: only the root. */
+  /** Directories that exist from the beginning and survive every crash. Default: only the root. */
   readonly directories?: readonly string[];
   /**
    * Called before each operation takes effect: a promise delays it, a rejection becomes its result. A test uses it to
@@ -36,8 +36,8 @@ export interface MemoryDiskOptions {
 }
 
 /**
- * An in-memory disk that simulates power failures: the content of a file survives up to its last sync, a name if its
- * folder was synced. A relative path starts at the root.
+ * An in-memory disk that simulates power failures: the content of a file survives up to its last sync, a name if
+ * its directory was synced. A relative path starts at the root.
  */
 export interface MemoryDisk extends Disk {
   /** Number of calls of each operation. */

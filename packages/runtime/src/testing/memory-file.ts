@@ -29,7 +29,7 @@ export class MemoryFile {
   readonly kind = 'file';
   /** Number of open handles. */
   openCount = 0;
-  /** Whether a folder entry refers to the file. */
+  /** Whether a directory entry refers to the file. */
   linked = true;
   #content = new Uint8Array(0);
   #sizeBytes = 0;

@@ -23,7 +23,7 @@ export function problemOf(
   return undefined;
 }
 
-/** The chain from a certificate to an authority, the authority last. */
+/** The chain from a certificate to a CA, with the CA last. */
 function issuersOf(
   [certificate, ...intermediates]: CertificateChain,
   authorities: readonly X509Certificate[],

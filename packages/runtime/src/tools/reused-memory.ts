@@ -5,7 +5,7 @@ let minReusedBytes = usualMinReusedBytes;
 /** Larger sizes are multiples of this one, smaller ones are powers of two, so that few buffers fit many reads. */
 const stepBytes = 256 * 1024;
 
-/** Memory that nobody uses and that is kept for the next {@link takeMemory}. */
+/** The limit on idle memory that is kept for the next {@link takeMemory}. */
 const maxIdleBytes = 16 * 1024 * 1024;
 
 /** Buffers in use, which {@link returnMemory} accepts. */
@@ -31,7 +31,7 @@ export function takeMemory(sizeBytes: number): Uint8Array {
   return new Uint8Array(buffer, 0, sizeBytes);
 }
 
-/** Copies bytes into memory of their own, for somebody who does not give it back. */
+/** Copies bytes into a new buffer, for callers that never return it to the pool. */
 export function copyMemory(bytes: Uint8Array): Uint8Array {
   const copy = new Uint8Array(allocate(bytes.length));
   copy.set(bytes);
@@ -53,8 +53,8 @@ export function returnMemory(views: readonly Uint8Array[]): void {
 }
 
 /**
- * Overwrites memory of any size when it is given back, for the rest of the process. Tests find damaged data then where
- * memory was given back too early, even if nobody else has taken it yet.
+ * Overwrites all returned memory, of any size, for the rest of the process. Tests then see corrupt data wherever
+ * memory was returned too early, even if it has not been reused yet.
  */
 export function overwriteReturnedMemory(): void {
   minReusedBytes = 1;

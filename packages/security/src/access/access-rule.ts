@@ -1,4 +1,4 @@
-/** Kinds of resources that access rules are for. */
+/** The resource types that ACLs apply to. */
 export type ResourceType =
   | 'topic'
   | 'group'
@@ -9,7 +9,7 @@ export type ResourceType =
   | 'subject'
   | 'registry';
 
-/** What a client does with a resource. */
+/** An operation that a client performs on a resource. */
 export type Operation =
   | 'all'
   | 'read'
@@ -26,7 +26,7 @@ export type Operation =
   | 'describeTokens'
   | 'twoPhaseCommit';
 
-/** An access rule, which Kafka calls ACL. */
+/** An ACL: allows or denies one operation on a resource to a principal. */
 export interface AccessRule {
   readonly resourceType: ResourceType;
   /** `prefixed`: for every resource whose name starts with {@link resourceName}. */

@@ -9,7 +9,7 @@ export interface AccessClient {
 
 /** Decides what clients may do. */
 export interface Authorizer {
-  /** Whether there are access rules at all. If not, every client may do everything. */
+  /** Whether authorization is enabled. If not, every client may do everything. */
   readonly isEnabled: boolean;
   allows(client: AccessClient, operation: Operation, resourceType: ResourceType, resourceName: string): boolean;
   /** Whether the client may do it with at least one resource of the type, existing or not. */
@@ -22,5 +22,5 @@ export const clusterResource = 'kafka-cluster';
 /** The name of the only resource of the type `registry`: what concerns all subjects. */
 export const registryResource = 'schema-registry';
 
-/** The authorizer of a broker without access rules. */
+/** The authorizer of a broker without ACLs. */
 export const openAuthorizer: Authorizer = { isEnabled: false, allows: () => true, allowsAny: () => true };

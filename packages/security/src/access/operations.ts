@@ -1,8 +1,8 @@
 import type { AccessRule, Operation } from './access-rule.ts';
 
 /**
- * What the rules for one client and one resource say, as bits: the allowed operations, and above them the denied ones.
- * All decisions about the resource can be read from this one number.
+ * The combined ACLs for one client and one resource as a bit set: allowed operations in the low bits, denied ones
+ * above them. Every decision about the resource can be read from this one number.
  */
 export type Verdict = number;
 

@@ -4,7 +4,7 @@ import type { AccessClient, Authorizer } from './authorizer.ts';
 import { allows, denies, type Verdict } from './operations.ts';
 import { type IndexedClient, RuleIndex } from './rule-index.ts';
 
-/** Access rules by a key that is made of all their fields, sorted by it. */
+/** ACLs, sorted by a key that consists of all their fields. */
 export interface AccessRules extends Iterable<readonly [key: string, rule: AccessRule]> {
   /** A quick way to find the rules that were added and removed since earlier rules. Without it, all rules are compared. */
   changesSince?(before: AccessRules): Iterable<RuleChange>;
@@ -40,10 +40,10 @@ interface KnownClient extends IndexedClient {
 }
 
 /**
- * Creates an authorizer with the semantics of Kafka's `StandardAuthorizer`: a denial wins over every permission; `read`, `write`, `delete` and
- * `alter` include `describe`, and `alterConfigs` includes `describeConfigs`.
+ * Creates an authorizer with the semantics of Kafka's `StandardAuthorizer`: a denial wins over every permission;
+ * `read`, `write`, `delete` and `alter` include `describe`, and `alterConfigs` includes `describeConfigs`.
  *
- * Every call compares the rules with those of the call before, so that no answer is older than the rules.
+ * Every call compares the rules with those of the call before, so that a cached decision is never stale.
  */
 export function createAuthorizer(options: AuthorizerOptions): Authorizer {
   return new RuleAuthorizer(options);

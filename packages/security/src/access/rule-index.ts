@@ -8,7 +8,7 @@ const everybody = 'User:*';
 /** The host of rules for every address. */
 const everyHost = '*';
 
-/** What the rules for one principal and one pattern say, by host as written in the rules. */
+/** The verdicts for one principal and one pattern, keyed by the host as written in the ACLs. */
 type Hosts = Map<string, Verdict>;
 type Resources = Map<ResourceType, PatternMap<Hosts>>;
 
@@ -21,13 +21,13 @@ export interface IndexedClient {
 }
 
 /**
- * Access rules by principal, resource and host. A look-up takes a few steps, however many rules there are.
+ * ACLs indexed by principal, resource and host. A look-up takes a few steps, however many rules there are.
  *
  * No two rules are the same, so that every rule has a bit of its own and can be removed by clearing it.
  */
 export class RuleIndex {
   readonly #byPrincipal = new Map<string, Resources>();
-  /** The number of rules for each pattern, whoever they are for. */
+  /** The number of rules for each pattern, across all principals. */
   readonly #counts = new Map<ResourceType, PatternMap<number>>();
   /** Hosts of rules that are IPv6 addresses, which have several spellings, by the plain one. */
   readonly #spellings = new Map<string, Set<string>>();
@@ -72,7 +72,7 @@ export class RuleIndex {
     };
   }
 
-  /** What the rules say about a client and a resource. */
+  /** Combines the rules that apply to a client and a resource. */
   verdict({ resources, hosts }: IndexedClient, type: ResourceType, name: string): Verdict {
     let verdict = 0;
     for (const each of resources) {
@@ -83,7 +83,7 @@ export class RuleIndex {
     return verdict;
   }
 
-  /** Whether there is a rule for the resource, whoever it is for. */
+  /** Whether any principal has a rule for the resource. */
   hasRule(type: ResourceType, name: string): boolean {
     let isFound = false;
     this.#counts.get(type)?.match(name, () => {
@@ -92,7 +92,7 @@ export class RuleIndex {
     return isFound;
   }
 
-  /** Whether there is a rule for every resource of the type, whoever it is for. */
+  /** Whether any principal has a rule that covers all resources of the type. */
   hasRuleForAll(type: ResourceType): boolean {
     return this.#counts.get(type)?.everything !== undefined;
   }
@@ -122,7 +122,7 @@ function plainAddress(host: string): string {
   return host.includes(':') ? (canonicalAddress(host) ?? host) : host;
 }
 
-/** What rules say about all names that begin with `prefix`. */
+/** Combines the rules that apply to all names that begin with `prefix`. */
 function prefixVerdict(hosts: readonly string[], tables: readonly PatternMap<Hosts>[], prefix: string): Verdict {
   let verdict = 0;
   for (const table of tables) {

@@ -9,7 +9,7 @@ export interface Flags {
   readonly multiline: boolean;
 }
 
-/** What ends a line in Java. */
+/** Java's line terminators. */
 export const lineEnds = '[\\n\\r\\u0085\\u2028\\u2029]';
 
 /** Sets with a letter. The capital letter stands for all other characters. */

@@ -26,7 +26,7 @@ function unquoted(pattern: string): string {
   );
 }
 
-/** Where Java's `$` and `\Z` match: before the last line end, too. */
+/** Java's `$` and `\Z` also match before a final line terminator. */
 const lastLineEnd = `(?=(?:\\r\\n|${lineEnds})?$)`;
 
 const assertions: Readonly<Record<string, string>> = { b: '\\b', B: '\\B', A: '^', z: '$', Z: lastLineEnd };
@@ -79,7 +79,7 @@ class Translation {
     return `(?:(?=(?<${name}>${text}))\\k<${name}>)`;
   }
 
-  /** Returns undefined for what matches nothing by itself, such as flags. */
+  /** Returns undefined for constructs that match nothing, such as inline flags. */
   #atom(): string | undefined {
     const reader = this.#reader;
     if (reader.sees('[')) return this.#sets.bracketed(this.#flags);

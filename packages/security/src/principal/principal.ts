@@ -1,13 +1,13 @@
-/** Who a client is. Kafka writes it `User:alice`. */
+/** The identity of a client, which Kafka writes as `User:alice`. */
 export interface Principal {
-  /** `User`, unless an access rule names another type. */
+  /** `User`, unless an ACL names another type. */
   readonly type: string;
   readonly name: string;
-  /** The delegation token with which the client has logged in. The principal is the owner of the token. */
+  /** The delegation token that the client authenticated with. The principal is the token's owner. */
   readonly tokenId?: string | undefined;
 }
 
-/** The principal of clients that have not logged in. */
+/** The principal of unauthenticated clients. */
 export const anonymous: Principal = { type: 'User', name: 'ANONYMOUS' };
 
 /** Formats a principal as `User:alice`. */

@@ -4,11 +4,14 @@ import { RateLimiter } from './rate-limiter.ts';
 
 /** Options of {@link ClientQuotas}. */
 export interface ClientQuotasOptions {
-  /** After a pause a client may use at once what its quota allows in this time: bytes, processor time or connections. Default 10 s. */
+  /**
+   * The burst window: after being idle, a client may use this much of its quota (bytes, CPU time or connections) at
+   * once. Default 10 s.
+   */
   readonly burstMs?: number;
   /** The same for `controller_mutation_rate`. Default 11 s. */
   readonly mutationBurstMs?: number;
-  /** The longest time that a client waits because of processor time, or of its number of connections. Default 1 s. */
+  /** The longest throttle time for CPU time and connection quotas. Default 1 s. */
   readonly longestShortWaitMs?: number;
   /** The number of active clients whose usage is known, for each kind of quota. With more, those that used least are forgotten. Default 10,000. */
   readonly maxClients?: number;
@@ -16,7 +19,7 @@ export interface ClientQuotasOptions {
 
 /** The quotas of one client. All times are in milliseconds of a monotonic clock. */
 export interface ClientLimits {
-  /** Whether the processor time of requests has to be counted. */
+  /** Whether the CPU time of requests has to be counted. */
   readonly countsRequestTime: boolean;
   /** Counts the bytes of a Produce request. @returns the time that the client has to wait */
   produce(bytes: number, nowMs: number): number;
@@ -27,7 +30,7 @@ export interface ClientLimits {
    * than the quota ever allows at once is sent nevertheless, and the client waits afterwards: it could never continue otherwise.
    */
   fetch(bytes: number, nowMs: number): { readonly waitMs: number; readonly mustBeEmpty: boolean };
-  /** Counts processor time of a request. @returns the time that the client has to wait */
+  /** Records the CPU time of a request. @returns the client's throttle time */
   process(busyMs: number, nowMs: number): number;
   /** Returns the time that the client has to wait before it may create or delete partitions. */
   mutationWaitMs(nowMs: number): number;
@@ -67,7 +70,7 @@ export class ClientQuotas {
     return this.#version;
   }
 
-  /** What clients used by configured quota, since the broker started. */
+  /** The usage of each configured quota since the broker started. */
   get meters(): readonly QuotaMeter[] {
     return this.#table.meters();
   }

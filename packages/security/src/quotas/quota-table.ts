@@ -9,11 +9,11 @@ export interface ConfiguredQuotas {
   get(entity: QuotaEntity): ReadonlyMap<string, number> | undefined;
 }
 
-/** What the clients of one configured quota used together. */
+/** The combined usage of the clients of one configured quota. */
 export interface QuotaMeter {
   readonly name: QuotaName;
   readonly entity: QuotaEntity;
-  /** Bytes, percent of a processor times seconds, partitions, or connections. */
+  /** Bytes, CPU percent times seconds, partitions, or connections. */
   used: number;
   /** The sum of the times that clients were told to wait. */
   throttledMs: number;

@@ -1,10 +1,10 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 import { type ScramMechanism, saltPassword, scramHash } from './scram-credential.ts';
 
-/** A mechanism that clients log in with. */
+/** A SASL mechanism. */
 export type SaslMechanism = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER';
 
-/** The user and the password of a login, or a token. */
+/** A user name and password, or a token. */
 export type SaslCredentials = { readonly user: string; readonly password: string } | { readonly token: string };
 
 /** Sends one SASL message, and resolves with the server's answer to it. */
@@ -14,7 +14,7 @@ export type SendSaslMessage = (message: Uint8Array) => Promise<Uint8Array>;
 const iterations = { min: 4096, max: 1_000_000 };
 
 /**
- * Exchanges the messages of a login. The caller has agreed on the mechanism with the server.
+ * Runs the client's side of a SASL exchange. The caller has agreed on the mechanism with the server.
  *
  * @param nonce - ASCII without commas, which must never repeat
  * @throws Error if the server does not prove that it knows the password; the errors of `send`
@@ -26,7 +26,7 @@ export async function exchangeClientMessages(
   send: SendSaslMessage,
 ): Promise<void> {
   if ('token' in credentials) {
-    // RFC 7628: an error is an answer of its own, and empty means success.
+    // RFC 7628: an empty response means success. Anything else is an error, which the client must acknowledge.
     const answer = await send(Buffer.from(`n,,\u0001auth=Bearer ${credentials.token}\u0001\u0001`));
     if (answer.length > 0) await send(Buffer.from('\u0001'));
   } else if (mechanism === 'SCRAM-SHA-256' || mechanism === 'SCRAM-SHA-512') {

@@ -1,6 +1,6 @@
 import type { Principal } from '../principal/principal.ts';
 
-/** The answer to one message of a client that logs in. */
+/** The result of one client message in a SASL exchange. */
 export type SaslStep =
   /** The client has to send another message. */
   | { readonly outcome: 'continue'; readonly reply: Uint8Array }
@@ -8,7 +8,7 @@ export type SaslStep =
       readonly outcome: 'accepted';
       readonly reply: Uint8Array;
       readonly principal: Principal;
-      /** When the credentials expire, in milliseconds since 1970; undefined: they do not. */
+      /** When the credentials expire, as Unix time in milliseconds; undefined if they never do. */
       readonly expiresMs?: number | undefined;
     }
   | {
@@ -19,7 +19,7 @@ export type SaslStep =
       readonly user?: string | undefined;
     };
 
-/** The server's side of one login. It ends with the first step that is not `continue`. */
+/** The server's side of one SASL exchange. It ends with the first step that is not `continue`. */
 export interface SaslExchange {
   /** Handles the next message of the client. Called again only after the step before it is complete. */
   step(message: Uint8Array): SaslStep | Promise<SaslStep>;

@@ -2,10 +2,10 @@ import type { Principal } from '../principal/principal.ts';
 import { emptyReply, type SaslExchange, type SaslStep } from './exchange.ts';
 import { decodeUtf8 } from './text.ts';
 
-/** What a valid token says. */
+/** The claims of a valid token. */
 export interface CheckedToken {
   readonly principal: Principal;
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly expiresMs: number;
 }
 
@@ -13,8 +13,8 @@ export interface CheckedToken {
 export type TokenCheck = (token: string) => Promise<CheckedToken | { readonly problem: string }>;
 
 /**
- * The server's side of SASL OAUTHBEARER (RFC 7628): one message with a token. A token that is not accepted ends the login at once, without the exchange of
- * an error in JSON, which some clients take for a success.
+ * The server's side of SASL OAUTHBEARER (RFC 7628): one message with a token. A rejected token fails the
+ * authentication at once, without the JSON error challenge, which some clients mistake for success.
  */
 export function createOAuthBearerExchange(check: TokenCheck): SaslExchange {
   return {

@@ -13,7 +13,7 @@ export interface ScramKeys {
   readonly serverKey: Uint8Array;
 }
 
-/** What a server stores for a user and a mechanism. */
+/** The data that a server stores for one user and mechanism. */
 export interface ScramCredential extends ScramKeys {
   readonly salt: Uint8Array;
   readonly iterations: number;

@@ -4,11 +4,11 @@ import type { SaslExchange, SaslStep } from './exchange.ts';
 import { type ScramCredential, type ScramMechanism, scramHash } from './scram-credential.ts';
 import { type ClientFirstMessage, parseClientFinal, parseClientFirst } from './scram-messages.ts';
 
-/** A user who may log in. */
+/** A user who can authenticate with SCRAM. */
 export interface ScramUser {
   readonly credential: ScramCredential;
   readonly principal: Principal;
-  /** When the credential expires, in milliseconds since 1970; undefined: it does not. */
+  /** When the credential expires, as Unix time in milliseconds; undefined if it never does. */
   readonly expiresMs?: number | undefined;
 }
 
@@ -21,7 +21,7 @@ export interface ScramOptions {
   findUser(name: string, isToken: boolean): ScramUser | undefined | Promise<ScramUser | undefined>;
 }
 
-/** The first message and the answer to it, both of which the proof signs. */
+/** The first messages of the client and the server. The proof signs both. */
 interface Challenge {
   readonly first: ClientFirstMessage;
   readonly serverFirst: string;

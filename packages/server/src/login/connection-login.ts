@@ -5,7 +5,7 @@ import type { LoginClient, LoginService } from './login-service.ts';
 import { type LoginRefusal, type LoginStep, LoginSteps, reasonToRefuse, type Session } from './login-steps.ts';
 import { ReceivedBytes } from './received-bytes.ts';
 
-/** A request that a client sent before it had logged in, for the metrics. */
+/** A request that a client sent before it authenticated, for the metrics. */
 export interface LoginRequest {
   /** Undefined for a message without a header. */
   readonly apiKey: number | undefined;
@@ -13,7 +13,7 @@ export interface LoginRequest {
   readonly startedMs: number;
 }
 
-/** The connection on which a client logs in. */
+/** The connection on which a client authenticates. */
 export interface LoginConnection extends LoginClient {
   /** Calls the handler of ApiVersions. */
   tellVersions(frame: Uint8Array, header: RequestHeader): LoginAnswer | Promise<LoginAnswer>;
@@ -21,9 +21,9 @@ export interface LoginConnection extends LoginClient {
   /** Stops reading until {@link resume}. */
   pause(): void;
   resume(): void;
-  /** The client has logged in. @param rest - bytes that it has sent behind its login */
+  /** The client has authenticated. @param rest - bytes that it sent after the SASL exchange */
   accept(session: Session, rest: Uint8Array): void;
-  /** The login has failed: closes the connection once the answer is sent. */
+  /** Authentication has failed. Closes the connection once the response is sent. */
   refuse(refusal: LoginRefusal): void;
   /** The client sent a request that it may not send yet: closes the connection. */
   refuseRequest(reason: string): void;
@@ -39,8 +39,9 @@ export interface LoginDependencies {
 }
 
 /**
- * The part of a connection before its client has logged in: ApiVersions at most once, SaslHandshake, and the messages of the mechanism. They come as
- * SaslAuthenticate requests, or without any header if the handshake had version 0.
+ * The part of a connection before its client has authenticated: ApiVersions at most once, SaslHandshake, and the
+ * messages of the mechanism. They come as SaslAuthenticate requests, or without any header if the handshake had
+ * version 0.
  *
  * Requests are read one at a time, so that a client cannot queue work for the server.
  */
@@ -66,7 +67,7 @@ export class ConnectionLogin {
     return this.#received.capacityBytes;
   }
 
-  /** Whether the server works on an answer. It does not while it delays the answer to a failed login. */
+  /** Whether the server is preparing a response. False while it delays the response to a failed authentication. */
   get isAnswering(): boolean {
     return this.#isRunning && !this.#isDone;
   }

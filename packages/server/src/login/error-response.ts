@@ -19,8 +19,9 @@ const emptyValues: Readonly<Record<PrimitiveType, unknown>> = {
 };
 
 /**
- * Builds the response to a request of any API that fails as a whole, such as one from a client that has not logged in: the error code is set for the
- * response, and for each topic, partition or resource that the request names. All other fields have their defaults.
+ * Builds the response to a request of any API that fails as a whole, such as one from an unauthenticated client:
+ * the error code is set for the response, and for each topic, partition or resource that the request names. All
+ * other fields have their defaults.
  */
 export function errorResponse(api: Api, request: object, code: number): ResponseInputOf<Api> {
   return failed(api.response, request as Values, code) as ResponseInputOf<Api>;

@@ -8,7 +8,7 @@ export interface LoginAnswer {
   readonly errorCode: number;
 }
 
-/** The answer to a wrong message without a header. */
+/** The empty response to an invalid raw SASL message, which has no header to respond to. */
 export const silence: LoginAnswer = { chunks: [], errorCode: 0 };
 
 /** Encodes the response to a request. */

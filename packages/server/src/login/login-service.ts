@@ -1,21 +1,21 @@
 import type { SocketAddress } from '@streambus/runtime';
 import type { SaslExchange } from '@streambus/security';
 
-/** A client that logs in. */
+/** A client that is authenticating. */
 export interface LoginClient {
   readonly remoteAddress: SocketAddress;
   /** Aborted when its connection is closed. */
   readonly signal: AbortSignal;
 }
 
-/** Checks the clients of a listener on which they must log in before they do anything else. */
+/** Authenticates the clients of a listener that requires it before any other request. */
 export interface LoginService {
   /** Names of the SASL mechanisms, as clients are told. */
   readonly mechanisms: readonly string[];
-  /** Time until a client is told that its login failed, so that passwords cannot be tried quickly. */
+  /** The delay before a client is told that authentication failed, which slows down password guessing. */
   readonly failureDelayMs: number;
   /** Time after which a client has to log in again, or is disconnected (KIP-368). Default 0: none, unless its credentials expire. */
   readonly maxSessionMs?: number;
-  /** Starts a login. @param mechanism - one of {@link mechanisms} */
+  /** Starts a SASL exchange. @param mechanism - one of {@link mechanisms} */
   start(mechanism: string, client: LoginClient): SaslExchange;
 }

@@ -5,7 +5,7 @@ import { errorResponse } from './error-response.ts';
 import { answerWith, type LoginAnswer, silence } from './login-answer.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
 
-/** A client that has logged in. */
+/** An authenticated client. */
 export interface Session {
   readonly principal: Principal;
   readonly mechanism: string;
@@ -13,17 +13,17 @@ export interface Session {
   readonly endsMs: number | undefined;
 }
 
-/** What a request of a client that logs in leads to. */
+/** The result of one request during authentication. */
 export type LoginStep =
   /** The client has to send the next request. */
   | { readonly kind: 'continue'; readonly answer: LoginAnswer }
   | { readonly kind: 'accepted'; readonly answer: LoginAnswer; readonly session: Session }
-  /** The connection is closed when the client has its answer. */
+  /** The connection is closed after the response is sent. */
   | { readonly kind: 'refused'; readonly answer: LoginAnswer; readonly refusal: LoginRefusal }
-  /** The connection is closed without an answer. */
+  /** The connection is closed without a response. */
   | { readonly kind: 'closed'; readonly reason: string };
 
-/** A failed login, for the log and the metrics. */
+/** A failed authentication, for the log and the metrics. */
 export interface LoginRefusal {
   readonly reason: string;
   readonly user: string | undefined;
@@ -34,7 +34,7 @@ export interface LoginRefusal {
 /** The same for an unknown user and a wrong password, so that it does not tell which users exist. */
 const refusedMessage = 'Authentication failed: check the SASL mechanism, and the user and password or token';
 
-/** Handles the requests of one login: SaslHandshake, then the messages of the mechanism. */
+/** Handles the requests of one authentication: SaslHandshake, then the messages of the mechanism. */
 export class LoginSteps {
   readonly #client: LoginClient;
   readonly #service: LoginService;
@@ -143,7 +143,7 @@ export class LoginSteps {
   }
 }
 
-/** Why a request cannot be handled before the login. */
+/** Why a request cannot be handled before authentication. */
 export function reasonToRefuse(apiKey: number): string {
   const name = apiByKey(apiKey)?.name ?? `API ${apiKey}`;
   return `${name} came before authentication: this listener needs security.protocol=SASL_PLAINTEXT or SASL_SSL in the client`;

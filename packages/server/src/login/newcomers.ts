@@ -3,7 +3,7 @@ import type { Clock, PacedCalls, Timer } from '@streambus/runtime';
 /** Why the connection of a newcomer is closed. */
 export type NewcomerRefusal = 'max_logins' | 'login_timeout';
 
-/** A connection whose client has not completed its TLS handshake or login. */
+/** A connection whose client has not completed its TLS handshake or authentication. */
 export interface Newcomer {
   /** The address of the client. */
   readonly host: string;
@@ -22,10 +22,11 @@ export interface NewcomerLimits {
 const checkIntervalMs = 1_000;
 
 /**
- * Limits the connections whose clients are unknown, and the time that they may stay so. Otherwise anybody could take all connections of the server.
+ * Limits the number and the lifetime of unauthenticated connections, which could otherwise use up all connections
+ * of the server.
  *
- * At the limit a new connection replaces the oldest one of the address that has most of them. Connections that wait for an answer of the server are kept,
- * so that thousands of clients can reconnect at once.
+ * At the limit, a new connection replaces the oldest one from the address that has the most. Connections that are
+ * waiting for the server's response are kept, so that thousands of clients can reconnect at once.
  */
 export class Newcomers {
   readonly #limits: NewcomerLimits;

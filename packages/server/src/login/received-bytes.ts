@@ -4,8 +4,8 @@ const lengthBytes = 4;
 const firstCapacityBytes = 512;
 
 /**
- * Bytes of a connection that are cut into frames one at a time, because the frames behind a login can be larger than those before it. Memory grows with
- * the received bytes, not with the length that a frame announces.
+ * Bytes of a connection that are cut into frames one at a time, because the frames after authentication can be
+ * larger than those before it. Memory grows with the received bytes, not with the length that a frame announces.
  */
 export class ReceivedBytes {
   readonly #maxFrameBytes: number;

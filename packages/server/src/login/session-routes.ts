@@ -4,7 +4,7 @@ import { type LoginAnswer, silence } from './login-answer.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
 import { type LoginRefusal, type LoginStep, LoginSteps, type Session } from './login-steps.ts';
 
-/** Where the requests of a connection go. */
+/** Routes the requests of a connection to their handlers. */
 export interface Routes<Context, Route, Usage> {
   route(apiKey: number): Route | undefined;
   dispatch(
@@ -28,7 +28,7 @@ export interface SessionConnection extends LoginClient {
   expire(): void;
 }
 
-/** A shorter interval between two logins on one connection is refused, as by Apache Kafka. */
+/** Like Apache Kafka, reject reauthentication on a connection sooner than this. */
 const minIntervalMs = 1_000;
 
 /**
@@ -43,7 +43,7 @@ export class SessionRoutes<Context extends { onSent(listener: () => void): void 
   readonly #service: LoginService;
   readonly #clock: Clock;
   #session: Session;
-  /** The login that is in progress. */
+  /** The authentication in progress. */
   #steps: LoginSteps | undefined;
   #begunMs = Number.NEGATIVE_INFINITY;
 

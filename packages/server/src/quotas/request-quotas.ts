@@ -2,7 +2,10 @@ import { type Api, apis, type ResponseInputOf } from '@streambus/kafka';
 import { type Clock, withTurnTime } from '@streambus/runtime';
 import type { ClientLimits } from '@streambus/security';
 
-/** The quotas of the client that has sent a request. Bytes of Produce requests and processor time are counted without the help of handlers. */
+/**
+ * The quotas of the client that has sent a request. Bytes of Produce requests and CPU time are counted without the
+ * help of handlers.
+ */
 export interface RequestQuotas {
   /** Returns the bytes of records that the client may fetch now, at least 1. */
   fetchableBytes(): number;
@@ -17,7 +20,7 @@ export interface RequestQuotas {
   mutate(partitions: number, isRefusable: boolean): boolean;
 }
 
-/** What one request uses of its client's quotas, and how long the client has to wait. */
+/** Tracks one request's use of its client's quotas, and the resulting throttle time. */
 export class RequestUsage implements RequestQuotas {
   readonly #limits: ClientLimits;
   readonly #clock: Clock;

@@ -18,7 +18,7 @@ interface NamedChannel {
   readonly priority: ChannelPriority;
 }
 
-/** Where the messages of a channel go on the wire. */
+/** The position of a channel's messages on the wire. */
 export interface ChannelPlace {
   /** The number in frames: the position in the hello. */
   readonly number: number;

@@ -45,8 +45,9 @@ export interface ChannelOptions<Message> {
   /** Default `drop-newest`. */
   readonly whenFull?: WhenFull;
   /**
-   * What happens to messages while the peer is not connected. `keep` queues them until the peer has been away for `breakerOpensAfterMs`. `drop` drops them
-   * at once, and also those that are queued when a connection is lost. Default `keep`.
+   * The policy for messages while the peer is not connected. `keep` queues them until the peer has been away for
+   * `breakerOpensAfterMs`. `drop` drops them at once, and also those that are queued when a connection is lost.
+   * Default `keep`.
    */
   readonly whilePeerIsDown?: 'keep' | 'drop';
   /**

@@ -1,14 +1,17 @@
 import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 
 /**
- * Codes of {@link TransportError}. Problems on the network are not errors: they are logged, counted, and reported to the {@link TransportListener}.
+ * Codes of {@link TransportError}. Problems on the network are not errors: they are logged, counted, and reported to
+ * the {@link TransportListener}.
  *
  * - `TRANSPORT_INVALID_OPTION`: an option, a channel or a peer is invalid, or two of them contradict each other.
  * - `TRANSPORT_PLAINTEXT_REFUSED`: an address is not loopback, TLS is off, and `plaintext` does not allow it.
- * - `TRANSPORT_CREDENTIALS`: a certificate, key or authority cannot be read, or peers would not accept the certificate: it must be valid now, carry the node's
+ * - `TRANSPORT_CREDENTIALS`: a certificate, key or CA certificate cannot be read, or peers would not accept the
+ *   certificate: it must be valid now, carry the node's
  *   name, and allow client and server authentication. Earlier credentials stay in use.
  * - `TRANSPORT_LISTEN`: the address cannot be bound (see `cause`).
- * - `TRANSPORT_UNANSWERED`: a node did not answer a question: it cannot be reached, or refused. Retriable if that may change.
+ * - `TRANSPORT_UNANSWERED`: a node did not respond to `ask`: it cannot be reached, or refused. Retriable if that may
+ *   change.
  * - `TRANSPORT_STATE`: called before `start`, after `stop`, or twice.
  */
 export const transportErrorCodes = [

@@ -77,8 +77,8 @@ export interface TransportMetrics {
   /** Dropped messages without a peer. */
   readonly sendDrops: Readonly<Record<'unknown-peer' | 'stopped', number>>;
   /**
-   * Expiry of the certificate, in milliseconds since 1970-01-01T00:00Z; undefined without TLS. Existing connections stay open after that and new ones
-   * fail, so alert before it.
+   * Expiry of the certificate, as Unix time in milliseconds; undefined without TLS. Existing connections stay open
+   * after that and new ones fail, so alert before it.
    */
   readonly certificateValidUntilMs: number | undefined;
 }

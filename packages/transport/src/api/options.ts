@@ -45,7 +45,7 @@ export interface TransportOptions {
   readonly channels: readonly AnyChannel[];
   /** Enables mutual TLS with every peer. */
   readonly tls?: TransportTlsOptions;
-  /** Where connections without TLS are allowed. Default `loopback-only`: other addresses are refused. */
+  /** The addresses on which connections without TLS are allowed. Default `loopback-only`: others are refused. */
   readonly plaintext?: 'loopback-only' | 'anywhere-without-encryption';
   /** Feature bits of the application, 0 to 2^32-1. {@link PeerUp.features} has the bits that both peers have set. Default 0. */
   readonly features?: number;

@@ -1,5 +1,6 @@
 /**
- * Why a handshake was rejected. On the wire a reason is its position in this list plus one, so new reasons go to the end.
+ * Why a handshake was rejected. On the wire a reason is its position in this list plus one, so new reasons go to the
+ * end.
  *
  * - `malformed`: the connection does not use this protocol, or breaks its rules; also when only one side uses TLS.
  * - `version`: the nodes have no common protocol version.
@@ -8,7 +9,7 @@
  * - `wrong-node`: the dialler reached another node than it intended.
  * - `self`: the node connected to itself.
  * - `duplicate-node`: another process with this node id, of the same or an earlier incarnation, is connected.
- * - `certificate`: the certificate is invalid, or its authority is not trusted.
+ * - `certificate`: the certificate is invalid, or its CA is not trusted.
  * - `certificate-name`: the certificate is valid and belongs to another node.
  * - `other-direction`: not an error. The node with the lower id dials; when the other one dials, it is dialled at once.
  * - `timeout`: the handshake took too long.

@@ -71,7 +71,7 @@ export class PeerConnection implements FrameSink {
   #acknowledgeWanted = false;
   #pongWanted: number | undefined;
   #pingWanted = false;
-  /** The ping without an answer, and when it was first sent. There is at most one. */
+  /** The outstanding ping, and when it was first sent. There is at most one. */
   #ping: { readonly token: number; readonly sentMs: number } | undefined;
   #lastToken = 0;
 

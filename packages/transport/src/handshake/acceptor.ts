@@ -28,7 +28,7 @@ export interface AcceptorOptions {
   readonly maxHandshakesPerAddress: number;
 }
 
-/** The decision about a valid hello: accept it with an answer, or refuse it. */
+/** The decision about a valid hello: accept it with this node's hello, or reject it. */
 export type Admission =
   | { readonly type: 'answer'; readonly hello: Hello }
   | { readonly type: 'refuse'; readonly refusal: Refusal };
@@ -43,7 +43,7 @@ export interface AcceptorDependencies {
   answer(question: Uint8Array, from: SocketAddress, certificate: TlsPeer | undefined): Promise<Uint8Array | Refusal>;
   /** Decides on a hello. */
   admit(hello: Hello, certificate: TlsPeer | undefined): Admission;
-  /** The peer has received the answer. The callee now owns the link, and uses or closes it. */
+  /** The peer has received this node's hello. The callee now owns the link, and uses or closes it. */
   established(link: Link, hello: Hello): void;
   /** This node has refused a handshake. */
   onRefused(refusal: Refusal, from: SocketAddress, hello: Hello | undefined): void;
@@ -56,7 +56,7 @@ export interface AcceptorDependencies {
   ): void;
 }
 
-/** A question or an answer. */
+/** A one-off request (see `ask`) or its response. */
 type Content = Extract<Handshake, { readonly content: Uint8Array }>;
 
 /** A connection whose handshake is not complete, or that was refused and is not closed yet. */

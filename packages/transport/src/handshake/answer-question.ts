@@ -2,7 +2,7 @@ import { inputError, type Logger, reportIfProgrammingError, toError } from '@str
 import type { AnswerQuestion, Asker } from '../api/question.ts';
 import { maxBodyBytes, type Refusal } from '../wire/hello.ts';
 
-/** The answer to a question, or the reason for a refusal. */
+/** Returns the response to a one-off request, or the reason for rejecting it. */
 export async function answerQuestion(
   question: Uint8Array,
   asker: Asker,

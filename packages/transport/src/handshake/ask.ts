@@ -13,11 +13,11 @@ import { judgeCertificate } from './verify-certificate.ts';
 export interface AskOptions {
   /** Address of a node, whose id need not be known. */
   readonly address: SocketAddress;
-  /** At most 8,192 bytes, as the answer. */
+  /** The request. Like the response, it has at most 8,192 bytes. */
   readonly question: Uint8Array;
-  /** Timeout for connecting, and then for the answer. Default 5,000 each. */
+  /** Timeout for connecting, and then for the response. Default 5,000 each. */
   readonly timeoutMs?: number;
-  /** Enables TLS: the node must have a certificate of a trusted authority. */
+  /** Enables TLS: the node must have a certificate from a trusted CA. */
   readonly credentials?: TlsCredentials;
   /** As in {@link TransportTlsOptions}. */
   readonly use?: 'required' | 'preferred';

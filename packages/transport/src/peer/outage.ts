@@ -40,7 +40,10 @@ export class Outage {
     this.#failures.clear();
   }
 
-  /** A connection attempt was refused. Returns true, once, if the process has ended: nobody listens, and the last connection ended accordingly. */
+  /**
+   * Records a refused connection attempt. Returns true, once, if the peer's process has ended: nothing is
+   * listening, and the way the last connection closed confirms it.
+   */
   provesGone(): boolean {
     const proved = this.#goneSuspected;
     this.#goneSuspected = false;

@@ -386,7 +386,7 @@ export class RemotePeer {
   }
 }
 
-/** Whether this is a failure to reach the peer, as opposed to an answer from it. */
+/** Whether the peer could not be reached, as opposed to having rejected the connection. */
 function isOfNetwork(failure: ConnectFailure | undefined): boolean {
   return failure === undefined || ['refused', 'unreachable', 'lost', 'timeout', 'tls'].includes(failure);
 }

@@ -10,7 +10,7 @@ import { MessageQueue } from './message-queue.ts';
 import { appendPart, type QueuedMessage } from './queued-message.ts';
 import type { WriteBatch } from './write-batch.ts';
 
-/** Counts over all channels of one priority to a peer, so that nobody has to look at each channel while there is nothing to send. */
+/** Totals over a peer's channels of one priority, so that idle channels need not be checked one by one. */
 export interface ChannelLoad {
   queuedMessages: number;
   /** Channels whose sender got `queue-full` and waits for `onRoom`. */

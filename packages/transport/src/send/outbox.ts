@@ -12,7 +12,7 @@ const normalShare = 4;
 /** Most credit that either can save up: one chunk of `bulk` of the largest size. */
 const maxCreditBytes = normalShare * maxChunkBytes;
 
-/** What the connected peer accepts. */
+/** The limits and channels of the connected peer. */
 export interface OutboxPeer {
   readonly maxMessageBytes: number;
   readonly channelNames: readonly string[];

@@ -1,7 +1,6 @@
 import type { Clock, Random, Timer } from '@streambus/runtime';
 import type { ConnectFailure } from '../api/reasons.ts';
 
-/** What {@link MemoryAttempts} needs. */
 export interface MemoryAttemptsDependencies {
   readonly clock: Clock;
   readonly random: Random;

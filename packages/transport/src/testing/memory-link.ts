@@ -2,7 +2,7 @@ import type { Clock, Timer } from '@streambus/runtime';
 import type { NodeId } from '../api/options.ts';
 import type { PeerDownReason } from '../api/reasons.ts';
 
-/** What a link needs to know of the hub. */
+/** The parts of the hub that a link uses. */
 export interface LinkWire {
   readonly clock: Clock;
   /** How long the next parcel takes. */
@@ -10,7 +10,7 @@ export interface LinkWire {
   isCut(from: NodeId, to: NodeId): boolean;
 }
 
-/** Who has one end of a link. */
+/** The owner of one end of a link. */
 export interface LinkOwner {
   readonly nodeId: NodeId;
   readonly frozen: boolean;
@@ -25,7 +25,7 @@ export interface LinkOwner {
 /** How many bytes are under way in each direction before `normal` and `bulk` wait. */
 export const windowBytes = 65_536;
 
-/** What a parcel weighs beside its bytes, so that those without any are bounded too. */
+/** The overhead counted for each parcel, so that the number of empty parcels is bounded too. */
 const parcelOverheadBytes = 16;
 
 type Parcel = { readonly dueMs: number; readonly weight: number } & (

@@ -26,7 +26,7 @@ import type { MemoryChannel } from './memory-channel.ts';
 import { type LinkEnd, type LinkOwner, windowBytes } from './memory-link.ts';
 import { MemoryOutbox } from './memory-outbox.ts';
 
-/** What one node tells another before they are connected. */
+/** The handshake that one node sends to another. */
 export interface MemoryHello {
   /** Tells one process from another with the same id. */
   readonly process: object;
@@ -154,7 +154,7 @@ export class MemoryPeer implements LinkOwner {
     this.#disconnect(goodbye, localReason);
   }
 
-  /** Ends it as the death of the process does: nobody here hears of it. */
+  /** Ends it as a process crash would, without notifying local listeners. */
   kill(): void {
     this.#deactivate();
     this.#connected?.end.close('ended');
@@ -179,7 +179,7 @@ export class MemoryPeer implements LinkOwner {
       if (hello.incarnation <= known.incarnation || hello.process === this.#rival) return 'duplicate-node';
     }
     this.#disconnect('replaced', 'replaced');
-    // Whoever was told of that may have removed the peer.
+    // A listener may have removed the peer in its callback.
     if (!this.#active) return 'unknown-node';
     if (hello.nodeId < this.nodeId) return undefined;
     this.#knocking = hello.process;
@@ -209,7 +209,7 @@ export class MemoryPeer implements LinkOwner {
     }
   }
 
-  /** Tells of a connection, unless whoever was told first has ended it. */
+  /** Announces a connection, unless an earlier listener has already closed it. */
   announce(end: LinkEnd): void {
     const { up } = this;
     if (up === undefined || this.#connected?.end !== end) return;
@@ -374,7 +374,7 @@ export class MemoryPeer implements LinkOwner {
     if (cause !== 'too-large') this.#noteLoss(cause);
   }
 
-  /** Told later in the turn: whoever sends is in the middle of something. */
+  /** Listeners are notified later in the turn, so that they do not run inside the caller's `send`. */
   #noteLoss(dropped: SendDropCause): void {
     const cause = this.#connected === undefined && dropped === 'queue-full' ? 'peer-down' : dropped;
     if (this.#lossesTold.has(cause) || !this.#active) return;

@@ -22,10 +22,11 @@ export interface MemoryTransportHubOptions {
 }
 
 /**
- * Transports of memory that reach each other, and faults between them. They keep the contract of {@link Transport} without sockets,
- * frames or pings: messages go through their codecs; a connection dies of silence by the time-outs of its options, and only while a
- * fault keeps one from hearing the other; no round trips are measured; credentials are not looked at; nobody can ask questions; byte counts are of messages
- * alone. With a manual clock and a seeded random, the same calls give the same run.
+ * In-memory transports that reach each other, with fault injection. They implement {@link Transport} without
+ * sockets, frames or pings. Messages still pass through their codecs. A connection times out as its options say,
+ * but only while a fault blocks it. Round trips are not measured, credentials are ignored, `ask` is not supported,
+ * and byte counts cover only messages. With a manual clock and a seeded random source, the same calls give the same
+ * run.
  */
 export interface MemoryTransportHub {
   /** @throws TransportError as the real one */
@@ -40,7 +41,7 @@ export interface MemoryTransportHub {
   healAll(): void;
   /** Breaks the connection of two nodes at once, losing what is under way: both hear `reset`, and connect again. */
   disconnect(one: NodeId, other: NodeId): void;
-  /** Ends a node as `kill -9` does: it says nothing, and its machine ends its connections and answers that nobody listens. */
+  /** Kills a node like `kill -9`: it sends nothing, and its machine closes its connections and refuses new ones. */
   kill(id: NodeId): void;
   /** Stops a node as SIGSTOP does: it is silent, and nothing happens to it until {@link thaw}. */
   freeze(id: NodeId): void;
@@ -186,7 +187,7 @@ class Hub implements MemoryTransportHub, MemoryTransportWorld, LinkWire {
       return;
     }
     const here = from.peer(peer.id);
-    // Whoever was told of a replaced connection may have ended either side.
+    // A listener of the replaced connection may have stopped either side.
     if (here === undefined || !this.#attempts.has(attempt)) return;
     const [thereEnd, hereEnd] = LinkEnd.pair(this, there, here);
     there.connect(thereEnd, hello);
@@ -195,7 +196,7 @@ class Hub implements MemoryTransportHub, MemoryTransportWorld, LinkWire {
     here.announce(hereEnd);
   }
 
-  /** Nobody answers, until something is no longer in the way. */
+  /** The attempt gets no response until the fault is healed. */
   #wait(attempt: Attempt, failure: ConnectFailure, timeoutMs: number): void {
     if (attempt.waitsFor === failure) return;
     attempt.waitsFor = failure;

@@ -83,7 +83,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     return this.stop();
   }
 
-  /** Ends it as `kill -9` does: at once, and nobody who listens here hears of it. */
+  /** Kills it like `kill -9`: at once, and without notifying local listeners. */
   kill(): void {
     if (!this.#end()) return;
     for (const peer of this.#peers.values()) peer.kill();
@@ -120,7 +120,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
       if (wanted.has(id)) continue;
       this.#peers.delete(id);
       peer.stop('removed', 'removed');
-      // Whoever was told may have stopped this node or set other peers.
+      // A listener may have stopped this node or set other peers.
       if (this.#state !== 'running' || this.#wantedPeers !== resolved) return;
     }
     for (const peer of wanted.values()) {
@@ -161,7 +161,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     this.#peers.get(id)?.reset();
   }
 
-  /** What this node says to whom it means to reach. */
+  /** The hello that this node sends to the given node. */
   helloTo(meantNodeId: NodeId): MemoryHello {
     return {
       process: this,

@@ -85,7 +85,7 @@ export function encodeRefusal(refusal: Refusal): Uint8Array {
   return withHeader(types.refusal, body.bytes());
 }
 
-/** Encodes a question or an answer of at most {@link maxBodyBytes}. */
+/** Encodes a one-off request or response of at most {@link maxBodyBytes}. */
 export function encodeContent(type: 'question' | 'answer', content: Uint8Array): Uint8Array {
   return withHeader(types[type], content);
 }

@@ -21,8 +21,8 @@ import { updateTarget } from './target-assignment.ts';
 const memberIdRequiredFromVersion = 4;
 
 /**
- * Handles JoinGroup in a consumer group that has members. The answer does not wait for other members: the coordinator assigns
- * the partitions, and SyncGroup fetches them.
+ * Handles JoinGroup in a consumer group that has members. The response does not wait for other members: the
+ * coordinator assigns the partitions, and SyncGroup fetches them.
  */
 export function joinClassicMember(
   turn: Turn,

@@ -19,7 +19,7 @@ import {
 /** The newest version of the consumers' own format that is known here. Later ones only add fields at the end. */
 const latestVersion = 3;
 
-/** What a member that uses the classic protocol says about itself, beside {@link MemberDetails}. */
+/** The additional {@link MemberDetails} of a member that uses the classic protocol. */
 export type ClassicDetails = NonNullable<MemberDetails['classic']>;
 
 /** The subscription of a consumer that uses the classic protocol. */

@@ -12,8 +12,8 @@ export const awayEpoch = -2;
 
 /**
  * - `stable`: the member has the target assignment of its epoch.
- * - `unrevoked`: it must give up partitions before it gets the next epoch.
- * - `unreleased`: it waits for partitions that other members have not given up yet.
+ * - `unrevoked`: it must revoke partitions before it gets the next epoch.
+ * - `unreleased`: it waits for partitions that other members have not revoked yet.
  */
 export type MemberState = 'stable' | 'unrevoked' | 'unreleased';
 
@@ -27,7 +27,7 @@ export interface CurrentAssignment {
   readonly revoking: OwnedPartitions;
 }
 
-/** What a member says about itself. */
+/** The metadata that a member reports about itself. */
 export interface MemberDetails {
   readonly instanceId: string | null;
   readonly rackId: string | null;

@@ -41,7 +41,7 @@ function start({ state, moment }: Turn, group: Group): void {
   const { sessionTimeoutMs, heartbeatIntervalMs } = state.surroundings.settingsOf(group.groupId).consumer;
   for (const member of managed.members.values()) {
     const { details, current } = member;
-    // What the member said could not be written: it must join again to say it.
+    // The member's metadata could not be stored, so it must rejoin and send it again.
     if (details === unknownDetails) managed.setCurrent(member, { ...current, memberEpoch: 0, previousMemberEpoch: 0 });
     const timeoutMs = details.classic?.sessionTimeoutMs ?? sessionTimeoutMs;
     state.deadlines.set(member.session, moment.monotonicMs + timeoutMs);

@@ -10,7 +10,7 @@ import {
   type TopicPartitions,
 } from './owned-partitions.ts';
 
-/** What a member is reconciled with. */
+/** The target that a member is reconciled with. */
 export interface Reconciliation {
   readonly targetEpoch: number;
   readonly target: PartitionsByTopic;

@@ -41,7 +41,7 @@ export function assignmentEpochRecord({ groupId, assignmentEpoch, assignedAtMs }
   };
 }
 
-/** What the member says about itself. */
+/** The record that stores a member's metadata. */
 export function memberRecord({ groupId }: ConsumerState, member: ConsumerMember): OffsetsRecord {
   const { memberId, subscription, details } = member;
   const { classic, ...fields } = details;

@@ -9,7 +9,7 @@ import type { RegexSearch } from './regex-search.ts';
 
 /** The shortest time between two searches for the topics of a group's regular expressions, as in Kafka. */
 const minIntervalMs = 10_000;
-/** Rights may have changed after this time, as in Kafka. */
+/** As in Kafka, patterns are resolved again after this time, because permissions may have changed. */
 const maxIntervalMs = 600_000;
 /**
  * Names that one step matches; the next step continues in a later turn of the event loop. The first names take longest,

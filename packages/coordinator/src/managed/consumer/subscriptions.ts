@@ -1,7 +1,7 @@
 import type { GroupTopics } from '../../api/group-topics.ts';
 import { topicsHash } from '../topics-hash.ts';
 
-/** What a member subscribes to. Members that subscribe to the same share the object. */
+/** A member's subscription. Members with equal subscriptions share one object. */
 export interface Subscription {
   /** Sorted, without repetitions. */
   readonly topicNames: readonly string[];

@@ -42,7 +42,7 @@ function sortedNames(topicNames: readonly string[]): string[] {
   return [...new Set(topicNames)].sort();
 }
 
-/** What a member has changed. */
+/** The changes in a member's heartbeat. */
 export interface MemberUpdate {
   readonly hasNewSubscription: boolean;
   /** Whether the change needs a new target assignment now. */

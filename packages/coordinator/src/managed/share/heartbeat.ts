@@ -15,7 +15,7 @@ import { type ShareGroup, subscriptionBytes } from './share-group.ts';
 import type { ToStart } from './started-partitions.ts';
 import { assignMember, updateTarget } from './target-assignment.ts';
 
-/** What follows from a heartbeat. */
+/** The result of a heartbeat. */
 export interface HeartbeatOutcome {
   readonly response: ShareGroupHeartbeatResponse;
   /** Partitions to which members subscribe, and in which the group has to start before they can be assigned. */

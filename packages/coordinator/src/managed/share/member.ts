@@ -3,7 +3,7 @@ import type { DeadlineEvent } from '../../state/group.ts';
 import type { PartitionsByTopic } from '../assignors/assignor.ts';
 import type { Subscription } from '../consumer/subscriptions.ts';
 
-/** What a member says about itself. */
+/** The metadata that a member reports about itself. */
 export interface ShareMemberDetails {
   readonly rackId: string | null;
   readonly clientId: string;
@@ -17,7 +17,7 @@ export interface ShareMember {
   subscription: Subscription;
   memberEpoch: number;
   previousMemberEpoch: number;
-  /** What it has been told to fetch. Other members may have the same partitions. */
+  /** The partitions that the member was told to fetch. Other members may have the same ones. */
   assigned: PartitionsByTopic;
   target: PartitionsByTopic;
   readonly session: Deadline<DeadlineEvent>;

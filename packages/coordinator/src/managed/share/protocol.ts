@@ -38,7 +38,7 @@ function start({ state, moment }: Turn, group: Group): void {
   shares.started.areNew = hasUnassignedPartitions(shares);
   const { sessionTimeoutMs } = state.surroundings.settingsOf(group.groupId).share;
   for (const member of shares.members.values()) {
-    // What the member said could not be written: it must join again to say it.
+    // The member's metadata could not be stored, so it must rejoin and send it again.
     if (member.details === unknownDetails) shares.update(member, { memberEpoch: 0, previousMemberEpoch: 0 });
     state.deadlines.set(member.session, moment.monotonicMs + sessionTimeoutMs);
   }

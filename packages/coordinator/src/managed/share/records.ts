@@ -40,7 +40,7 @@ export function assignmentEpochRecord({ groupId, assignmentEpoch, assignedAtMs }
   };
 }
 
-/** What the member says about itself. */
+/** The record that stores a member's metadata. */
 export function memberRecord({ groupId }: ShareGroupState, member: ShareMember): OffsetsRecord {
   const { memberId, details, subscription } = member;
   const value = { ...details, subscribedTopicNames: subscription.topicNames };

@@ -1,7 +1,7 @@
 import type { ShareMember } from './member.ts';
 import type { StartedPartitions } from './started-partitions.ts';
 
-/** What is stored of a share group. */
+/** The persistent state of a share group. */
 export interface ShareGroupState {
   readonly groupId: string;
   readonly members: ReadonlyMap<string, ShareMember>;

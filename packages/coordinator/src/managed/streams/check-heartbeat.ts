@@ -5,7 +5,7 @@ import { Refusal } from '../refusal.ts';
 import { awayEpoch } from './member.ts';
 import { topologyProblem } from './topology/topology-problem.ts';
 
-/** Checks a request by itself. Undefined: it is valid. */
+/** Validates a request without looking at the group. Returns undefined if it is valid. */
 export function checkHeartbeat(request: StreamsGroupHeartbeatRequest): Refusal | undefined {
   const problem = textProblem(request) ?? (request.memberEpoch === 0 ? joinProblem(request) : updateProblem(request));
   if (problem !== undefined) return invalid(problem);

@@ -10,8 +10,8 @@ export const awayEpoch = -2;
 
 /**
  * - `stable`: the member has the target assignment of its epoch.
- * - `unrevoked`: it must give up tasks before it gets the next epoch.
- * - `unreleased`: it waits for tasks that other members have not given up yet.
+ * - `unrevoked`: it must revoke tasks before it gets the next epoch.
+ * - `unreleased`: it waits for tasks that other members have not revoked yet.
  */
 export const memberStates = ['stable', 'unrevoked', 'unreleased'] as const;
 
@@ -28,7 +28,7 @@ export interface CurrentTasks {
   readonly revoking: TasksByRole;
 }
 
-/** What a member says about itself, as it is stored. */
+/** The metadata that a member reports about itself, in its stored form. */
 export interface MemberDetails extends MessageOf<typeof streamsGroupMemberMetadataValue> {}
 
 /** How far a member has the state of its tasks: offsets by subtopology and partition. Not stored. */

@@ -37,7 +37,7 @@ function start({ state, moment }: Turn, group: Group): void {
   const { sessionTimeoutMs, heartbeatIntervalMs } = state.surroundings.settingsOf(managed.groupId).streams;
   for (const member of managed.members.values()) {
     const { session, revocation, current, details, reports } = member;
-    // What the member said could not be written: it must join again to say it.
+    // The member's metadata could not be stored, so it must rejoin and send it again.
     if (details === unknownDetails) managed.setCurrent(member, { ...current, memberEpoch: 0, previousMemberEpoch: 0 });
     state.deadlines.set(session, moment.monotonicMs + sessionTimeoutMs);
     // The last response of the former coordinator may have given it all of this.

@@ -12,7 +12,7 @@ import {
   taskRoles,
 } from './tasks/tasks.ts';
 
-/** What a member is to be given. */
+/** The target that a member is reconciled with. */
 export interface Reconciliation {
   readonly targetEpoch: number;
   readonly target: TasksByRole;
@@ -25,8 +25,8 @@ export interface Reconciliation {
 /**
  * Brings a member one step closer to its target assignment.
  *
- * 1. It gives up the tasks that are not in the target, and stays in its epoch until it has said so.
- * 2. Then it gets the epoch of the target, with those of its new tasks that others have given up.
+ * 1. It revokes the tasks that are not in the target, and stays in its epoch until it has confirmed that.
+ * 2. Then it gets the epoch of the target, with those of its new tasks that others have revoked.
  * 3. A task that only changes its role never leaves the member, so that its state need not be restored.
  *
  * @returns the given object itself if nothing changes
@@ -60,7 +60,7 @@ interface Step {
   /** The tasks that the member keeps while it gives up others. */
   readonly kept: TasksByRole;
   readonly revoking: TasksByRole;
-  /** The tasks that it has once it has given up the others. */
+  /** The tasks that the member gets once it has revoked the others. */
   readonly granted: TasksByRole;
   /** Whether other members still have tasks of the target. */
   readonly isWaiting: boolean;

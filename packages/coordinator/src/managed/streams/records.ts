@@ -40,7 +40,7 @@ export function assignmentEpochRecord({ groupId, assignmentEpoch, assignedAtMs }
   return record(streamsGroupTargetAssignmentMetadataKey, { groupId }, streamsGroupTargetAssignmentMetadataValue, value);
 }
 
-/** What the member says about itself. */
+/** The record that stores a member's metadata. */
 export function memberRecord({ groupId }: InGroup, { memberId, details }: StreamsMember): OffsetsRecord {
   return record(streamsGroupMemberMetadataKey, { groupId, memberId }, streamsGroupMemberMetadataValue, details);
 }

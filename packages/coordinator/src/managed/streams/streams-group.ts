@@ -101,7 +101,7 @@ export class StreamsGroup implements ManagedGroup, StreamsState {
     this.description = new TopologyDescription();
   }
 
-  /** What the topology means with the topics that exist now. */
+  /** The topology, resolved against the topics that currently exist. */
   get configured(): ConfiguredTopology {
     return this.#configure().topology;
   }

@@ -1,7 +1,7 @@
 import type { StreamsMember } from './member.ts';
 import type { Topology } from './topology/topology.ts';
 
-/** What a streams group consists of. */
+/** The state of a streams group. */
 export interface StreamsState {
   readonly groupId: string;
   readonly members: ReadonlyMap<string, StreamsMember>;

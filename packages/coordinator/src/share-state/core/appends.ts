@@ -7,7 +7,7 @@ import { snapshotRecord, stateTombstones, updateRecord } from '../records/share-
 import type { Entry } from '../state/entries.ts';
 import type { PartitionState, PendingAppend, ShareStateOutcome, Turn } from '../state/partition-state.ts';
 
-/** Answers a call once the state on which the answer is based is durable. */
+/** Responds to a call once the state that the response is based on is durable. */
 export function answerWhenStored(turn: Turn, token: CallToken, entry: Entry, outcome: ShareStateOutcome): void {
   const { state, effects } = turn;
   if (entry.isDurable) {

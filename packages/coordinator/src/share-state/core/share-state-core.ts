@@ -24,11 +24,12 @@ export interface ShareStateFigures {
 }
 
 /**
- * The delivery states of one partition of `__share_group_state`: pure and synchronous. Each input returns effects, which the
+ * The delivery states of one partition of `__share_group_state`: pure and synchronous. Each input returns effects,
+ * which the
  * driver executes in order. Every token is answered exactly once, unless it is cancelled.
  *
  * Invariants:
- * 1. An answer is given only once the state on which it is based is durable.
+ * 1. A response is sent only once the state on which it is based is durable.
  * 2. Once a leader has read a state, no leader with a lower epoch writes it, whichever coordinator it asks.
  * 3. Records in the log are enough after compaction: the last snapshot of a state, and the last update after it.
  */

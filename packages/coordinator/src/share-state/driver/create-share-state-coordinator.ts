@@ -21,7 +21,7 @@ import { refusal } from '../core/refusals.ts';
 import type { ShareStateOutcome, ShareStateRequest } from '../state/partition-state.ts';
 import { ShareStatePartition } from './share-state-partition.ts';
 
-/** Each answer is encoded and sent afterwards. */
+/** Limits the work per event loop turn, because each response is encoded and sent. */
 const deliveredPerTurn = 50;
 
 /**

@@ -10,7 +10,7 @@ export interface Entry {
   state: SharePartition | undefined;
   createdMs: number;
   snapshotEpoch: number;
-  /** What has changed since the last snapshot. */
+  /** The batches that changed since the last snapshot. */
   changed: BatchList;
   /** Records since the last snapshot. */
   updates: number;

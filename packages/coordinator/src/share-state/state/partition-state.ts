@@ -5,7 +5,7 @@ import type { ResolvedShareStateOptions } from '../api/options.ts';
 import { Entries, type Entry } from './entries.ts';
 import type { Fenced } from './share-partition.ts';
 
-/** What a call asks for. */
+/** The request of a call. */
 export type ShareStateRequest =
   | {
       readonly api: 'initialize';
@@ -30,7 +30,7 @@ export type ShareStateError =
   | 'COORDINATOR_NOT_AVAILABLE'
   | 'COORDINATOR_LOAD_IN_PROGRESS';
 
-/** The answer to a call. */
+/** The result of a call. */
 export interface ShareStateOutcome {
   readonly error: 'NONE' | ShareStateError;
   /** Of `read`. */
@@ -39,14 +39,14 @@ export interface ShareStateOutcome {
   readonly summary?: ShareStateSummary;
 }
 
-/** The answer to a call. Every token gets exactly one. */
+/** The response to a call. Every token gets exactly one. */
 interface AnswerEffect {
   readonly type: 'answer';
   readonly token: CallToken;
   readonly outcome: ShareStateOutcome;
 }
 
-/** What the core asks its driver to do, in order. */
+/** An effect for the driver to execute. Effects are executed in order. */
 export type ShareStateEffect = AnswerEffect | AppendEffect;
 
 /** An append of one entry, with the calls that wait for it. */

@@ -18,7 +18,7 @@ export function startedAt(stateEpoch: number, startOffset: number, leaderEpoch =
   return { stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount: 0, batches: [] };
 }
 
-/** What an `initialize` does with a state that is there already. */
+/** Decides how `initialize` treats an existing state. */
 export function checkInitialize(present: SharePartition, stateEpoch: number): 'keep' | 'replace' | Fenced {
   if (stateEpoch === 0 || stateEpoch === present.stateEpoch) return 'keep';
   return stateEpoch > present.stateEpoch ? 'replace' : 'FENCED_STATE_EPOCH';

@@ -29,7 +29,7 @@ export function handleAddPartitions(turn: Turn, call: Call, request: AddPartitio
   else add(turn, call, request, transaction);
 }
 
-/** Partitions that are not part of an open transaction must not get records: nobody would end it there. */
+/** A partition outside the open transaction must not get its records, because no marker would ever end it there. */
 function verify(turn: Turn, call: Call, request: AddPartitionsRequest, transaction: Transaction): void {
   const isOngoing = transaction.state === 'Ongoing';
   const partitions = request.partitions.map((partition) => {

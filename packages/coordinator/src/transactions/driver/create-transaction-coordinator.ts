@@ -33,7 +33,7 @@ import { addCounters, sumStatistics } from './statistics.ts';
 import { TransactionPartition } from './transaction-partition.ts';
 import { wholeMatch } from './whole-match.ts';
 
-/** Each answer is encoded and sent afterwards. */
+/** Limits the work per event loop turn, because each response is encoded and sent. */
 const deliveredPerTurn = 50;
 
 /**

@@ -53,7 +53,7 @@ export type TransactionNotice =
     }
   | { readonly type: 'notice'; readonly event: 'expired'; readonly transactionalIds: number };
 
-/** What the core asks its driver to do, in order. */
+/** An effect for the driver to execute. Effects are executed in order. */
 export type TransactionEffect =
   | AnswerEffect
   | AppendEffect

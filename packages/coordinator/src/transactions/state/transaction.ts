@@ -62,7 +62,7 @@ export interface Call {
   readonly timeout: Deadline<DeadlineEvent>;
 }
 
-/** What a timer of a partition is for. */
+/** The event that a partition's deadline triggers. */
 export type DeadlineEvent =
   | { readonly type: 'transaction'; readonly transaction: Transaction }
   | { readonly type: 'call'; readonly token: CallToken }

@@ -12,7 +12,7 @@ function clockCase(name: string, run: (subject: ClockSubject) => Promise<void>):
   return { name, run };
 }
 
-/** What every `Clock` does, one thing at a time. */
+/** The compliance suite for `Clock`. */
 export const clockCompliance: readonly ComplianceCase<ClockSubject>[] = [
   clockCase('wallTimeMs: whole milliseconds since 1970', async ({ clock }) => {
     requireEqual(Number.isInteger(clock.wallTimeMs()), true);

@@ -32,7 +32,7 @@ export class ConnectionRecorder {
     });
   }
 
-  /** What was received, as text. */
+  /** The received bytes, decoded as UTF-8. */
   get text(): string {
     return new TextDecoder().decode(this.received);
   }

@@ -9,10 +9,10 @@ import {
   requireThat,
 } from './compliance-case.ts';
 
-/** A disk with an empty folder for one case alone. */
+/** A disk with an empty directory for one case alone. */
 export interface DiskSubject {
   readonly disk: Disk;
-  /** Absolute path of the folder. */
+  /** Absolute path of the directory. */
   readonly folder: string;
 }
 
@@ -53,7 +53,7 @@ function diskCase(name: string, body: (bench: DiskBench) => Promise<void>): Comp
   };
 }
 
-/** What every `Disk` does, one thing at a time. Each case needs an empty folder. */
+/** The compliance suite for `Disk`. Each case needs an empty directory. */
 export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
   diskCase('Open: read: a missing file is DISK_NOT_FOUND', async ({ open, refusalOf }) => {
     requireEqual(await refusalOf(open('absent', 'read')), 'DISK_NOT_FOUND');

@@ -77,7 +77,7 @@ function numbered(length: number, step: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * step + (index >> 8)) & 0xff);
 }
 
-/** What every `Network` does, one thing at a time. */
+/** The compliance suite for `Network`. */
 export const networkCompliance: readonly ComplianceCase<NetworkSubject>[] = [
   networkCase('Listen: port 0 becomes a real one, another for each listener', async ({ listen }) => {
     const first = await listen(() => {});

@@ -5,7 +5,7 @@ function randomCase(name: string, run: (random: Random) => Promise<void>): Compl
   return { name, run };
 }
 
-/** What every `Random` does, one thing at a time. */
+/** The compliance suite for `Random`. */
 export const randomCompliance: readonly ComplianceCase<Random>[] = [
   randomCase('uint32: integers that use all 32 bits', async (random) => {
     let seenOnes = 0;

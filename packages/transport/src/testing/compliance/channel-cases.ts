@@ -21,7 +21,7 @@ const fussyCodec: Codec<string> = {
   },
 };
 
-/** What a channel's user does wrong, or its other side does not have. */
+/** Cases for misused channels, and for channels that the peer lacks. */
 export const channelCases: readonly TransportComplianceCase[] = [
   defineCase('Channels: no-such-channel for one that the peer does not have; the others go on', async (network) => {
     const low = network.node({ nodeId: 1, channels: [extra, text] });

@@ -7,7 +7,7 @@ import { outageCases } from './outage-cases.ts';
 import { peerCases } from './peer-cases.ts';
 
 /**
- * What every transport does, one thing at a time. It needs no test runner; with one:
+ * The compliance suite for transports. It needs no test runner; with one:
  *
  * ```ts
  * for (const { name, run } of transportCompliance) it(name, () => run(makeContext()));

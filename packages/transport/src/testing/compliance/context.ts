@@ -2,14 +2,17 @@ import type { Clock, SocketAddress } from '@streambus/runtime';
 import type { NodeId, TransportOptions } from '../../api/options.ts';
 import type { Transport } from '../../api/transport.ts';
 
-/** What can be done to a network that some cases need. */
+/** The network faults that some cases need to inject. */
 export type TransportFault = 'disconnect' | 'kill' | 'cut';
 
-/** One case's world: a network of its own, with nobody in it. */
+/** The environment of one case: a separate, empty network. */
 export interface TransportComplianceContext {
-  /** Whose time the transports run by. It has to pass by itself, or by a hand that lets it pass until the case is over. */
+  /** The clock of the transports. It must be real time, or the caller must advance it until the case ends. */
   readonly clock: Clock;
-  /** Where each node listens: with port 0, so that each gets a port of its own. Port 1 of the same host must be free, and stay so. */
+  /**
+   * The listen address of each node, with port 0 so that each gets its own port. Port 1 of the host must stay
+   * unused.
+   */
   readonly listen: SocketAddress;
   /** Makes a transport in this network, adding to the options what the network asks for, such as TLS. */
   createTransport(options: TransportOptions): Transport;

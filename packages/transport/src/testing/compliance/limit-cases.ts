@@ -8,7 +8,7 @@ const bytes = bytesChannel('bytes');
 /** So long that no breaker opens while a case waits. */
 const never = 600_000;
 
-/** What is too much, and who goes first. */
+/** Cases for size limits, queue bounds and priorities. */
 export const limitCases: readonly TransportComplianceCase[] = [
   defineCase('LargeMessages: in many chunks, whole, and in order with small ones', async (network) => {
     const [low, high] = await network.pair([bytes]);

@@ -9,22 +9,22 @@ import type { TransportComplianceContext } from './context.ts';
 /** How long a case waits for something that must come. */
 const deadlineMs = 10_000;
 
-/** How often it looks at what nobody tells of: numbers. */
+/** The polling interval for values that have no event, such as metrics. */
 const lookEveryMs = 10;
 
-/** What a case says of a node beyond {@link ComplianceNetwork}'s defaults. */
+/** The options that a case sets in addition to the defaults of {@link ComplianceNetwork}. */
 export type NodeOptions = Partial<TransportOptions> & Pick<TransportOptions, 'nodeId' | 'channels'>;
 
 /** A transport, and all that was heard from it. */
 export class ComplianceNode {
   readonly transport: Transport;
-  /** What its listener heard, such as `up 2`, `down 2 stopped`, `gone 2`, `unreachable 2`, `room 2 text`. */
+  /** The events of its listener, such as `up 2`, `down 2 stopped`, `gone 2`, `unreachable 2`, `room 2 text`. */
   readonly events: string[] = [];
   /** Why attempts to connect failed, such as `2 wrong-cluster`. */
   readonly failures: string[] = [];
   /** Why messages were dropped, such as `2 queue-full`. */
   readonly losses: string[] = [];
-  /** What arrived, on all channels. */
+  /** The messages received on all channels. */
   readonly received: { readonly from: NodeId; readonly channel: string; readonly message: unknown }[] = [];
   readonly #onChange: () => void;
 
@@ -106,7 +106,7 @@ export class ComplianceNetwork {
     this.context = context;
   }
 
-  /** Where nobody listens. */
+  /** An address on which nothing is listening. */
   get nowhere(): SocketAddress {
     return { host: this.context.listen.host, port: 1 };
   }

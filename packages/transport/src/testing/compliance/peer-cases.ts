@@ -26,7 +26,7 @@ function countsMistakenIdentity(node: ComplianceNode, peerId: NodeId, reason: Re
   return connectFailures[reason] + connectFailures['certificate-name'] > 0;
 }
 
-/** Who is a peer, who is refused, and who takes whose place. */
+/** Cases for the peer list, rejected handshakes, and incarnations that replace each other. */
 export const peerCases: readonly TransportComplianceCase[] = [
   defineCase('Peers: an id that is not among them is unknown-peer, and so is the own', async (network) => {
     const [low] = await network.pair([text]);

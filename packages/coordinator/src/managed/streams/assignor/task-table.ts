@@ -84,7 +84,7 @@ function isEqual(one: readonly number[], other: readonly number[]): boolean {
   return one.length === other.length && one.every((value, index) => value === other[index]);
 }
 
-/** Who had each task before, by the number of the task. */
+/** The previous owners of each task, indexed by task number. */
 export interface PreviousOwners {
   readonly active: readonly (MemberLoad | undefined)[];
   /** Members with the state of a task, the most complete one first. */

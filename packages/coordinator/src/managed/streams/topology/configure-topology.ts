@@ -18,7 +18,7 @@ export interface ConfiguredSubtopology {
   readonly isStateful: boolean;
 }
 
-/** What a topology means with the topics that exist. */
+/** A topology, resolved against the existing topics. */
 export interface ConfiguredTopology {
   /** Undefined if tasks can be assigned. */
   readonly problem: GroupStatus | undefined;
