@@ -84,7 +84,8 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   const target = await start(join(folder.path, 'target'));
   const copy = ['restore', ...from, '--until', String(untilMs), '--bootstrap', target.bootstrap, '--topic', 'orders'];
   expect(await runCli([...copy, '--as', 'old-orders'])).toMatchObject({
-    ...{ code: 0, stderr: '' },
+    code: 0,
+    stderr: '',
     stdout: 'copied 3 records of orders to old-orders\n',
   });
   expect(await valuesFrom(target.client, 'old-orders')).toEqual(['a', 'b', 'c']);

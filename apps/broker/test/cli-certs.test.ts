@@ -71,7 +71,9 @@ describe('streambus certs', () => {
     expect(await settingsOf(1)).toMatchObject({ peers, listeners: 'SSL://0.0.0.0:9092', 'min.insync.replicas': '2' });
     expect(await settingsOf(2)).toMatchObject({ peers, listeners: 'SSL://[::1]:9092', 'admin.listen': '[::1]:9644' });
     expect(await settingsOf(3)).toMatchObject({
-      ...{ peers, 'advertised.listeners': 'SSL://one.example:9093', 'admin.listen': '0.0.0.0:9645' },
+      peers,
+      'advertised.listeners': 'SSL://one.example:9093',
+      'admin.listen': '0.0.0.0:9645',
       'ssl.keystore.location': 'streambus-certs/broker-3/broker.pem',
     });
     expect((await certs(folder.path, 'add', '--broker', '4=four.example', '--client', 'billing')).code).toBe(0);

@@ -120,7 +120,9 @@ describe.each(Object.entries(shells))('in %s', (shell, { start, load }) => {
     ['streambus groups describe nig\t', ['groups', 'describe', strange]],
   ])('Tab completes %j', async (keys, words) => {
     const environment = {
-      ...{ PS1: 'ready> ', HOME: folder.path, STREAMBUS_BOOTSTRAP: bootstrap },
+      PS1: 'ready> ',
+      HOME: folder.path,
+      STREAMBUS_BOOTSTRAP: bootstrap,
       PATH: `${folder.path}:${process.env['PATH']}`,
     };
     writeFileSync(join(folder.path, 'called'), '');

@@ -50,7 +50,9 @@ async function commit(groupId: string, offsets: Readonly<Record<number, number>>
   await vi.waitFor(async () => {
     expect((await client.call(apis.findCoordinator, 2, { key: groupId, keyType: 0 })).errorCode).toBe(0);
     const partitions = Object.entries(offsets).map(([partition, committedOffset]) => ({
-      ...{ partitionIndex: Number(partition), committedOffset, committedMetadata: '' },
+      partitionIndex: Number(partition),
+      committedOffset,
+      committedMetadata: '',
     }));
     const topics = [{ name: 'orders', partitions }];
     const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };
@@ -152,7 +154,9 @@ it('manages share groups too', async () => {
 
 it('lets a share group that has finished its records begin again', async () => {
   const worker = new ShareConsumer({
-    ...{ brokers: [bootstrap], groupId: 'bakers', topics: ['orders'] },
+    brokers: [bootstrap],
+    groupId: 'bakers',
+    topics: ['orders'],
     fromBeginning: true,
   });
   const all = Promise.withResolvers<void>();

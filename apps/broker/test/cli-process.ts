@@ -141,8 +141,13 @@ async function runHere(args: readonly string[], options: CliOptions): Promise<En
   const code = await runProgram(
     args,
     {
-      ...{ environment: options.environment ?? {}, clock: nodeClock, disk: createNodeDisk(), startedAtMs: Date.now() },
-      ...{ stdin: Readable.from([Buffer.from(options.input ?? '')]), stdout, stderr },
+      environment: options.environment ?? {},
+      clock: nodeClock,
+      disk: createNodeDisk(),
+      startedAtMs: Date.now(),
+      stdin: Readable.from([Buffer.from(options.input ?? '')]),
+      stdout,
+      stderr,
       version: () => version,
       stopSignal: () => stop.signal,
       watchReader: () => () => {},

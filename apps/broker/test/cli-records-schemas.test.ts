@@ -12,8 +12,14 @@ async function run(args: readonly string[], input = '', bootstrap = test.broker.
   const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
   stdin.end(input);
   const context = {
-    ...{ stdin, stdout, stderr, environment: {}, disk: createNodeDisk(), clock: nodeClock },
-    ...{ stopSignal: () => new AbortController().signal, watchReader: () => () => {} },
+    stdin,
+    stdout,
+    stderr,
+    environment: {},
+    disk: createNodeDisk(),
+    clock: nodeClock,
+    stopSignal: () => new AbortController().signal,
+    watchReader: () => () => {},
   } as unknown as CliContext;
   const code = await runProgram([...args, '--bootstrap', bootstrap], context);
   return { code, stdout: String(stdout.read() ?? ''), stderr: String(stderr.read() ?? '') };
@@ -29,7 +35,8 @@ async function register(subject: string, schema: object | string, schemaType = '
 }
 
 const order = {
-  ...{ type: 'record', name: 'Order' },
+  type: 'record',
+  name: 'Order',
   fields: [
     { name: 'item', type: 'string' },
     { name: 'count', type: 'long', default: 1 },
@@ -85,7 +92,9 @@ describe('lines of JSON', () => {
     ]);
     const missing = await run(['produce', 'counts', '--schema', 'count/s'], '1\n');
     expect(missing).toEqual({
-      ...{ code: 1, stdout: '', stderr: 'streambus: cannot produce to counts: subject "count/s" does not exist\n' },
+      code: 1,
+      stdout: '',
+      stderr: 'streambus: cannot produce to counts: subject "count/s" does not exist\n',
     });
   });
 });

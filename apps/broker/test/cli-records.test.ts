@@ -103,8 +103,13 @@ it('on a terminal, a command that waits for new records says so', async () => {
   const shown = text(stderr);
   stderr.once('data', () => stop.abort('SIGINT'));
   const context = {
-    ...{ environment: { STREAMBUS_BOOTSTRAP: bootstrap }, stdin: terminal(), stdout, stderr, clock: nodeClock },
-    ...{ stopSignal: () => stop.signal, watchReader: () => () => {} },
+    environment: { STREAMBUS_BOOTSTRAP: bootstrap },
+    stdin: terminal(),
+    stdout,
+    stderr,
+    clock: nodeClock,
+    stopSignal: () => stop.signal,
+    watchReader: () => () => {},
   } as unknown as CliContext;
   expect(await runProgram(['consume', 'quiet'], context)).toBe(0);
   stderr.end();
@@ -118,7 +123,10 @@ describe('whole records', () => {
       { partition: 2, timestamp: 1_700_000_000_000, key: 'k', value: 'v', headers: [{ key: 'h', value: '1' }] },
       { partition: 2, timestamp: 1_700_000_000_001, key: 'k', value: null, headers: [] },
       {
-        ...{ partition: 2, timestamp: 5, key: null, value: { base64: '/wANCg==' } },
+        partition: 2,
+        timestamp: 5,
+        key: null,
+        value: { base64: '/wANCg==' },
         headers: [
           { key: 'h', value: null },
           { key: 'h', value: '' },

@@ -29,7 +29,8 @@ it('creates, lists, pauses, runs and deletes schedules', async () => {
   expect(await run('schedules', 'run', 'report')).toMatchObject({ stdout: 'sent the record of schedule report\n' });
   const consumed = await run('consume', 'jobs', '--from-beginning', '--max-messages', '1', '--json');
   expect(JSON.parse(consumed.stdout)).toMatchObject({
-    ...{ key: 'a', value: '{"job":"report"}' },
+    key: 'a',
+    value: '{"job":"report"}',
     headers: [{ key: 'streambus.schedule', value: 'report' }, { key: 'streambus.deliver-at' }],
   });
   expect(await run('schedules', 'delete', 'report')).toMatchObject({ stdout: 'deleted schedule report\n' });

@@ -100,7 +100,8 @@ describe('streambus schemas import', () => {
     await ask(old, 'POST', '/subjects/:.lock:ed/versions', { schema: '"boolean"' });
     await ask(next, 'PUT', '/mode', { mode: 'READONLY_OVERRIDE' });
     expect(await run('--subject', ':.lock:')).toMatchObject({
-      ...{ code: 1, stdout: expect.stringMatching(/version 1 of :.lock:ed failed: .*READONLY_OVERRIDE/) },
+      code: 1,
+      stdout: expect.stringMatching(/version 1 of :.lock:ed failed: .*READONLY_OVERRIDE/),
     });
     await ask(next, 'PUT', '/mode', { mode: 'READONLY' });
     expect(await run('--subject', ':.lock:')).toMatchObject({ code: 0, stdout: expect.stringMatching(/^1 versions/) });
@@ -119,10 +120,8 @@ describe('streambus schemas import', () => {
     expect(await run('--subject', 'same')).toMatchObject({ code: 0, stdout: expect.stringContaining('1 are already') });
     await both('changed', 9001, '"float"', '"double"');
     expect(await run('--subject', 'changed')).toMatchObject({
-      ...{
-        code: 1,
-        stdout: expect.stringMatching(/version 1 of changed failed: .* has this version with another schema/),
-      },
+      code: 1,
+      stdout: expect.stringMatching(/version 1 of changed failed: .* has this version with another schema/),
     });
   });
 

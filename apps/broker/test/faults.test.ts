@@ -80,7 +80,9 @@ describe('failRequests', () => {
     await broker.failRequests('Produce', 'MESSAGE_TOO_LARGE', { topic: topic.name });
     const partitionData = [{ index: 0, records: null }];
     const { responses } = await client.call(apis.produce, 13, {
-      ...{ acks: 1, timeoutMs: 1000, topicData: [{ topicId: given(topics[0]).topicId, partitionData }] },
+      acks: 1,
+      timeoutMs: 1000,
+      topicData: [{ topicId: given(topics[0]).topicId, partitionData }],
     });
     expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(errorCodes.MESSAGE_TOO_LARGE);
   });
@@ -88,7 +90,8 @@ describe('failRequests', () => {
   it('closes the connection of a producer that wants no answers', async () => {
     await broker.failRequests('Produce', 'NOT_LEADER_OR_FOLLOWER');
     client.tell(apis.produce, 9, {
-      ...{ acks: 0, timeoutMs: 1000 },
+      acks: 0,
+      timeoutMs: 1000,
       topicData: [{ name: topic.name, partitionData: [{ index: 0, records: null }] }],
     });
     await client.ended;

@@ -62,7 +62,11 @@ export async function startMachine(
   };
   await cli.line(processes === 1 ? /^streambus ready/ : new RegExp(`^streambus ready .* processes=${processes} in`));
   return {
-    ...{ cli, bootstrap, brokers, kill, lose },
+    cli,
+    bootstrap,
+    brokers,
+    kill,
+    lose,
     async [Symbol.asyncDispose]() {
       if (cli.process.exitCode === null && cli.process.signalCode === null) await lose();
     },
@@ -78,7 +82,9 @@ interface ListedProcess {
 async function listProcesses(): Promise<readonly ListedProcess[]> {
   const { stdout } = await promisify(execFile)('ps', ['-A', '-ww', '-o', 'pid=,ppid=,args=']);
   return Array.from(stdout.matchAll(/^\s*(\d+)\s+(\d+)\s+(.*)$/gm), ([, pid, parent, args = '']) => ({
-    ...{ pid: Number(pid), parent: Number(parent), args },
+    pid: Number(pid),
+    parent: Number(parent),
+    args,
   }));
 }
 

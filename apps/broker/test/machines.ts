@@ -29,9 +29,14 @@ export class Machines implements AsyncDisposable {
     const peers = [1, 2, 3].map((peer) => ({ id: peer, address: { host: `${network}.${100 + peer}`, port: 9093 } }));
     const kafkaListen = { host: '127.0.0.1', port: 0 };
     const config = makeBrokerConfig({
-      ...{ nodeId: id, peers, kafkaListen, adminListen: undefined, dataDir: '/data' },
+      nodeId: id,
+      peers,
+      kafkaListen,
+      adminListen: undefined,
+      dataDir: '/data',
       // It ends as a process does that is killed: without a word to the others.
-      ...{ autoLeaderRebalanceEnable: false, shutdownTimeoutMs: 0 },
+      autoLeaderRebalanceEnable: false,
+      shutdownTimeoutMs: 0,
       ...this.#settings,
     });
     this.#brokers.set(id, await runBroker(config, { logger: silentLogger, disk: this.diskOf(id) }));

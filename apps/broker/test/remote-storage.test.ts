@@ -9,14 +9,19 @@ import { createTopic, errorName, fetchFrom, produce, produceValues, recordsIn } 
 import { makeFolder, runCli } from './cli-process.ts';
 
 const remote = {
-  ...{ 'remote.storage.enable': 'true', 'segment.bytes': '2000', 'retention.ms': '-1' },
+  'remote.storage.enable': 'true',
+  'segment.bytes': '2000',
+  'retention.ms': '-1',
   'local.retention.bytes': '4000',
 };
 
 async function startWithRemoteStorage(folder: string, changes: Parameters<typeof startBroker>[0] = {}) {
   const config = {
-    ...{ backupLocation: `file:${join(folder, 'bucket')}`, backupMaxDelayMs: 1000, offsetsTopicNumPartitions: 1 },
-    ...{ remoteLogStorageSystemEnable: true, logRetentionCheckIntervalMs: 100 },
+    backupLocation: `file:${join(folder, 'bucket')}`,
+    backupMaxDelayMs: 1000,
+    offsetsTopicNumPartitions: 1,
+    remoteLogStorageSystemEnable: true,
+    logRetentionCheckIntervalMs: 100,
     ...changes.config,
   };
   const broker = await startBroker({ storage: { dir: join(folder, 'data') }, ...changes, config });

@@ -34,7 +34,8 @@ it('a topic has only records that fit, also when its leader and that of the sche
 }, async () => {
   await using client = connect(cluster.bootstrap);
   await client.admin.createTopic('orders', {
-    ...{ partitions: 1, replicas: 3 },
+    partitions: 1,
+    replicas: 3,
     config: { 'confluent.value.schema.validation': 'true', 'streambus.schema.validation.content': 'true' },
   });
   const id = await register('orders-value');

@@ -18,7 +18,8 @@ afterAll(() => cluster?.close(), timeout);
 
 async function ask(id: number, method: string, path: string, body?: object): Promise<unknown> {
   const response = await fetch(`http://${cluster.bootstrapOf(id)}${path}`, {
-    ...{ method, headers: { 'content-type': 'application/json' } },
+    method,
+    headers: { 'content-type': 'application/json' },
     ...(body !== undefined && { body: JSON.stringify(body) }),
   });
   return response.json();

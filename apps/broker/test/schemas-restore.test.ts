@@ -8,7 +8,8 @@ async function start(dir: string, config: StartBrokerOptions['config'] = {}) {
   const broker = await startBroker({ storage: { dir }, config });
   const ask = async (method: string, path: string, body?: object): Promise<unknown> => {
     const response = await fetch(`${broker.registryUrl}${path}`, {
-      ...{ method, headers: { 'content-type': 'application/json' } },
+      method,
+      headers: { 'content-type': 'application/json' },
       ...(body !== undefined && { body: JSON.stringify(body) }),
     });
     return response.json();

@@ -100,7 +100,10 @@ it('brokers named by host find themselves and each other when a name appears lat
     const resolve = (host: string): Promise<readonly string[]> =>
       lookups.get(host)?.shift()?.() ?? Promise.resolve([`${network}.1${host.slice(-1)}`]);
     const config = makeBrokerConfig({
-      ...{ nodeId: id, storage: 'memory', adminListen: undefined, listenInsecure: true },
+      nodeId: id,
+      storage: 'memory',
+      adminListen: undefined,
+      listenInsecure: true,
       kafkaListen: { host: '127.0.0.1', port: 0 },
       peers: [1, 2].map((peerId) => ({ id: peerId, address: { host: `broker-${peerId}`, port: 9093 } })),
     });

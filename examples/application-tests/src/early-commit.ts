@@ -53,7 +53,9 @@ async function runKitchen(
   signal?: AbortSignal,
 ): Promise<void> {
   const consumer = new Consumer({
-    ...{ clientId: 'kitchen', groupId: 'kitchen', bootstrapBrokers: [broker.bootstrap] },
+    clientId: 'kitchen',
+    groupId: 'kitchen',
+    bootstrapBrokers: [broker.bootstrap],
     deserializers: stringDeserializers,
   });
   try {

@@ -21,7 +21,9 @@ export const impatientSend = example<(send: Send) => Promise<unknown>, TestBroke
   async check(broker, pay) {
     await using payments = await broker.topic();
     const producer = new Producer({
-      ...{ clientId: 'shop', bootstrapBrokers: [broker.bootstrap], serializers: stringSerializers },
+      clientId: 'shop',
+      bootstrapBrokers: [broker.bootstrap],
+      serializers: stringSerializers,
     });
     try {
       await broker.delayAnswers('Produce', 500, { topic: payments.name });

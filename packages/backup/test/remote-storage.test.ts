@@ -68,7 +68,10 @@ function open(bucket: Bucket, changes: Partial<RemoteStorageDependencies> = {}, 
   const storage = new RemoteStorage(
     { clusterId: 'cluster', folder: '/data/remote-cache', maxCacheBytes, maxWaitMs: () => 500 },
     {
-      ...{ store: bucket.store, disk: createMemoryDisk({ directories: ['/data'] }), clock, logger: silentLogger },
+      store: bucket.store,
+      disk: createMemoryDisk({ directories: ['/data'] }),
+      clock,
+      logger: silentLogger,
       compression: createCompression(),
       metadata: {
         state: { topics: new Map(), topicNamesById: new Map() },

@@ -37,9 +37,16 @@ const compression = createCompression();
 
 const settings: PartitionSettings = {
   log: { segmentBytes: 600, indexIntervalBytes: 100 },
-  ...{ maxMessageBytes: 1e6, minInsyncReplicas: 1, timestampType: 'CreateTime', producerExpirationMs: 1e12 },
-  ...{ timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER, timestampAfterMaxMs: Number.MAX_SAFE_INTEGER },
-  ...{ compacted: false, deleted: true, retentionMs: 100 * hourMs, retentionBytes: undefined },
+  maxMessageBytes: 1e6,
+  minInsyncReplicas: 1,
+  timestampType: 'CreateTime',
+  producerExpirationMs: 1e12,
+  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
+  timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
+  compacted: false,
+  deleted: true,
+  retentionMs: 100 * hourMs,
+  retentionBytes: undefined,
   local: { hasStorage: true, retentionMs: undefined, retentionBytes: 1200 },
 };
 
@@ -220,7 +227,8 @@ export class SimulatedRemote {
     const storage = new RemoteStorage(
       { clusterId, folder: '/data/remote-cache', maxCacheBytes: 5000, maxWaitMs: () => 60_000 },
       {
-        ...{ ...shared, store },
+        ...shared,
+        store,
         metadata: this.#registry.open(
           () => broker.view,
           () => this.#hear(broker),
@@ -373,7 +381,8 @@ function answerOf(answer: PartitionFetchAnswer): Parameters<Partition['takeAnswe
   const { highWatermark, logStartOffset } = answer;
   const isDiverging = answer.kind === 'diverging';
   return {
-    ...{ highWatermark, logStartOffset },
+    highWatermark,
+    logStartOffset,
     errorCode: answer.kind === 'refused' ? errorCodes[answer.error] : 0,
     divergingEpoch: isDiverging ? { epoch: answer.epoch, endOffset: answer.endOffset } : { epoch: -1, endOffset: -1 },
     records: answer.kind === 'records' ? Uint8Array.from(Buffer.concat(answer.chunks)) : null,

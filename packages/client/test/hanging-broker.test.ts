@@ -16,11 +16,15 @@ async function startTwo() {
     broker.override(apis.metadata, (request) => {
       const partition = { errorCode: 0, partitionIndex: 0, leaderId: leader, leaderEpoch: leader };
       return {
-        ...{ throttleTimeMs: 0, errorCode: 0, controllerId: 2 },
+        throttleTimeMs: 0,
+        errorCode: 0,
+        controllerId: 2,
         // A cluster names those that are alive.
         brokers: brokers.map(({ address }, at) => ({ nodeId: at + 1, ...address })).slice(leader - 1),
         topics: (request.topics ?? []).map(({ name }) => ({
-          ...{ errorCode: 0, name, topicId: '11111111-2222-3333-4444-555555555555' },
+          errorCode: 0,
+          name,
+          topicId: '11111111-2222-3333-4444-555555555555',
           partitions: [{ ...partition, replicaNodes: [1, 2], isrNodes: [1, 2], offlineReplicas: [] }],
         })),
       };

@@ -91,7 +91,10 @@ it('gives up the records of a topic that was deleted', async () => {
   await clock.until(send(0, 1));
   const missing = { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: 'orders', partitions: [] };
   broker.override(apis.metadata, () => ({
-    ...{ throttleTimeMs: 0, errorCode: 0, controllerId: 1, brokers: [{ nodeId: 1, ...broker.address }] },
+    throttleTimeMs: 0,
+    errorCode: 0,
+    controllerId: 1,
+    brokers: [{ nodeId: 1, ...broker.address }],
     topics: [{ ...missing, topicId: '00000000-0000-0000-0000-000000000000' }],
   }));
   broker.override(apis.produce, ({ topicData }) => {

@@ -15,7 +15,10 @@ it('reads on after a broker that has just started did not know the topic for a m
   const { clock, network, broker } = await startFake();
   broker.override(apis.describeConfigs, () => ({ ...healthy, results: [] }));
   broker.override(apis.shareGroupHeartbeat, () => ({
-    ...{ ...healthy, memberId: 'worker', memberEpoch: 1, heartbeatIntervalMs: 5000 },
+    ...healthy,
+    memberId: 'worker',
+    memberEpoch: 1,
+    heartbeatIntervalMs: 5000,
     assignment: { topicPartitions: [{ topicId, partitions: [0] }] },
   }));
   // As Kafka's brokers: a partition that a request both adds and forgets is forgotten.
@@ -26,7 +29,9 @@ it('reads on after a broker that has just started did not know the topic for a m
     state = 'ready';
     const errorCode = errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     return {
-      ...{ ...healthy, brokers: [{ nodeId: 1, ...broker.address }], controllerId: 1 },
+      ...healthy,
+      brokers: [{ nodeId: 1, ...broker.address }],
+      controllerId: 1,
       topics: [{ errorCode, name: 'orders', topicId: '00000000-0000-0000-0000-000000000000', partitions: [] }],
     };
   });
@@ -47,7 +52,9 @@ it('reads on after a broker that has just started did not know the topic for a m
     return { ...healthy, ...lock, responses: [{ topicId, partitions }] };
   });
   broker.override(apis.shareAcknowledge, ({ topics }) => ({
-    ...{ ...healthy, acquisitionLockTimeoutMs: 30_000, ...noNodes },
+    ...healthy,
+    acquisitionLockTimeoutMs: 30_000,
+    ...noNodes,
     responses: topics.map((topic) => ({
       topicId: topic.topicId,
       partitions: topic.partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode: 0, ...leader })),
@@ -56,7 +63,9 @@ it('reads on after a broker that has just started did not know the topic for a m
   const consumer = new ShareConsumer(
     { brokers: ['127.0.0.1:9092'], groupId: 'workers', topics: ['orders'], onError: () => {} },
     {
-      ...{ clock, random: createSeededRandom(1), logger: silentLogger },
+      clock,
+      random: createSeededRandom(1),
+      logger: silentLogger,
       dial: (address, timeoutMs) => network.connect(address, { timeoutMs }),
     },
   );

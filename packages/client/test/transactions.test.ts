@@ -30,8 +30,10 @@ it('aborts and gets another epoch when a record may arrive late', async () => {
   await expect(clock.until(late)).rejects.toMatchObject({ code: 'CLIENT_TIMEOUT' });
   isAway = false;
   broker.override(apis.initProducerId, ({ producerId, producerEpoch }) => ({
-    ...{ throttleTimeMs: 0, errorCode: 0 },
-    ...{ producerId, producerEpoch: producerEpoch + 1 },
+    throttleTimeMs: 0,
+    errorCode: 0,
+    producerId,
+    producerEpoch: producerEpoch + 1,
   }));
   await clock.until(cluster.transaction('shipping', (transaction) => transaction.send('orders', { value: 'b' })));
   expect(broker.partitions[0]).toEqual(['a', 'b']);
@@ -55,7 +57,8 @@ it('names the timeout when the cluster aborts a transaction that is to be commit
     timeoutMs: 5000,
   });
   await expect(clock.until(slow)).rejects.toMatchObject({
-    ...{ code: 'CLIENT_ABORTED', retriable: true },
+    code: 'CLIENT_ABORTED',
+    retriable: true,
     message: 'the cluster has aborted the transaction of shipping; it may take 5000 ms (timeoutMs)',
   });
 });

@@ -30,8 +30,11 @@ function storeOf(machine: MetadataStateMachine) {
 }
 
 const config = {
-  ...{ nodeId: 1, balanceEnable: true, balanceCheckIntervalSeconds: 30 },
-  ...{ balanceAbsenceSeconds: 900, balanceDiskPercent: 80 },
+  nodeId: 1,
+  balanceEnable: true,
+  balanceCheckIntervalSeconds: 30,
+  balanceAbsenceSeconds: 900,
+  balanceDiskPercent: 80,
 };
 
 /** A controller, until it is stopped. */

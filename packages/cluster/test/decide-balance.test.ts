@@ -183,7 +183,8 @@ describe('whatever the cluster looks like', () => {
     fc.assert(
       fc.property(clusters, ({ brokers, shared, topics, sizes, rates, leaving }) => {
         const described = brokers.map((rack, index) => ({
-          ...{ brokerId: index + 1, rack },
+          brokerId: index + 1,
+          rack,
           ...(shared && index % 2 === 1 && { machine: index }),
         }));
         const cluster = new SimulatedCluster(described.slice(0, -1));

@@ -60,7 +60,11 @@ export class SimulatedCluster {
     const incarnation = `${brokerId}-${this.state.version}`;
     const endpoints = [{ listener: 'k', host: 'h', port: 1 }];
     this.apply({
-      ...{ kind: 'registerBroker', brokerId, incarnation, endpoints, supportedFeatures },
+      kind: 'registerBroker',
+      brokerId,
+      incarnation,
+      endpoints,
+      supportedFeatures,
       ...(rack !== undefined && { rack }),
       ...(machine !== undefined && { machine }),
     });
@@ -84,9 +88,16 @@ export class SimulatedCluster {
     const active = [...this.state.brokers.values()].filter(({ status }) => status === 'active');
     const steady = new Set(active.map(({ brokerId }) => brokerId));
     const view: BalanceView = {
-      ...{ state: this.state, steady, away: this.away, started, recent: this.recent, declined: new Set(), maxMoves },
+      state: this.state,
+      steady,
+      away: this.away,
+      started,
+      recent: this.recent,
+      declined: new Set(),
+      maxMoves,
       reports: new Map(Array.from(steady, (id) => [id, this.#reportOf(id)])),
-      ...{ isTrafficNew: true, fullPercent: 80 },
+      isTrafficNew: true,
+      fullPercent: 80,
     };
     return decideBalance(view);
   }
@@ -123,7 +134,10 @@ export class SimulatedCluster {
         if (leader === undefined) continue;
         const isr = replicas.filter((id) => this.state.brokers.get(id)?.status === 'active');
         this.apply({
-          ...{ kind: 'changePartition', name, partition, partitionEpoch },
+          kind: 'changePartition',
+          name,
+          partition,
+          partitionEpoch,
           isr: isr.map((brokerId) => ({ brokerId })),
         });
         const present = this.state.topics.get(name)?.partitions[partition];

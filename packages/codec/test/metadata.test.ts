@@ -231,9 +231,15 @@ const two = [1, 2].map(
 function partition(replicas: readonly number[]): Partition {
   const nobody: readonly number[] = [];
   return {
-    ...{ replicas, isr: replicas, eligibleReplicas: nobody, leader: replicas[0] },
-    ...{ leaderEpoch: leaderEpoch(0), partitionEpoch: partitionEpoch(0) },
-    ...{ addingReplicas: nobody, removingReplicas: nobody, originalReplicas: nobody },
+    replicas,
+    isr: replicas,
+    eligibleReplicas: nobody,
+    leader: replicas[0],
+    leaderEpoch: leaderEpoch(0),
+    partitionEpoch: partitionEpoch(0),
+    addingReplicas: nobody,
+    removingReplicas: nobody,
+    originalReplicas: nobody,
   };
 }
 

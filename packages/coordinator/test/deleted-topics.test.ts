@@ -103,7 +103,8 @@ it('offsets of an open transaction for a deleted topic keep nobody waiting', asy
   await until(coordinator.commitTransactionOffsets({ ...request, apiVersion: 5, transaction }));
   const fetch = () =>
     coordinator.fetchOffsets({
-      ...{ groupId: 'group', requireStable: true },
+      groupId: 'group',
+      requireStable: true,
       topics: [{ name: 'topic', partitionIndexes: [0] }],
     }).topics[0]?.partitions[0];
   expect(fetch()).toMatchObject({ error: 'UNSTABLE_OFFSET_COMMIT' });

@@ -153,7 +153,8 @@ export class DelayService {
           position,
           duplicates = [],
         } = await this.queues.collect(this.#queueOf(source), {
-          ...{ ...source, leaderEpoch },
+          ...source,
+          leaderEpoch,
           from: fromOffset < 0 ? undefined : { offset: fromOffset, count: fromCount },
           to: { offset: toOffset, count: toCount },
           records,
@@ -188,7 +189,11 @@ export class DelayService {
     present?.end();
     const { clock, random, logger } = this.#dependencies;
     const created = new Collector(source, {
-      ...{ partition, clock, random, logger, processor: this.#processorNow },
+      partition,
+      clock,
+      random,
+      logger,
+      processor: this.#processorNow,
       pass: (collected, signal) => this.#pass(collected, signal),
     });
     this.#collectors.set(key, created);
@@ -257,8 +262,14 @@ export class DelayService {
         leader,
         request,
         {
-          ...{ topicId, partition, leaderEpoch, fromOffset: from?.offset ?? -1, fromCount: from?.count ?? 0 },
-          ...{ toOffset: to.offset, toCount: to.count, records: [...records] },
+          topicId,
+          partition,
+          leaderEpoch,
+          fromOffset: from?.offset ?? -1,
+          fromCount: from?.count ?? 0,
+          toOffset: to.offset,
+          toCount: to.count,
+          records: [...records],
         },
         AbortSignal.any([signal, late.signal]),
       );

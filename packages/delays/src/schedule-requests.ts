@@ -176,7 +176,13 @@ export class ScheduleRequests {
     const { topicId, partition, cron, timeZone, sendsMissed, isPaused, nextMs } = schedule;
     const { key = null, value = null } = contentOf(schedule);
     return {
-      ...{ name, partition, cron, timeZone, sendsMissed, isPaused, nextTimes: isPaused ? [] : [nextMs] },
+      name,
+      partition,
+      cron,
+      timeZone,
+      sendsMissed,
+      isPaused,
+      nextTimes: isPaused ? [] : [nextMs],
       topic: this.#dependencies.store.state.topicNamesById.get(topicId) ?? '',
       key: key as Uint8Array | null,
       value: value as Uint8Array | null,

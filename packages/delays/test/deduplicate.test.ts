@@ -18,7 +18,8 @@ it('only the first record with an id arrives within its time, whatever fails', a
       const value = `${id} #${index}`;
       const isDelayed = random.below(2) === 0;
       const headers = {
-        ...{ 'streambus.deduplicate': id, 'streambus.deduplicate-ms': String(5 * minuteMs) },
+        'streambus.deduplicate': id,
+        'streambus.deduplicate-ms': String(5 * minuteMs),
         ...(isDelayed && { 'streambus.delay-ms': '30000' }),
       };
       // The queue looks at its clock when it has the record; so near the end of the time, either would be right.

@@ -17,8 +17,15 @@ type World = Awaited<ReturnType<typeof createWorld>>;
 
 function ask({ clock, delays }: World, action: (typeof scheduleActions)[number], changes: object = {}, client = '') {
   const request = {
-    ...{ action: scheduleActions.indexOf(action), name: 'report', topic: 'jobs', partition: -1 },
-    ...{ cron: '*/10 * * * *', timeZone: 'UTC', key: null, value: encoder.encode('report'), sendsMissed: true },
+    action: scheduleActions.indexOf(action),
+    name: 'report',
+    topic: 'jobs',
+    partition: -1,
+    cron: '*/10 * * * *',
+    timeZone: 'UTC',
+    key: null,
+    value: encoder.encode('report'),
+    sendsMissed: true,
   };
   return clock.until(delays.schedules.answer({ ...request, ...changes }, signal, client));
 }

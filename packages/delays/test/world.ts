@@ -109,7 +109,10 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
   };
   const create = (nodeId: number): DelayService =>
     new DelayService({
-      ...{ nodeId, clock, random, logger },
+      nodeId,
+      clock,
+      random,
+      logger,
       store: { state, subscribe: () => () => {}, read } as never,
       peers: { call },
       leading: (name) => (name === 'jobs' ? jobs : queue),
@@ -203,7 +206,9 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
             for (const { offset, timestamp, value, headers } of decodeRecords(chunk, at)) {
               const texts = headers.map(({ key, value: text }) => [key, decoder.decode(text ?? undefined)]);
               found.push({
-                ...{ offset, timestamp, value: decoder.decode(value ?? undefined) },
+                offset,
+                timestamp,
+                value: decoder.decode(value ?? undefined),
                 headers: Object.fromEntries(texts),
               });
             }

@@ -3,15 +3,26 @@ import type { Filterable } from './fields.ts';
 import { compileFilter } from './filter.ts';
 
 const headers: Readonly<Record<string, readonly string[]>> = {
-  ...{ source: ['web'], 'content type': ['a "b"'], trace: ['{"id":7}'], hop: ['edge', 'core'] },
+  source: ['web'],
+  'content type': ['a "b"'],
+  trace: ['{"id":7}'],
+  hop: ['edge', 'core'],
 };
 const order = {
-  ...{ id: 7, total: 120.5, paid: true, note: null, items: [{ name: 'Flat white' }, { name: 'cake' }] },
-  ...{ tags: ['new', 'vip'], 'odd.name': 1 },
+  id: 7,
+  total: 120.5,
+  paid: true,
+  note: null,
+  items: [{ name: 'Flat white' }, { name: 'cake' }],
+  tags: ['new', 'vip'],
+  'odd.name': 1,
 };
 
 const record: Filterable = {
-  ...{ partition: 2, offset: 1234, timeMs: Date.parse('2026-12-20T19:15:00Z'), size: 300 },
+  partition: 2,
+  offset: 1234,
+  timeMs: Date.parse('2026-12-20T19:15:00Z'),
+  size: 300,
   key: Buffer.from('customer-7'),
   value: Buffer.from(JSON.stringify(order)),
   headers: (name) => (headers[name] ?? []).map((text) => Buffer.from(text)),

@@ -35,7 +35,10 @@ describe('rewriting headers', () => {
           encodeRequest(api, version, { correlationId, clientId: id }, body as never);
         const frame = withoutLength(request(before, oldId));
         expect(readCommonRequestHeader(frame)).toEqual({
-          ...{ apiKey: api.key, apiVersion: version, correlationId: before, clientId: oldId },
+          apiKey: api.key,
+          apiVersion: version,
+          correlationId: before,
+          clientId: oldId,
         });
         const rewritten = rewriteRequestHeader(frame, { correlationId: after, clientId: newId });
         expect(whole(rewritten).equals(whole(request(after, newId)))).toBe(true);

@@ -24,7 +24,9 @@ function register(brokerId: number, machine?: number): MetadataCommand {
 function create(name: string, placement: { replicationFactor: number } | { replicas: number[][] }): MetadataCommand {
   const topicId = `00000000-0000-4000-8000-${name.padStart(12, '0')}`;
   return {
-    ...{ kind: 'createTopic', name, topicId },
+    kind: 'createTopic',
+    name,
+    topicId,
     placement:
       'replicas' in placement
         ? { kind: 'explicit', ...placement }

@@ -14,13 +14,22 @@ import {
 import { expect, it } from 'vitest';
 
 const rule = (index: number): AccessRule => ({
-  ...{ resourceType: 'topic', pattern: 'literal', resourceName: `topic-${index}` },
-  ...{ principal: 'User:alice', host: '*', operation: 'read', permission: 'allow' },
+  resourceType: 'topic',
+  pattern: 'literal',
+  resourceName: `topic-${index}`,
+  principal: 'User:alice',
+  host: '*',
+  operation: 'read',
+  permission: 'allow',
 });
 
 const credential = (index: number): NamedScramCredential => ({
-  ...{ user: `user-${index}`, mechanism: 'SCRAM-SHA-256', iterations: 4096 },
-  ...{ salt: new Uint8Array(1), storedKey: new Uint8Array(32), serverKey: new Uint8Array(32) },
+  user: `user-${index}`,
+  mechanism: 'SCRAM-SHA-256',
+  iterations: 4096,
+  salt: new Uint8Array(1),
+  storedKey: new Uint8Array(32),
+  serverKey: new Uint8Array(32),
 });
 
 function numbers(from: number, count: number): readonly number[] {
@@ -119,7 +128,8 @@ it.for([
   'a change of one credential %s leaves no other way in with the former password',
   ([, [first, second], changed, left]) => {
     const setting = (mechanism: ScramMechanism, salt: keyof typeof salts): MetadataCommand => ({
-      ...{ kind: 'changeScramCredentials', remove: [] },
+      kind: 'changeScramCredentials',
+      remove: [],
       set: [{ ...credential(1), mechanism, salt: salts[salt] }],
     });
     const credentialsIn = (state: MetadataState): string =>
@@ -130,7 +140,8 @@ it.for([
     expect(credentialsIn(both)).toBe('SCRAM-SHA-256 outdated, SCRAM-SHA-512');
     expect(credentialsIn(applied(both, setting('SCRAM-SHA-512', changed)))).toBe(left);
     const removal: MetadataCommand = {
-      ...{ kind: 'changeScramCredentials', set: [] },
+      kind: 'changeScramCredentials',
+      set: [],
       remove: [{ user: 'user-1', mechanism: 'SCRAM-SHA-512' }],
     };
     expect(credentialsIn(applied(both, removal))).toBe(first === 'own' ? '' : 'SCRAM-SHA-256 outdated');

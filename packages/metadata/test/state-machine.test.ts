@@ -384,8 +384,11 @@ describe('a reassignment', () => {
   it('gives way to another one, which goes from where the first began', () => {
     const other = run(begun, { kind: 'beginReassignment', ...where, targetReplicas: [4, 2] });
     expect(partitionOf(other, 't')).toMatchObject({
-      ...{ replicas: [4, 2, 1], isr: [2, 1], leader: 1 },
-      ...{ addingReplicas: [4], removingReplicas: [1] },
+      replicas: [4, 2, 1],
+      isr: [2, 1],
+      leader: 1,
+      addingReplicas: [4],
+      removingReplicas: [1],
     });
     const none = run(other, { kind: 'beginReassignment', ...where, targetReplicas: [2, 1] });
     expect(partitionOf(none, 't')).toMatchObject({ replicas: [2, 1], addingReplicas: [], removingReplicas: [] });
@@ -432,13 +435,18 @@ describe('settings', () => {
 
   it('of groups are kept from metadata level 2 on: before it older versions could not read the command', () => {
     const command: MetadataCommand = {
-      ...{ kind: 'configureResource', resource: 'group', name: 'g' },
+      kind: 'configureResource',
+      resource: 'group',
+      name: 'g',
       changes: [{ operation: 'set', key: 'consumer.session.timeout.ms', value: '50000' }],
     };
     expect(refusedSettings(state, command)?.message).toContain('when every broker of the cluster runs this version');
     const raised = run(
       run(emptyState(), {
-        ...{ kind: 'registerBroker', ...identity(1), endpoints, supportedFeatures },
+        kind: 'registerBroker',
+        ...identity(1),
+        endpoints,
+        supportedFeatures,
       }),
       { kind: 'setFeatureLevel', name: metadataFeature, level: 2 },
     );

@@ -119,7 +119,9 @@ describe('a store that fails for a while', () => {
     const store = await open({ options: { maxAttempts: 3 } });
     server.fault = () => failure(503, 'SlowDown');
     await expect(store.put('a', bytes)).rejects.toMatchObject({
-      ...{ code: 'STORE_BUSY', retriable: true, outcome: 'unknown' },
+      code: 'STORE_BUSY',
+      retriable: true,
+      outcome: 'unknown',
       message: 'cannot write "a" in s3://bucket: 503 SlowDown: It says <SlowDown>',
     });
     expect(server.requests).toHaveLength(3);

@@ -29,7 +29,9 @@ it('the wait is bounded, and ends with the signal; either way the proposal is in
   const { node } = cluster.member(3);
   const sinceMs = cluster.clock.monotonicMs();
   await expect(cluster.clock.until(node.propose(encode('too long')))).rejects.toMatchObject({
-    ...{ code: 'RAFT_NODE_NOT_LEADER', outcome: 'rejected', retriable: true },
+    code: 'RAFT_NODE_NOT_LEADER',
+    outcome: 'rejected',
+    retriable: true,
     message: 'no leader is known, after 2000 ms (maxLeaderWaitMs)',
   });
   expect(cluster.clock.monotonicMs() - sinceMs).toBeGreaterThanOrEqual(2000);

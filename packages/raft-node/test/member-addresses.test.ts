@@ -46,7 +46,8 @@ describe('addresses of members', () => {
   ] as const)('%j is refused', async (change, message) => {
     await using cluster = await startTestCluster(createJournal);
     await expect(cluster.clock.until(cluster.member(1).node.changeMembership([change]))).rejects.toMatchObject({
-      ...{ code: 'RAFT_NODE_CHANGE_INVALID', outcome: 'rejected' },
+      code: 'RAFT_NODE_CHANGE_INVALID',
+      outcome: 'rejected',
       message: expect.stringContaining(message),
     });
   });

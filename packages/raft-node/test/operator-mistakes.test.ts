@@ -20,7 +20,8 @@ describe('a change with a wrong id', () => {
     await using cluster = await startTestCluster(createJournal);
     for (const { node } of cluster.living) {
       await expect(cluster.clock.until(node.changeMembership([change]))).rejects.toMatchObject({
-        ...{ code, outcome: 'rejected' },
+        code,
+        outcome: 'rejected',
         message: expect.stringContaining(message),
       });
     }

@@ -48,12 +48,12 @@ export class CommittedReader {
   async step(partition: Partition, maxBytes: number): Promise<boolean> {
     if (this.nextOffset > partition.highWatermark) return false;
     const answer = await partition.fetch({
-      ...{
-        reader: { kind: 'consumer', readsFromFollowers: true, isolation: 'committed' },
-        maxBytes,
-        minOneBatch: true,
-      },
-      ...{ currentLeaderEpoch: -1, fetchOffset: this.nextOffset, lastFetchedEpoch: -1 },
+      reader: { kind: 'consumer', readsFromFollowers: true, isolation: 'committed' },
+      maxBytes,
+      minOneBatch: true,
+      currentLeaderEpoch: -1,
+      fetchOffset: this.nextOffset,
+      lastFetchedEpoch: -1,
     });
     if (answer.kind !== 'records') throw new Error(`${answer.kind} at ${this.nextOffset}`);
     const { lastStableOffset } = answer;

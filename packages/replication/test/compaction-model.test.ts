@@ -13,7 +13,9 @@ const losses: readonly DiskLoss[] = ['none', 'unsynced'];
 
 const settings = testSettings({
   log: { segmentBytes: 300, indexIntervalBytes: 200, checkpointBytes: 2000, tailCacheBytes: 300 },
-  ...{ compacted: true, deleted: false, compaction: { deleteRetentionMs, minCleanableDirtyRatio: 0 } },
+  compacted: true,
+  deleted: false,
+  compaction: { deleteRetentionMs, minCleanableDirtyRatio: 0 },
 });
 
 /** One compacted partition on a disk that may crash at every operation, held against a map. */

@@ -11,7 +11,9 @@ const deleteRetentionMs = 10_000;
 const ids = [1, 2, 3];
 const settings = testSettings({
   log: { segmentBytes: 300, indexIntervalBytes: 200, tailCacheBytes: 300 },
-  ...{ compacted: true, deleted: false, compaction: { deleteRetentionMs } },
+  compacted: true,
+  deleted: false,
+  compaction: { deleteRetentionMs },
 });
 
 /** Three replicas of one compacted partition, of which one leads. */

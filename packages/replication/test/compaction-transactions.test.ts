@@ -12,7 +12,9 @@ const deleteRetentionMs = 10_000;
 const ids = [1, 2, 3];
 const settings = testSettings({
   log: { segmentBytes: 400, indexIntervalBytes: 200, tailCacheBytes: 300 },
-  ...{ compacted: true, deleted: false, compaction: { deleteRetentionMs } },
+  compacted: true,
+  deleted: false,
+  compaction: { deleteRetentionMs },
 });
 
 /** A transactional producer. */
@@ -30,7 +32,10 @@ class Cluster {
   readonly #disks = ids.map(() => createMemoryDisk({ directories: ['/data'] }));
   readonly #partitions: Partition[] = [];
   readonly producers: readonly Producer[] = [11, 12, 13].map((producerId) => ({
-    ...{ producerId, producerEpoch: 0, nextSequence: 0, transaction: undefined },
+    producerId,
+    producerEpoch: 0,
+    nextSequence: 0,
+    transaction: undefined,
   }));
   readonly sent: Sent[] = [];
   leader = 1;

@@ -51,17 +51,17 @@ async function createBench(count: number, options: FollowerServerOptions = {}): 
     find: (_id, _name, index) => leaders[index] ?? 'UNKNOWN_TOPIC_OR_PARTITION',
   });
   return {
-    ...{ ...replicas, leaders, server },
+    ...replicas,
+    leaders,
+    server,
     async ask(changes = {}, partitions = []) {
       const asked = { currentLeaderEpoch: 1, lastFetchedEpoch: -1, logStartOffset: 0, partitionMaxBytes: 10_000 };
       const request = {
-        ...{
-          replicaState: { replicaId: 2, replicaEpoch: 12 },
-          maxWaitMs: 500,
-          minBytes: 1,
-          sessionId: 0,
-          sessionEpoch: 0,
-        },
+        replicaState: { replicaId: 2, replicaEpoch: 12 },
+        maxWaitMs: 500,
+        minBytes: 1,
+        sessionId: 0,
+        sessionEpoch: 0,
         topics: [{ topicId, partitions: partitions.map((each) => ({ ...asked, ...each })) }],
         ...changes,
       };
@@ -253,7 +253,8 @@ describe('a fetcher and a follower server', () => {
     const fetcher = createReplicaFetcher(
       { leaderId: 1, brokerId: 2, brokerEpoch: 12, waitMs: 50 },
       {
-        ...{ clock, logger: silentLogger },
+        clock,
+        logger: silentLogger,
         link: {
           async fetch(request, aborted) {
             requests++;
@@ -312,7 +313,8 @@ describe('a fetcher and a follower server', () => {
     const fetcher = createReplicaFetcher(
       { leaderId: 1, brokerId: 2, brokerEpoch: 12, waitMs: 50 },
       {
-        ...{ clock, logger: silentLogger },
+        clock,
+        logger: silentLogger,
         link: {
           fetch: async (request, aborted) =>
             receivedResponse(await server.answer(2, receivedRequest(request), aborted)),
@@ -337,7 +339,8 @@ describe('a fetcher and a follower server', () => {
 /** A partition under another number. */
 function numbered(partition: Partition, index: number): Parameters<ReturnType<typeof createReplicaFetcher>['add']>[0] {
   return {
-    ...{ topic: 'orders', partition: index },
+    topic: 'orders',
+    partition: index,
     nextFetch: () => partition.nextFetch(),
     whenFetchable: () => partition.whenFetchable(),
     takeAnswer: (fetch, answer) => partition.takeAnswer(fetch, answer),

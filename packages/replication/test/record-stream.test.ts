@@ -82,7 +82,15 @@ async function createBench({ maxStreamedBytes = 8 * 1024 * 1024 } = {}): Promise
     },
   );
   const bench: Bench = {
-    ...{ clock, leader, follower, server, fetcher, requests: [], streamed: [], disk: undefined, isConnected: true },
+    clock,
+    leader,
+    follower,
+    server,
+    fetcher,
+    requests: [],
+    streamed: [],
+    disk: undefined,
+    isConnected: true,
     disconnect() {
       bench.isConnected = false;
       server.disconnected(2);

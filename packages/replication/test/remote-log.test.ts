@@ -67,7 +67,9 @@ async function open(remote: FakeRemote, local: LocalRetention = bySize, clock = 
     { topic: 'orders', partition: 0, brokerId: 1, folder: '/data/orders/0', settings, remote: () => remote },
     {
       disk: createMemoryDisk({ directories: ['/data'] }),
-      ...{ clock, logger: silentLogger, compression: createCompression() },
+      clock,
+      logger: silentLogger,
+      compression: createCompression(),
     },
   );
   partition.becomeLeader(soleReplica(1, 0));

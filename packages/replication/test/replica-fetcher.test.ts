@@ -27,7 +27,13 @@ interface FakePartition extends FollowedPartition {
 
 function fakePartition(partition: number, topic = 'orders'): FakePartition {
   return {
-    ...{ topic, partition, taken: [], offset: 0, isReady: true, fails: false, disk: undefined },
+    topic,
+    partition,
+    taken: [],
+    offset: 0,
+    isReady: true,
+    fails: false,
+    disk: undefined,
     nextFetch() {
       if (!this.isReady) return undefined;
       return { currentLeaderEpoch: 3, fetchOffset: this.offset, lastFetchedEpoch: -1, logStartOffset: 0 };
@@ -66,28 +72,36 @@ function createBench(
   const throttle = new ByteRate(Number.POSITIVE_INFINITY, clock.monotonicMs());
   let underWay = 0;
   const bench: Omit<Bench, 'fetcher'> = {
-    ...{
-      clock,
-      throttle,
-      requests: [],
-      bytesOf: new Map(),
-      highWatermarkOf: new Map(),
-      errorCode: 0,
-      isDown: false,
-      mostUnderWay: 0,
-    },
+    clock,
+    throttle,
+    requests: [],
+    bytesOf: new Map(),
+    highWatermarkOf: new Map(),
+    errorCode: 0,
+    isDown: false,
+    mostUnderWay: 0,
   };
   const answer = (request: FetchRequestInput): FetchResponse => ({
-    ...{ throttleTimeMs: 0, errorCode: bench.errorCode, sessionId: hasStreams ? 1 : 0, nodeEndpoints: [] },
+    throttleTimeMs: 0,
+    errorCode: bench.errorCode,
+    sessionId: hasStreams ? 1 : 0,
+    nodeEndpoints: [],
     responses: request.topics.map(({ topic = '', topicId: id = '', partitions }) => ({
-      ...{ topic, topicId: id },
+      topic,
+      topicId: id,
       partitions: partitions.map(({ partition }) => {
         const bytes = bench.bytesOf.get(partition) ?? 0;
         return {
-          ...{ partitionIndex: partition, errorCode: 0, logStartOffset: 0, lastStableOffset: 0 },
+          partitionIndex: partition,
+          errorCode: 0,
+          logStartOffset: 0,
+          lastStableOffset: 0,
           highWatermark: bench.highWatermarkOf.get(partition) ?? 0,
-          ...{ divergingEpoch: { epoch: -1, endOffset: -1 }, currentLeader: { leaderId: -1, leaderEpoch: -1 } },
-          ...{ snapshotId: { endOffset: -1, epoch: -1 }, abortedTransactions: null, preferredReadReplica: -1 },
+          divergingEpoch: { epoch: -1, endOffset: -1 },
+          currentLeader: { leaderId: -1, leaderEpoch: -1 },
+          snapshotId: { endOffset: -1, epoch: -1 },
+          abortedTransactions: null,
+          preferredReadReplica: -1,
           records: bytes > 0 ? new Uint8Array(bytes) : null,
         };
       }),
@@ -142,17 +156,18 @@ describe('a replica fetcher', () => {
     const partitionMaxBytes = 1024 * 1024;
     expect(requests.map(({ request }) => request)).toEqual([
       {
-        ...{
-          replicaId: 2,
-          replicaState: { replicaId: 2, replicaEpoch: 17 },
-          sessionId: 0,
-          sessionEpoch: 0,
-          forgottenTopicsData: [],
-        },
-        ...{ maxWaitMs: 300, minBytes: 1, maxBytes: 10 * 1024 * 1024 },
+        replicaId: 2,
+        replicaState: { replicaId: 2, replicaEpoch: 17 },
+        sessionId: 0,
+        sessionEpoch: 0,
+        forgottenTopicsData: [],
+        maxWaitMs: 300,
+        minBytes: 1,
+        maxBytes: 10 * 1024 * 1024,
         topics: [
           {
-            ...{ topic: 'orders', topicId },
+            topic: 'orders',
+            topicId,
             partitions: [
               { partition: 4, partitionMaxBytes, ...fetch },
               { partition: 5, partitionMaxBytes, ...fetch },

@@ -53,13 +53,22 @@ export function createReplicas(): Replicas {
       const { partition } = await clock.until(
         openPartition(
           {
-            ...{ topic: 'orders', partition: 0, brokerId, folder: '/data/orders/0', settings, lagTimeMaxMs: 1000 },
+            topic: 'orders',
+            partition: 0,
+            brokerId,
+            folder: '/data/orders/0',
+            settings,
+            lagTimeMaxMs: 1000,
             ...(memory && { memory }),
           },
           {
             // A broker shares them among its partitions, and locks the folder above them.
-            ...{ disk, resources: createLogResources({ disk }), clock, logger: silentLogger },
-            ...{ compression: createCompression(), ...(observer && { observer }) },
+            disk,
+            resources: createLogResources({ disk }),
+            clock,
+            logger: silentLogger,
+            compression: createCompression(),
+            ...(observer && { observer }),
             brokers: { find: (id) => ({ brokerEpoch: 10 + id, incarnation: `${id}`, isActive: true }) },
           },
         ),
@@ -85,7 +94,8 @@ export function followerRequest(fetch: FollowerFetch, brokerId: number): Paramet
 export function leaderAnswer(answer: PartitionFetchAnswer): LeaderAnswer {
   const { highWatermark, logStartOffset } = answer;
   return {
-    ...{ highWatermark, logStartOffset },
+    highWatermark,
+    logStartOffset,
     errorCode: answer.kind === 'refused' ? errorCodes[answer.error] : 0,
     divergingEpoch:
       answer.kind === 'diverging' ? { epoch: answer.epoch, endOffset: answer.endOffset } : { epoch: -1, endOffset: -1 },

@@ -290,7 +290,8 @@ export class KafkaConnection implements BufferHolder {
     router: RequestRouter,
   ): Routes<RequestContext, Route, RequestUsage> {
     const connection: SessionConnection = {
-      ...{ remoteAddress: this.remoteAddress, signal: this.#closed.signal },
+      remoteAddress: this.remoteAddress,
+      signal: this.#closed.signal,
       prolong: (next) => this.#prolong(next),
       refuse: (refusal) => this.#refuseLogin(refusal),
       refuseRequest: (reason) => this.#refuseRequest(reason),

@@ -8,9 +8,13 @@ import { createServerMetrics } from './server-metrics.ts';
 
 function response(topics: number) {
   return {
-    ...{ brokers: [], clusterId: 'c', controllerId: 1 },
+    brokers: [],
+    clusterId: 'c',
+    controllerId: 1,
     topics: Array.from({ length: topics }, (_, index) => ({
-      ...{ errorCode: index === topics - 1 ? 3 : 0, name: `topic-${index}`, partitions: [] },
+      errorCode: index === topics - 1 ? 3 : 0,
+      name: `topic-${index}`,
+      partitions: [],
     })),
   };
 }

@@ -47,7 +47,10 @@ async function startServer(): Promise<Bench> {
   const address = await server.bind({ host: '127.0.0.1', port: 0 }, { listener: 'OUTSIDE', secure });
   server.open(new RequestRouter([echoPrincipal as unknown as Handler], (api) => metrics.request(api), clock));
   return {
-    ...{ clock, logger, server, handshakes },
+    clock,
+    logger,
+    server,
+    handshakes,
     connect: () => clock.until(network.connect(address, { timeoutMs: 1000 })),
     [Symbol.asyncDispose]: () => clock.until(server.close(0)),
   };

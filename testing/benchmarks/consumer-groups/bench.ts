@@ -63,7 +63,8 @@ const start: Readonly<Record<(typeof products)[number], () => Promise<Contender>
     const { broker, reports } = await startTracedBroker(options);
     const { bootstrap: address, pid } = stack.use(broker);
     return {
-      ...{ address, pid },
+      address,
+      pid,
       async report() {
         const { count, longest } = await reports.ask(pid);
         console.log(`  ${count} long turns`);

@@ -181,7 +181,9 @@ export class Broker implements RunningBroker {
     this.#waitStatus = new WaitStatus(ports.clock, this.#loggers.root);
     this.#quotas = createClientQuotas(config);
     this.#registry = new BrokerRegistry({
-      ...{ clock: ports.clock, logger: this.#loggers.requests, services: () => this.#services },
+      clock: ports.clock,
+      logger: this.#loggers.requests,
+      services: () => this.#services,
       compression: ports.compression ?? createCompression(),
     });
     this.#server = new KafkaServer(
@@ -384,7 +386,12 @@ export class Broker implements RunningBroker {
     const [{ name: listener }] = clientListenersOf(this.#config);
     const { advertised } = this.#clientListeners;
     const calls = new ClusterCalls({
-      ...{ clock, nodeId, server: this.#server, peers: this.#peers, listener, advertised },
+      clock,
+      nodeId,
+      server: this.#server,
+      peers: this.#peers,
+      listener,
+      advertised,
     });
     this.#clusterCalls = calls;
     if (adminListen === undefined) return () => {};
@@ -402,7 +409,11 @@ export class Broker implements RunningBroker {
         openConsole: this.#config.adminConsole
           ? () =>
               openConsole({
-                ...{ ...this.#ports, config: this.#config, calls, checkLogin, files: createNodeDisk() },
+                ...this.#ports,
+                config: this.#config,
+                calls,
+                checkLogin,
+                files: createNodeDisk(),
                 identity: () => this.#identity,
                 connectRegistry: this.#config.schemaRegistry ? this.#registry.connect : undefined,
                 credentialsOf: (user) => this.#store?.state.scramCredentials.get(user),
@@ -578,15 +589,30 @@ export class Broker implements RunningBroker {
     const coordinators = await startCoordinators(
       live,
       {
-        ...{ ...this.#ports, logger: this.#loggers.groups, store, partitions, peers: this.#peers, producerIds },
-        ...{ authorizer, contact, meters, transactionMeters: this.#metrics.transactions },
+        ...this.#ports,
+        logger: this.#loggers.groups,
+        store,
+        partitions,
+        peers: this.#peers,
+        producerIds,
+        authorizer,
+        contact,
+        meters,
+        transactionMeters: this.#metrics.transactions,
       },
       this.#closers,
     );
     const dataDir = startMaintenanceTasks(
       {
-        ...{ config: live, folder, store, partitions, peers: this.#peers, loggers: this.#loggers },
-        ...{ cleanerMeters: this.#metrics.cleaner, clock, disk: this.#ports.disk },
+        config: live,
+        folder,
+        store,
+        partitions,
+        peers: this.#peers,
+        loggers: this.#loggers,
+        cleanerMeters: this.#metrics.cleaner,
+        clock,
+        disk: this.#ports.disk,
       },
       this.#closers,
     );
@@ -647,7 +673,8 @@ export class Broker implements RunningBroker {
       blockSource: {
         async allocateBlock() {
           const { firstProducerId, count: length } = await store.allocateProducerIds({
-            ...{ brokerId, count: producerIdBlockLength },
+            brokerId,
+            count: producerIdBlockLength,
             incarnation: session.incarnation,
           });
           return { firstProducerId, length };
@@ -660,7 +687,11 @@ export class Broker implements RunningBroker {
 
   #show(quorum: Quorum, services: BrokerServices, replication: ShownReplication, backup: BackupSource): void {
     const { sources, readiness } = showBroker({
-      ...{ quorum, services, server: this.#server, replication, backup },
+      quorum,
+      services,
+      server: this.#server,
+      replication,
+      backup,
       remote: this.#remote ?? { status: undefined },
     });
     this.#sources = sources;

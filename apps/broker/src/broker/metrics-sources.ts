@@ -179,7 +179,9 @@ function peerSamples({ peers }: TransportMetrics, { progress, lastIndex }: RaftN
       isConnected: connected,
       isEncrypted: encrypted,
       disconnects: sumOf(disconnects),
-      ...{ sentBytes, receivedBytes, roundTripMs },
+      sentBytes,
+      receivedBytes,
+      roundTripMs,
       channels: Object.entries(channels).map(([channel, { queuedMessages, queuedBytes, sendDrops }]) => {
         return { channel, queuedMessages, queuedBytes, droppedMessages: sumOf(sendDrops) };
       }),

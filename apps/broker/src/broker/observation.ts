@@ -48,9 +48,18 @@ export function showBroker({ quorum, services, server, replication, backup, remo
   const { health } = replication.watch;
   return {
     sources: createMetricsSources({
-      ...{ node, services, server, config, transport, backup, remote },
+      node,
+      services,
+      server,
+      config,
+      transport,
+      backup,
+      remote,
       replication: createReplicationSources({
-        ...{ ...replication, store, partitions, clock },
+        ...replication,
+        store,
+        partitions,
+        clock,
         isController: () => isController(node),
       }),
     }),

@@ -50,12 +50,15 @@ export async function openRemoteStorage(
   let backup: RemoteSource | undefined;
   const storage = new RemoteStorage(
     {
-      ...{ clusterId, folder: `${path}/remote-cache` },
+      clusterId,
+      folder: `${path}/remote-cache`,
       maxCacheBytes: config.remoteLogIndexFileCacheTotalSizeBytes,
       maxWaitMs: () => config.remoteFetchMaxWaitMs,
     },
     {
-      ...{ ...ports, compression, metadata: store },
+      ...ports,
+      compression,
+      metadata: store,
       store: openObjectStore(location, { clock, disk: files, random, environment: process.env }),
       copiedRecords: (...partition) => backup?.copiedRecords(...partition),
       confirmCopied: async (...range) => (await backup?.confirmCopied(...range)) ?? false,

@@ -63,8 +63,10 @@ describe('a look at all partitions', () => {
     }, clock);
     await clock.advance(4000);
     expect(await sources.replicas()).toEqual({
-      ...{ leaderCount: 2, followerCount: 1 },
-      ...{ queuedAppendBytes: 21, maxQueuedAppendBytes: 3 * limits.maxQueuedAppendBytes },
+      leaderCount: 2,
+      followerCount: 1,
+      queuedAppendBytes: 21,
+      maxQueuedAppendBytes: 3 * limits.maxQueuedAppendBytes,
       lags: [
         { follower: 2, lagRecords: 10, lagMs: 3000 },
         { follower: 3, lagRecords: 0, lagMs: 0 },

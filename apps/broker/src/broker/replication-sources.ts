@@ -86,8 +86,14 @@ async function lookAtReplicas({ partitions, clock }: ReplicationParts, sinceMs: 
   const byFollower = [...lags.values()].sort((one, other) => one.follower - other.follower);
   const maxQueuedAppendBytes = (leaderCount + followerCount) * limits.maxQueuedAppendBytes;
   return {
-    ...{ leaderCount, followerCount, queuedAppendBytes, maxQueuedAppendBytes },
-    ...{ lags: byFollower, highWatermarkAgeMs, openTransactionSilenceMs, failedReplicas },
+    leaderCount,
+    followerCount,
+    queuedAppendBytes,
+    maxQueuedAppendBytes,
+    lags: byFollower,
+    highWatermarkAgeMs,
+    openTransactionSilenceMs,
+    failedReplicas,
   };
 }
 

@@ -30,7 +30,8 @@ export function servePeers(
     // A consumer that reads from a follower gets a record once that follower knows the high watermark.
     { tellsHighWatermarkAtOnce: config.replicaSelectorClass !== 'LeaderSelector' },
     {
-      ...{ clock, find: servedPartitions(store, partitions) },
+      clock,
+      find: servedPartitions(store, partitions),
       stream: (brokerId, chunks) => peers.streams.sendToFollower(brokerId, chunks),
     },
   );

@@ -83,7 +83,9 @@ export async function startCoordinators(
   const offsetsTopic = createCoordinatorTopic({ ...shared, topic: offsetsTopicName, coordinator: groupHandover });
   closers.add(() => offsetsTopic.stop());
   const transactionsTopic = createCoordinatorTopic({
-    ...{ ...shared, topic: transactionsTopicName, coordinator: transactions },
+    ...shared,
+    topic: transactionsTopicName,
+    coordinator: transactions,
   });
   closers.add(() => transactionsTopic.stop());
   await Promise.all([offsetsTopic, share.shareStateTopic, transactionsTopic].map((topic) => topic.loadExisting()));
@@ -96,17 +98,17 @@ export async function startCoordinators(
   });
   const delays = startDelays(config, { ...parts, topics }, closers);
   return {
-    ...{
-      ...share,
-      coordinator,
-      delays,
-      groupHandover,
-      groupSettings,
-      offsetsTopic,
-      partitionMarkers,
-      producerIds,
-      topics,
-    },
-    ...{ transactions, transactionsTopic, transactionVerifier },
+    ...share,
+    coordinator,
+    delays,
+    groupHandover,
+    groupSettings,
+    offsetsTopic,
+    partitionMarkers,
+    producerIds,
+    topics,
+    transactions,
+    transactionsTopic,
+    transactionVerifier,
   };
 }

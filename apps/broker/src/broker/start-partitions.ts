@@ -76,7 +76,10 @@ export async function startPartitions(
   closers.add(() => memory.close());
   const onFailing = (replica: FailingReplica): void => withdrawals?.failing.add(replica);
   const losses = new LossReports({
-    ...{ nodeId, store, clock, logger },
+    nodeId,
+    store,
+    clock,
+    logger,
     report: (lost) => reportLostReplicas({ store, session: parts.session, brokerId: nodeId }, lost),
     onReported(replica) {
       partitions.failures.markLossReported(replica);
@@ -92,8 +95,12 @@ export async function startPartitions(
       settingsOf: (state, topic) => topicConfigs.settingsOf(state, topic),
     },
     {
-      ...{ disk: readAhead, clock, logger, compression },
-      ...{ resources, remote: parts.remote.open },
+      disk: readAhead,
+      clock,
+      logger,
+      compression,
+      resources,
+      remote: parts.remote.open,
       brokers: replication.brokers,
       followers: replication.followers,
       onOffline: onFailing,
@@ -110,7 +117,14 @@ export async function startPartitions(
   );
   const ownReplicas = partitions.failures;
   const rebuilds = new ReplicaRebuilds({
-    ...{ nodeId, store, peers, ownReplicas, memory, disk, clock, logger },
+    nodeId,
+    store,
+    peers,
+    ownReplicas,
+    memory,
+    disk,
+    clock,
+    logger,
     folder: folder.topicsFolder,
   });
   const { diskTimeoutMs, messageMaxBytes: roomBytes } = config;

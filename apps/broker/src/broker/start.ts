@@ -52,7 +52,13 @@ export async function runBroker(config: BrokerConfig, dependencies: BrokerDepend
   recordProcessor ??= createThreadedRecordProcessor({ clock: nodeClock, logger });
   const { logLevels } = dependencies;
   const ports = {
-    ...{ logger, clock, random, network, disk, files, compression: recordProcessor },
+    logger,
+    clock,
+    random,
+    network,
+    disk,
+    files,
+    compression: recordProcessor,
     createTlsServer: createNodeTlsServer,
   };
   const broker = new Broker(config, logLevels === undefined ? ports : { ...ports, logLevels }, dependencies.observer);

@@ -15,7 +15,9 @@ export function describeClientListeners(config: BrokerConfig, first: SocketAddre
       const { name, protocol, listen, advertise } = listener;
       const { host, port } = shared?.[name] ?? (index === 0 ? first : (advertise ?? listen));
       return {
-        ...{ name, protocol, port: port || listen.port },
+        name,
+        protocol,
+        port: port || listen.port,
         // A client is told the address that it has used.
         host: isWildcard(host) ? requestHost : host,
         mechanisms: protocol.startsWith('SASL_') ? [...config.saslEnabledMechanisms] : [],

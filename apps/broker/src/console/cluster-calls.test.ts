@@ -8,7 +8,10 @@ it('a broker of a version without the console is asked once, and again when it h
   let requests = 0;
   let onUp = (_: number): void => {};
   const calls = new ClusterCalls({
-    ...{ clock: nodeClock, nodeId: 1, listener: 'PLAINTEXT', advertised: { host: '127.0.0.1', port: 9092 } },
+    clock: nodeClock,
+    nodeId: 1,
+    listener: 'PLAINTEXT',
+    advertised: { host: '127.0.0.1', port: 9092 },
     server: {
       serve() {
         throw new Error('no request is for this broker');

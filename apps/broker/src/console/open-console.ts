@@ -42,12 +42,12 @@ export async function openConsole(parts: ConsoleParts): Promise<ConsoleApp> {
     connect: calls.connect,
     describeListeners: describeClientListeners(config, calls.advertised),
     access: {
-      ...{ checkLogin, versionOf: ({ name }) => parts.credentialsOf(name) },
-      ...{
-        login: login === 'remote' || login === 'none' ? login : 'required',
-        hasRights: hasAuthorizer(config),
-        isSecure: config.adminTls,
-      },
+      checkLogin,
+      versionOf: ({ name }) => parts.credentialsOf(name),
+
+      login: login === 'remote' || login === 'none' ? login : 'required',
+      hasRights: hasAuthorizer(config),
+      isSecure: config.adminTls,
       forwarded: config.brokerMachine === undefined ? () => undefined : readForwarded,
     },
     readPageFile: (name) => readIfPresent(parts.files, `${decodeURIComponent(pageFolder)}${name}`),

@@ -57,7 +57,8 @@ export class LocalAgent implements BrokerAgent {
       nextTurn: (callback) => clock.nextTurn(callback),
     };
     this.#faults = new RequestFaults({
-      ...{ clock, take },
+      clock,
+      take,
       topicId: (name) => this.#services?.store.state.topics.get(name)?.topicId,
       disconnect: (client) => this.#server?.disconnect(client),
     });
@@ -127,8 +128,13 @@ export class LocalAgent implements BrokerAgent {
   #context(apiVersion: number): RequestContext {
     const address = { host: '127.0.0.1', port: 0 };
     return {
-      ...{ apiVersion, clientId: 'streambus-testing', software: { name: '', version: '' }, principal: this.#principal },
-      ...{ remoteAddress: address, listener: 'PLAINTEXT', advertisedAddress: address },
+      apiVersion,
+      clientId: 'streambus-testing',
+      software: { name: '', version: '' },
+      principal: this.#principal,
+      remoteAddress: address,
+      listener: 'PLAINTEXT',
+      advertisedAddress: address,
       signal: new AbortController().signal,
       answerMemory: { reserve: (bytes) => bytes, release() {} },
       onHurry() {},

@@ -13,7 +13,10 @@ function setUp() {
   const work = defer<void>();
   const connection = new AbortController();
   const faults = new RequestFaults({
-    ...{ clock: nodeClock, take: () => true, topicId: () => undefined, disconnect() {} },
+    clock: nodeClock,
+    take: () => true,
+    topicId: () => undefined,
+    disconnect() {},
   });
   const handler = faults.wrap({
     api: apis.heartbeat,

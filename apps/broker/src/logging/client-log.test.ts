@@ -12,7 +12,10 @@ function setUp() {
     const say = (level: string) => (fields: LogFields, message: string) =>
       void lines.push([level, { ...context, ...fields }, message]);
     return {
-      ...{ debug: say('debug'), info: say('info'), warn: say('warn'), error: say('error') },
+      debug: say('debug'),
+      info: say('info'),
+      warn: say('warn'),
+      error: say('error'),
       child: (fields) => make({ ...context, ...fields }),
     };
   };

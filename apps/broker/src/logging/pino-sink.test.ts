@@ -106,7 +106,9 @@ describe('a reader that has stopped reading', () => {
 it.skipIf(!existsSync('/dev/full'))('reports once that a file cannot be written', async () => {
   const errors: Error[] = [];
   const sink = await openPinoSink({
-    ...{ format: 'json', colour: false, descriptor: '/dev/full' },
+    format: 'json',
+    colour: false,
+    descriptor: '/dev/full',
     onError: (error) => errors.push(error),
   });
   sink.write(line);

@@ -14,20 +14,38 @@ describe('the processes of a machine', () => {
   it('have ids, ports and folders of their own; the first keeps the id, folder and peer address of a single broker', () => {
     const peers = [1, 2].map((id) => ({ id, address: { host: `10.0.0.${id}`, port: 9093 } }));
     const [first, second, third] = settingsOfProcesses({
-      ...{ nodeId: 2, peers, dataDir: '/data', listenInsecure: true, logRetentionMs: 5 },
-      ...{ kafkaListen: { host: '0.0.0.0', port: 9092 }, kafkaAdvertise: { host: 'b.example', port: 19092 } },
+      nodeId: 2,
+      peers,
+      dataDir: '/data',
+      listenInsecure: true,
+      logRetentionMs: 5,
+      kafkaListen: { host: '0.0.0.0', port: 9092 },
+      kafkaAdvertise: { host: 'b.example', port: 19092 },
     });
     const common = { 'broker.machine': '2', processes: '1', 'log.retention.ms': '5', 'admin.listen': '127.0.0.1:0' };
     expect(first).toMatchObject({
-      ...{ ...common, 'node.id': '2', 'data.dir': '/data', peers: '1@10.0.0.1:9093,2@10.0.0.2:9093' },
-      ...{ 'kafka.listen': '0.0.0.0:9192', 'kafka.advertise': 'b.example:19192', 'peer.listen': '10.0.0.2:9093' },
+      ...common,
+      'node.id': '2',
+      'data.dir': '/data',
+      peers: '1@10.0.0.1:9093,2@10.0.0.2:9093',
+      'kafka.listen': '0.0.0.0:9192',
+      'kafka.advertise': 'b.example:19192',
+      'peer.listen': '10.0.0.2:9093',
     });
     expect(second).toMatchObject({
-      ...{ ...common, 'node.id': '1002', 'data.dir': '/data/process-2', peers: 'none', join: '10.0.0.2:9093' },
-      ...{ 'kafka.listen': '0.0.0.0:9193', 'kafka.advertise': 'b.example:19193', 'peer.listen': '10.0.0.2:9294' },
+      ...common,
+      'node.id': '1002',
+      'data.dir': '/data/process-2',
+      peers: 'none',
+      join: '10.0.0.2:9093',
+      'kafka.listen': '0.0.0.0:9193',
+      'kafka.advertise': 'b.example:19193',
+      'peer.listen': '10.0.0.2:9294',
     });
     expect(third).toMatchObject({
-      ...{ 'node.id': '2002', 'data.dir': '/data/process-3', 'kafka.listen': '0.0.0.0:9194' },
+      'node.id': '2002',
+      'data.dir': '/data/process-3',
+      'kafka.listen': '0.0.0.0:9194',
       'peer.listen': '10.0.0.2:9295',
     });
   });
@@ -40,7 +58,9 @@ describe('the processes of a machine', () => {
         { name: 'SSL', host: '0.0.0.0', port: 9094 },
       ],
       advertisedListeners: [{ name: 'SSL', host: 'b.example', port: 19094 }],
-      ...{ listenInsecure: true, sslKeystoreLocation: '/own.p12', sslKeystorePassword: new Secret('one two') },
+      listenInsecure: true,
+      sslKeystoreLocation: '/own.p12',
+      sslKeystorePassword: new Secret('one two'),
     };
     const plans = layOutMachine(makeBrokerConfig(config));
     expect(plans[1]?.settings).toEqual(

@@ -94,25 +94,33 @@ export function layOutMachine(config: BrokerConfig): readonly MachineProcess[] {
     const peer = index === 0 ? peerListen : portOf('peer.listen', peerListen, peerPortDistance + index);
     const id = first + index * idDistance;
     const own: Partial<BrokerConfig> = {
-      ...{ nodeId: idFromOutside(id), processes: 1, brokerMachine: config.nodeId },
-      ...{ ...forClients, peerListen: peer },
+      nodeId: idFromOutside(id),
+      processes: 1,
+      brokerMachine: config.nodeId,
+      ...forClients,
+      peerListen: peer,
       // The machine's own listener encrypts, and asks for logins.
-      ...{
-        adminListen: adminListen && { host: '127.0.0.1', port: 0 },
-        adminTls: false,
-        adminLogin: adminLoginOf(config),
-      },
+
+      adminListen: adminListen && { host: '127.0.0.1', port: 0 },
+      adminTls: false,
+      adminLogin: adminLoginOf(config),
       // The others stop before the first one, which may be the only one with a vote.
       shutdownTimeoutMs: Math.floor(shutdownTimeoutMs / 2),
     };
     const joining: Partial<BrokerConfig> = {
-      ...{ peers: undefined, join: reachable(peerListen), dataDir: `${config.dataDir}/process-${index + 1}` },
+      peers: undefined,
+      join: reachable(peerListen),
+      dataDir: `${config.dataDir}/process-${index + 1}`,
       peerAdvertise: portOf('peer.advertise', peerAdvertise, peerPortDistance + index),
     };
     const changes = { ...own, ...(index > 0 && joining) };
     const dataDir = changes.dataDir ?? config.dataDir;
     return {
-      ...{ number: index + 1, id, dataDir, settings: settingsWith(config, changes), secrets },
+      number: index + 1,
+      id,
+      dataDir,
+      settings: settingsWith(config, changes),
+      secrets,
       listeners: [...clients.map(({ key, listen }) => [key, listen] as const), ['peer.listen', peer]],
     };
   });

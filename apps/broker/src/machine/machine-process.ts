@@ -96,7 +96,11 @@ export class SupervisedProcess {
     const child = startChildBroker(
       {
         args: ['start', ...this.plan.settings.flatMap((setting) => ['--set', setting])],
-        ...{ environment, secrets: this.plan.secrets, caretaker, readyTimeoutMs, isOwn: true },
+        environment,
+        secrets: this.plan.secrets,
+        caretaker,
+        readyTimeoutMs,
+        isOwn: true,
         // Ctrl-C goes to a whole group of processes, and a broker exits at once on a second signal.
         ownGroup: true,
         onLine: (line) => {

@@ -56,7 +56,8 @@ export function layOutCluster(config: BrokerConfig, brokers: number): readonly D
   }));
   const defaultReplicationFactor = Math.max(config.defaultReplicationFactor, usualReplicationFactor(brokers));
   return all.map((own) => ({
-    ...{ id: own.nodeId, dataDir: own.dataDir },
+    id: own.nodeId,
+    dataDir: own.dataDir,
     kafka: own.listeners?.[0] ?? own.kafkaListen,
     listeners: listenersOf(own),
     settings: settingsOf({ ...config, defaultReplicationFactor, ...own, peers }),

@@ -117,7 +117,8 @@ export class RegistryHttp {
     const { authorization: _, cookie: __, ...others } = headers;
     return this.#parts.answer(
       {
-        ...{ method, body },
+        method,
+        body,
         path: question < 0 ? url : url.slice(0, question),
         query: question < 0 ? '' : url.slice(question + 1),
         headers: Object.fromEntries(Object.entries(others).map(([name, value]) => [name, String(value)])),

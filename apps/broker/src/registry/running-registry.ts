@@ -31,7 +31,10 @@ export class RunningRegistry {
     this.#services = services;
     const { clock, logger, clusterId } = services;
     this.#registry = new Registry({
-      ...{ clock, logger, clusterId, log: createSchemaLog(services, compression) },
+      clock,
+      logger,
+      clusterId,
+      log: createSchemaLog(services, compression),
       forward: (request, caller) => this.#forward(request, caller),
     });
   }

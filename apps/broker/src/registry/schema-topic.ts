@@ -52,7 +52,8 @@ export async function readLeading(
   if (fromOffset < 0 || fromOffset >= endOffset) return { endOffset, records: nothing };
   const { chunks } = await partition.read({
     fromOffset: Math.max(fromOffset, partition.logStartOffset),
-    ...{ maxBytes: readBytes, minOneBatch: true },
+    maxBytes: readBytes,
+    minOneBatch: true,
   });
   return { endOffset, records: Buffer.concat(chunks) };
 }

@@ -9,8 +9,13 @@ const clock = createManualClock({ wallTimeMs: 1_000 });
 const secrets = new TokenSecrets('key');
 const password = Buffer.from(secrets.secretOf('t')).toString('base64');
 const token: DelegationToken = {
-  ...{ tokenId: 't', owner: 'User:alice', requester: 'User:admin', renewers: [] },
-  ...{ issuedMs: 0, expiresMs: 2_000, maxMs: 3_000 },
+  tokenId: 't',
+  owner: 'User:alice',
+  requester: 'User:admin',
+  renewers: [],
+  issuedMs: 0,
+  expiresMs: 2_000,
+  maxMs: 3_000,
 };
 
 function usersOf(tokens: readonly DelegationToken[], isOn = true): TokenUsers {

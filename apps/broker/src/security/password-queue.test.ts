@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 import { type PasswordClient, PasswordQueue } from './password-queue.ts';
 
 const clientOf = (host: string, signal = new AbortController().signal): PasswordClient => ({
-  ...{ remoteAddress: { host }, signal },
+  remoteAddress: { host },
+  signal,
 });
 
 /** Checks that take 5 ms each. */

@@ -12,7 +12,9 @@ it('forgets a password that was right when the user gets another one, or is remo
   const users = new StoredUsers(() => scramCredentials, { clock: createManualClock(), random: createSeededRandom(1) });
   const setPassword = async (password: string): Promise<void> => {
     const credential = await createCredential(password, {
-      ...{ mechanism: 'SCRAM-SHA-256', iterations: 4096, salt: Buffer.from('salt') },
+      mechanism: 'SCRAM-SHA-256',
+      iterations: 4096,
+      salt: Buffer.from('salt'),
     });
     scramCredentials = scramCredentials.set('alice', [credential]);
   };

@@ -36,7 +36,9 @@ async function startProvider(): Promise<Provider> {
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const provider = {
-    ...{ keys: [] as readonly object[], status: 200, requests: 0 },
+    keys: [] as readonly object[],
+    status: 200,
+    requests: 0,
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/keys`,
     async [Symbol.asyncDispose]() {
       server.closeAllConnections();
@@ -59,8 +61,11 @@ afterEach(() => provider[Symbol.asyncDispose]());
 
 const seconds = (ms: number): number => Math.floor(ms / 1000);
 const claims = () => ({
-  ...{ iss: issuer, aud: 'streambus', sub: 'alice' },
-  ...{ iat: seconds(clock.wallTimeMs()), exp: seconds(clock.wallTimeMs()) + 300 },
+  iss: issuer,
+  aud: 'streambus',
+  sub: 'alice',
+  iat: seconds(clock.wallTimeMs()),
+  exp: seconds(clock.wallTimeMs()) + 300,
 });
 
 function start(config: Partial<TokenConfig> = {}) {

@@ -58,7 +58,8 @@ export class ClusterConsole {
     const child = startChildBroker(
       {
         args: ['start', ...args],
-        ...{ environment, secrets },
+        environment,
+        secrets,
         readyTimeoutMs,
         caretaker,
         // Ctrl-C goes to a whole group of processes, and a broker takes a second signal for an order to end at once.

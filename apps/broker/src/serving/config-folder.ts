@@ -61,7 +61,8 @@ async function brokerOf(file: string, options: StartOptions, context: CliContext
     ['peer.listen', peerListenOf(config)],
   ];
   return {
-    ...{ id, dataDir },
+    id,
+    dataDir,
     kafka: clients[0].advertise ?? clients[0].listen,
     listeners: listeners.flatMap(([key, address]) =>
       address === undefined || address.port === 0 ? [] : [[key, address]],

@@ -11,7 +11,10 @@ async function openAuditFile(path: string, process: number | undefined, logger: 
   const { openPinoSink } = await import('../logging/pino-sink.ts');
   try {
     return await openPinoSink({
-      ...{ format: 'json', colour: false, process, descriptor: path },
+      format: 'json',
+      colour: false,
+      process,
+      descriptor: path,
       onError: (err) =>
         logger.error({ err, file: path }, 'cannot write the audit log; its lines are kept and then dropped'),
     });

@@ -59,7 +59,11 @@ export async function serveMachine(
   let listeners: MachineListeners | undefined;
   const closers = new Closers();
   const machine = new Machine(plans, members, {
-    ...{ environment: context.environment, caretaker, clock: context.clock, disk: context.disk, logger },
+    environment: context.environment,
+    caretaker,
+    clock: context.clock,
+    disk: context.disk,
+    logger,
     onReady: ({ process }) => {
       const removals = listeners?.kafka.map((listener) => listener.share(process)) ?? [];
       return () => {

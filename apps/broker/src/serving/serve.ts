@@ -107,7 +107,9 @@ async function start(
   const network = createNodeNetwork();
   const starting = runBroker(config, {
     ...log.parts,
-    ...{ logger: log.all, logLevels: log.levels, signal: stop },
+    logger: log.all,
+    logLevels: log.levels,
+    signal: stop,
     // A process of a machine also serves clients that connected to the machine's common address.
     network: config.brokerMachine === undefined ? network : withConnectionsOfMachine(network, config),
   });

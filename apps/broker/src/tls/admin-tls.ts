@@ -21,7 +21,10 @@ export async function openAdminTls(
   const credentials = await watchCertificate('admin', tls, ports, closers, (next) => server?.renew(next));
   const { sslEnabledProtocols: protocols } = tls.config;
   const opened = createNodeTlsServer({
-    ...{ credentials, protocols, handshakeTimeoutMs, maxHandshakes },
+    credentials,
+    protocols,
+    handshakeTimeoutMs,
+    maxHandshakes,
     // Health checks have none.
     clientCertificates: 'none',
   });

@@ -23,8 +23,13 @@ async function fetch(
 ): Promise<FetchResponse> {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 100_000 }];
   return await client.call(apis.fetch, 12, {
-    ...{ ...session, maxWaitMs: 0, minBytes: 1, maxBytes: 100_000, isolationLevel: 0 },
-    ...{ topics: [{ topic, partitions }], forgottenTopicsData: [] },
+    ...session,
+    maxWaitMs: 0,
+    minBytes: 1,
+    maxBytes: 100_000,
+    isolationLevel: 0,
+    topics: [{ topic, partitions }],
+    forgottenTopicsData: [],
   });
 }
 

@@ -38,7 +38,8 @@ describe.each(compressionTypes)('compression.type for %s', (wanted) => {
     const topic = fresh('compressed');
     await createTopic(test.client, topic, 1, { 'compression.type': wanted === 'none' ? 'uncompressed' : wanted });
     const records = Array.from({ length: count }, (_, index) => ({
-      ...{ key: `key ${index}`, value: `value ${index}` },
+      key: `key ${index}`,
+      value: `value ${index}`,
       headers: [{ key: 'h', value: String(index) }],
     }));
     for (const [round, type] of compressionTypes.entries()) {

@@ -27,7 +27,10 @@ async function commit(groupId: string, topic: string): Promise<number> {
     const found = await client(1).call(apis.findCoordinator, 2, { key: groupId });
     expect(found.errorCode).toBe(0);
     const { topics } = await client(found.nodeId).call(apis.offsetCommit, 7, {
-      ...{ groupId, generationIdOrMemberEpoch: -1, memberId: '', topics: [{ name: topic, partitions }] },
+      groupId,
+      generationIdOrMemberEpoch: -1,
+      memberId: '',
+      topics: [{ name: topic, partitions }],
     });
     expect(topics[0]?.partitions[0]?.errorCode).toBe(0);
     return found.nodeId;
@@ -60,7 +63,9 @@ it('every broker forgets the offsets and the metrics of a deleted topic, whichev
   await createTopic(client(1), topic, 3);
   for (const [coordinator, groupId] of coordinators) {
     const { topics } = await client(coordinator).call(apis.offsetFetch, 7, {
-      ...{ groupId, topics: [{ name: topic, partitionIndexes: [0] }], requireStable: false },
+      groupId,
+      topics: [{ name: topic, partitionIndexes: [0] }],
+      requireStable: false,
     });
     expect(topics[0]?.partitions[0]).toMatchObject({ committedOffset: -1, errorCode: 0 });
   }
@@ -83,7 +88,9 @@ it('the lag of a group is shown for partitions of all leaders, by the broker tha
     return found.nodeId;
   }, patience);
   const partitions = [0, 1, 2].map((partitionIndex) => ({
-    ...{ partitionIndex, committedOffset: partitionIndex, committedMetadata: null },
+    partitionIndex,
+    committedOffset: partitionIndex,
+    committedMetadata: null,
   }));
   await vi.waitFor(async () => {
     const commit = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics: [{ name: topic, partitions }] };

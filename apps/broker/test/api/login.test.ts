@@ -27,7 +27,9 @@ async function passwordFile(name: string, content: string, mode = 0o600): Promis
 
 function start(config: Partial<BrokerConfig>): Promise<RunningBroker> {
   const settings = makeBrokerConfig({
-    ...{ storage: 'memory', adminListen: undefined, connectionFailedAuthenticationDelayMs: 1 },
+    storage: 'memory',
+    adminListen: undefined,
+    connectionFailedAuthenticationDelayMs: 1,
     listeners: [{ name: 'SASL_PLAINTEXT', host, port: 0 }],
     saslEnabledMechanisms: ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'],
     ...config,

@@ -66,7 +66,8 @@ describe('a cluster with a broker 0', () => {
     const client = given(clients[1]);
     const partitions = [{ partitionIndex: 1, replicas: [0] }];
     const moved = await client.call(apis.alterPartitionReassignments, 0, {
-      ...{ topics: [{ name: topic, partitions }], timeoutMs: 10_000 },
+      topics: [{ name: topic, partitions }],
+      timeoutMs: 10_000,
     });
     expect(errorName(moved.errorCode)).toBe('NONE');
     const resources = [{ resourceType: 4, resourceName: '0', configurationKeys: ['node.id', 'broker.id'] }];

@@ -82,7 +82,11 @@ async function readAll(client: CallingClient, version: number, isolationLevel: n
   while (next.some((offset) => offset < batches)) {
     const wanted = next.map((fetchOffset, partition) => ({ partition, fetchOffset, partitionMaxBytes: 300_000 }));
     const { responses } = await client.call(apis.fetch, version, {
-      ...{ maxWaitMs: 100, minBytes: 1, maxBytes: 10_000_000, isolationLevel, forgottenTopicsData: [] },
+      maxWaitMs: 100,
+      minBytes: 1,
+      maxBytes: 10_000_000,
+      isolationLevel,
+      forgottenTopicsData: [],
       topics: [{ topic, partitions: wanted }],
     });
     for (const { partitionIndex, errorCode, records } of responses[0]?.partitions ?? []) {

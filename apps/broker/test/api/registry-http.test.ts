@@ -141,9 +141,12 @@ describe('the registry on a listener with logins', () => {
     await writeFile(adminPasswordFile, 'secret');
     await chmod(adminPasswordFile, 0o600);
     const config = makeBrokerConfig({
-      ...{ storage: 'memory', adminListen: undefined, connectionFailedAuthenticationDelayMs: 1 },
+      storage: 'memory',
+      adminListen: undefined,
+      connectionFailedAuthenticationDelayMs: 1,
       listeners: [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }],
-      ...{ adminUser: 'admin', adminPasswordFile },
+      adminUser: 'admin',
+      adminPasswordFile,
     });
     broker = await runBroker(config, { logger });
   });

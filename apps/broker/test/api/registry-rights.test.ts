@@ -17,9 +17,12 @@ beforeAll(async () => {
   await writeFile(adminPasswordFile, 'secret');
   await chmod(adminPasswordFile, 0o600);
   const config = makeBrokerConfig({
-    ...{ storage: 'memory', adminListen: undefined, connectionFailedAuthenticationDelayMs: 1 },
+    storage: 'memory',
+    adminListen: undefined,
+    connectionFailedAuthenticationDelayMs: 1,
     listeners: [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }],
-    ...{ adminUser: 'admin', adminPasswordFile },
+    adminUser: 'admin',
+    adminPasswordFile,
   });
   broker = await runBroker(config, { logger: silentLogger });
 });
@@ -43,7 +46,9 @@ const ask = async (user: string, method: string, path: string, body?: object): P
 
 const cli = async (command: string, input?: string): Promise<string> => {
   const environment = {
-    ...{ STREAMBUS_BOOTSTRAP: given(broker).bootstrap, STREAMBUS_USER: 'admin', STREAMBUS_PASSWORD: 'secret' },
+    STREAMBUS_BOOTSTRAP: given(broker).bootstrap,
+    STREAMBUS_USER: 'admin',
+    STREAMBUS_PASSWORD: 'secret',
   };
   const { code, stdout, stderr } = await runCli(command.split(' '), {
     environment,

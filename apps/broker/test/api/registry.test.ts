@@ -14,7 +14,8 @@ describe('the schema registry of three brokers', () => {
 
   const ask = async (id: number, method: string, path: string, body?: object): Promise<unknown> => {
     const response = await fetch(`${cluster.broker(id).registryUrl}${path}`, {
-      ...{ method, headers: { 'content-type': mediaType } },
+      method,
+      headers: { 'content-type': mediaType },
       ...(body !== undefined && { body: JSON.stringify(body) }),
     });
     const text = await response.text();
@@ -24,7 +25,8 @@ describe('the schema registry of three brokers', () => {
   };
   const record = (name: string, ...fields: string[]): object => ({
     schema: JSON.stringify({
-      ...{ type: 'record', name },
+      type: 'record',
+      name,
       fields: fields.map((field) => ({ name: field, type: 'string', default: '' })),
     }),
   });
@@ -38,7 +40,9 @@ describe('the schema registry of three brokers', () => {
       };
       for (const other of cluster.ids) {
         expect(await ask(other, 'GET', `/subjects/${subject}/versions/latest`)).toMatchObject({
-          ...{ subject, version: index + 1, id: schemaId },
+          subject,
+          version: index + 1,
+          id: schemaId,
         });
       }
     }
@@ -79,7 +83,8 @@ describe('the schema registry of three brokers', () => {
       await ask(id, 'POST', `/subjects/${subject}/versions`, record('Forgotten', 'a'));
     }
     const { responses } = await cluster.client(2).call(apis.deleteTopics, 5, {
-      ...{ topicNames: ['_schemas'], timeoutMs: 10_000 },
+      topicNames: ['_schemas'],
+      timeoutMs: 10_000,
     });
     expect(responses[0]?.errorCode).toBe(0);
     for (const id of cluster.ids) await expect.poll(() => ask(id, 'GET', '/subjects')).toEqual([]);

@@ -41,7 +41,10 @@ const needLogin: readonly Api[] = [
 const allTypes: readonly ResourceType[] = ['topic', 'group', 'cluster', 'transactionalId', 'delegationToken', 'user'];
 
 const transactionalBatch = encodeRecordBatch([{ value: '1' }], {
-  ...{ producerId: 1, producerEpoch: 0, baseSequence: 0, isTransactional: true },
+  producerId: 1,
+  producerEpoch: 0,
+  baseSequence: 0,
+  isTransactional: true,
 });
 
 /** A new member of a streams group, which needs topics for its state. */
@@ -84,7 +87,8 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
     (name) => [
       { transactionalId: null, acks: -1 },
       {
-        ...{ transactionalId: name, acks: -1 },
+        transactionalId: name,
+        acks: -1,
         topicData: [{ name, partitionData: [{ index: 0, records: transactionalBatch }] }],
       },
     ],
@@ -110,7 +114,10 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
     manageSchedules,
     () =>
       (['create', 'list'] as const).map((action) => ({
-        ...{ action: scheduleActions.indexOf(action), topic: 'hidden', cron: '0 0 1 1 *', timeZone: 'UTC' },
+        action: scheduleActions.indexOf(action),
+        topic: 'hidden',
+        cron: '0 0 1 1 *',
+        timeZone: 'UTC',
       })),
   ],
   ...[apis.describeConfigs, apis.alterConfigs, apis.incrementalAlterConfigs].map((api) => {
@@ -168,7 +175,8 @@ async function beginTransaction(client: ProtocolClient, transactionalId: string,
   const { producerId, producerEpoch } = await client.call(apis.initProducerId, 4, request);
   await client.call(apis.addPartitionsToTxn, 3, {
     v3AndBelowTransactionalId: transactionalId,
-    ...{ v3AndBelowProducerId: producerId, v3AndBelowProducerEpoch: producerEpoch },
+    v3AndBelowProducerId: producerId,
+    v3AndBelowProducerEpoch: producerEpoch,
     v3AndBelowTopics: [{ name, partitions: [0] }],
   });
 }
@@ -199,8 +207,12 @@ describe('the rights of APIs', () => {
   beforeAll(async () => {
     const ports = { clock: nodeClock, random: nodeRandom, network: createNodeNetwork(), logger: silentLogger };
     const config = makeBrokerConfig({
-      ...{ storage: 'memory', kafkaListen: { host: '127.0.0.1', port: 0 }, adminListen: undefined },
-      ...{ authorizerClassName: 'StandardAuthorizer', offsetsTopicNumPartitions: 1, autoCreateTopicsEnable: true },
+      storage: 'memory',
+      kafkaListen: { host: '127.0.0.1', port: 0 },
+      adminListen: undefined,
+      authorizerClassName: 'StandardAuthorizer',
+      offsetsTopicNumPartitions: 1,
+      autoCreateTopicsEnable: true,
     });
     broker = new Broker(
       config,

@@ -6,7 +6,9 @@ import { createTopic, errorName, fresh, produce, useBroker } from './test-broker
 const test = useBroker();
 
 const order = {
-  ...{ type: 'record', name: 'Order', namespace: 'acme' },
+  type: 'record',
+  name: 'Order',
+  namespace: 'acme',
   fields: [
     { name: 'id', type: 'int' },
     { name: 'lines', type: { type: 'array', items: 'string' } },
@@ -44,7 +46,8 @@ it('refuses records without a schema of their topic, and names the record', asyn
   const value = framed(id, parseSchema('AVRO', JSON.stringify(order)).encode({ id: 1, lines: [] }));
   expect(await write(topic, value, null, value)).toMatchObject({ error: 'NONE' });
   expect(await write(topic, value, 'text')).toMatchObject({
-    ...{ error: 'INVALID_RECORD', records: [1] },
+    error: 'INVALID_RECORD',
+    records: [1],
     errorMessage: 'record 1: the value does not begin with the id of a schema',
   });
   expect(await write(topic, framed(other, Uint8Array.of(2)))).toMatchObject({
@@ -60,14 +63,18 @@ it.each([
   {
     type: 'JSON',
     schema: JSON.stringify({ type: 'object', properties: { id: { type: 'integer' } }, required: ['id'] }),
-    ...{ good: { id: 1 }, bad: Buffer.from('{"id":"one"}'), path: [] },
+    good: { id: 1 },
+    bad: Buffer.from('{"id":"one"}'),
+    path: [],
   },
   {
     type: 'PROTOBUF',
     schema:
       'syntax = "proto3"; package acme; message Other { string id = 1; } message Order { int32 id = 1; string name = 2; }',
     // The second message of the file: one number, 1, each as a zigzag varint.
-    ...{ good: { id: 1, name: 'a' }, bad: Uint8Array.of(0x12, 0x7f), path: [2, 2] },
+    good: { id: 1, name: 'a' },
+    bad: Uint8Array.of(0x12, 0x7f),
+    path: [2, 2],
   },
 ] as const)('decodes records of $type where the topic wants it', async ({ type, schema, good, bad, path }) => {
   const topic = fresh('decoded');

@@ -34,7 +34,10 @@ class Member {
       // The first question creates the topic of the coordinator.
       await this.client.call(apis.findCoordinator, 6, { keyType: 0, coordinatorKeys: [this.#groupId] });
       const answer = await this.client.call(apis.shareGroupHeartbeat, 1, {
-        ...{ groupId: this.#groupId, memberId: this.#memberId, memberEpoch, rackId: null },
+        groupId: this.#groupId,
+        memberId: this.#memberId,
+        memberEpoch,
+        rackId: null,
         subscribedTopicNames: memberEpoch === 0 ? [topic] : null,
       });
       expect(errorName(answer.errorCode)).toBe('NONE');
@@ -46,9 +49,17 @@ class Member {
   async fetch(options: { readonly maxWaitMs?: number; readonly maxRecords?: number } = {}): Promise<Acquired> {
     const partitions = [{ partitionIndex: 0, partitionMaxBytes: 0, acknowledgementBatches: [] }];
     const answer = await this.client.call(apis.shareFetch, 2, {
-      ...{ groupId: this.#groupId, memberId: this.#memberId, shareSessionEpoch: this.#epoch++ },
-      ...{ maxWaitMs: 10_000, minBytes: 1, maxRecords: 100, batchSize: 100, ...options, shareAcquireMode: 1 },
-      ...{ topics: [{ topicId: this.#topicId, partitions }], forgottenTopicsData: [] },
+      groupId: this.#groupId,
+      memberId: this.#memberId,
+      shareSessionEpoch: this.#epoch++,
+      maxWaitMs: 10_000,
+      minBytes: 1,
+      maxRecords: 100,
+      batchSize: 100,
+      ...options,
+      shareAcquireMode: 1,
+      topics: [{ topicId: this.#topicId, partitions }],
+      forgottenTopicsData: [],
     });
     expect(errorName(answer.errorCode)).toBe('NONE');
     const partition = answer.responses[0]?.partitions[0];
@@ -59,7 +70,9 @@ class Member {
   async acknowledge(firstOffset: number, acknowledgeTypes: readonly number[]): Promise<string> {
     const batch = { firstOffset, lastOffset: firstOffset + acknowledgeTypes.length - 1, acknowledgeTypes };
     const answer = await this.client.call(apis.shareAcknowledge, 1, {
-      ...{ groupId: this.#groupId, memberId: this.#memberId, shareSessionEpoch: this.#epoch++ },
+      groupId: this.#groupId,
+      memberId: this.#memberId,
+      shareSessionEpoch: this.#epoch++,
       topics: [{ topicId: this.#topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [batch] }] }],
     });
     return errorName(answer.responses[0]?.partitions[0]?.errorCode ?? answer.errorCode);
@@ -74,7 +87,8 @@ async function prepare(settings: Readonly<Record<string, string>> = {}) {
   await test.client.call(apis.incrementalAlterConfigs, 1, {
     resources: [
       {
-        ...{ resourceType: 32, resourceName: groupId },
+        resourceType: 32,
+        resourceName: groupId,
         configs: values.map(([name, value]) => ({ name, configOperation: 0, value })),
       },
     ],
@@ -137,17 +151,20 @@ describe('the dead-letter queue of a share group', () => {
     const text = (value: Uint8Array | null): string | null => value && Buffer.from(value).toString();
     const letters = [...decodeRecords(bytes), ...decodeRecords(bytes, bytes.length - lastBatchBytes(bytes))];
     const shown = letters.map(({ key, value, headers }) => ({
-      ...{ key: text(key), value: text(value) },
+      key: text(key),
+      value: text(value),
       headers: Object.fromEntries(headers.map((header) => [header.key, text(header.value)])),
     }));
     const context = { '__dlq.errors.topic': topic, '__dlq.errors.partition': '0', '__dlq.errors.group': groupId };
     expect(shown).toMatchObject([
       {
-        ...{ key: 'k', value: 'bad' },
+        key: 'k',
+        value: 'bad',
         headers: { ...context, kind: 'urgent', '__dlq.errors.offset': '1', '__dlq.errors.delivery.count': '1' },
       },
       {
-        ...{ key: null, value: 'slow' },
+        key: null,
+        value: 'slow',
         headers: { ...context, '__dlq.errors.offset': '2', '__dlq.errors.delivery.count': '2' },
       },
     ]);

@@ -37,7 +37,10 @@ class Member {
     const joining = { topology: this.#topology, rebalanceTimeoutMs: 10_000, processId: 'process', ...none };
     const { memberEpoch } = this;
     const response = await this.#client.call(apis.streamsGroupHeartbeat, 1, {
-      ...{ groupId: this.#groupId, memberId: 'member', memberEpoch, endpointInformationEpoch: 0 },
+      groupId: this.#groupId,
+      memberId: 'member',
+      memberEpoch,
+      endpointInformationEpoch: 0,
       ...(memberEpoch === 0 && joining),
     });
     expect(errorName(response.errorCode)).toBe('NONE');

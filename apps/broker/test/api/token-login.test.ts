@@ -25,13 +25,17 @@ beforeAll(async () => {
   const keys = [{ ...(await exportJWK(identityProvider.publicKey)), kid: 'key' }];
   await writeFile(join(folder, 'keys.json'), JSON.stringify({ keys }));
   const config = makeBrokerConfig({
-    ...{ storage: 'memory', adminListen: undefined, connectionFailedAuthenticationDelayMs: 1 },
+    storage: 'memory',
+    adminListen: undefined,
+    connectionFailedAuthenticationDelayMs: 1,
     listeners: [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }],
     saslEnabledMechanisms: ['PLAIN', 'SCRAM-SHA-256', 'OAUTHBEARER'],
-    ...{ adminUser: 'admin', adminPasswordFile },
+    adminUser: 'admin',
+    adminPasswordFile,
     delegationTokenSecretKeyFile,
     saslOauthbearerJwksEndpointUrl: `file://${folder}/keys.json`,
-    ...{ saslOauthbearerExpectedIssuer: 'https://login.example', saslOauthbearerExpectedAudience: 'streambus' },
+    saslOauthbearerExpectedIssuer: 'https://login.example',
+    saslOauthbearerExpectedAudience: 'streambus',
   });
   broker = await runBroker(config, { logger: silentLogger });
 });
@@ -94,7 +98,9 @@ it('lets clients log in with the token of an identity provider', async () => {
       .sign(identityProvider.privateKey);
   const listTopics = async (token: string): Promise<readonly string[]> => {
     const admin = new Admin({
-      ...{ clientId: 'tokens', bootstrapBrokers: [given(broker).bootstrap], retries: 0 },
+      clientId: 'tokens',
+      bootstrapBrokers: [given(broker).bootstrap],
+      retries: 0,
       sasl: { mechanism: 'OAUTHBEARER', token },
     });
     try {

@@ -22,7 +22,8 @@ interface Producer {
 async function register(transactionalId: string): Promise<Producer> {
   const nodeId = await vi.waitFor(async () => {
     const { coordinators } = await client(1).call(apis.findCoordinator, 4, {
-      ...{ keyType: 1, coordinatorKeys: [transactionalId] },
+      keyType: 1,
+      coordinatorKeys: [transactionalId],
     });
     expect(coordinators).toMatchObject([{ errorCode: 0 }]);
     return given(coordinators[0]).nodeId;
@@ -67,8 +68,12 @@ async function end({ coordinator, ...producer }: Producer, committed: boolean): 
 async function readCommitted(leader: ProtocolClient, topic: string, partition: number): Promise<FetchedPartition> {
   const partitions = [{ partition, fetchOffset: 0, partitionMaxBytes: 100_000 }];
   const { responses } = await leader.call(apis.fetch, 11, {
-    ...{ maxWaitMs: 0, minBytes: 1, maxBytes: 100_000, isolationLevel: 1 },
-    ...{ topics: [{ topic, partitions }], forgottenTopicsData: [] },
+    maxWaitMs: 0,
+    minBytes: 1,
+    maxBytes: 100_000,
+    isolationLevel: 1,
+    topics: [{ topic, partitions }],
+    forgottenTopicsData: [],
   });
   return given(responses[0]?.partitions[0]);
 }

@@ -7,7 +7,8 @@ const { access, cluster } = apiRoutes;
 const test = useBroker({
   config: {
     adminListen: { host: '127.0.0.1', port: 0 },
-    ...{ authorizerClassName: 'StandardAuthorizer', superUsers: 'User:ANONYMOUS' },
+    authorizerClassName: 'StandardAuthorizer',
+    superUsers: 'User:ANONYMOUS',
   },
 });
 

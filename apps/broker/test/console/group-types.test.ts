@@ -18,26 +18,43 @@ it('the console describes members of each type of group', async () => {
   const join = {
     consumer: () =>
       test.client.call(apis.consumerGroupHeartbeat, 1, {
-        ...{ ...member, groupId: `${prefix}-consumer`, rebalanceTimeoutMs: 60_000 },
-        ...{ subscribedTopicNames: [topic], topicPartitions: [] },
+        ...member,
+        groupId: `${prefix}-consumer`,
+        rebalanceTimeoutMs: 60_000,
+        subscribedTopicNames: [topic],
+        topicPartitions: [],
       }),
     share: () =>
       test.client.call(apis.shareGroupHeartbeat, 1, {
-        ...{ ...member, groupId: `${prefix}-share`, subscribedTopicNames: [topic] },
+        ...member,
+        groupId: `${prefix}-share`,
+        subscribedTopicNames: [topic],
       }),
     streams: () =>
       test.client.call(apis.streamsGroupHeartbeat, 0, {
-        ...{ ...member, groupId: `${prefix}-streams`, endpointInformationEpoch: 0, rebalanceTimeoutMs: 60_000 },
+        ...member,
+        groupId: `${prefix}-streams`,
+        endpointInformationEpoch: 0,
+        rebalanceTimeoutMs: 60_000,
         topology: {
           epoch: 0,
           subtopologies: [
             {
-              ...{ subtopologyId: '0', sourceTopics: [topic], sourceTopicRegex: [], stateChangelogTopics: [] },
-              ...{ repartitionSinkTopics: [], repartitionSourceTopics: [], copartitionGroups: [] },
+              subtopologyId: '0',
+              sourceTopics: [topic],
+              sourceTopicRegex: [],
+              stateChangelogTopics: [],
+              repartitionSinkTopics: [],
+              repartitionSourceTopics: [],
+              copartitionGroups: [],
             },
           ],
         },
-        ...{ activeTasks: [], standbyTasks: [], warmupTasks: [], processId: 'process', clientTags: [] },
+        activeTasks: [],
+        standbyTasks: [],
+        warmupTasks: [],
+        processId: 'process',
+        clientTags: [],
       }),
   };
   for (const [type, heartbeat] of Object.entries(join)) {

@@ -35,13 +35,14 @@ describe('groups in the console', () => {
     const { groups: listed } = await callApi(test.broker, groups.list, { query: { search: group } });
     expect(listed).toMatchObject([{ group, type: 'classic', state: 'Empty', members: 0, lag: 3 }]);
     expect(await callApi(test.broker, groups.describe, { names: { group } })).toMatchObject({
-      ...{ group, lag: 3, topics: [{ topic, partitions: 1, lag: 3 }], members: [] },
+      group,
+      lag: 3,
+      topics: [{ topic, partitions: 1, lag: 3 }],
+      members: [],
     });
     expect(await callApi(test.broker, groups.partitions, { names: { group } })).toMatchObject({
-      ...{
-        partitions: [{ topic, partition: 0, committedOffset: 1, endOffset: 4, lag: 3, memberId: null }],
-        next: null,
-      },
+      partitions: [{ topic, partition: 0, committedOffset: 1, endOffset: 4, lag: 3, memberId: null }],
+      next: null,
     });
     const { consumers } = await callApi(test.broker, topics.figures, { names: { topic } });
     expect(consumers).toEqual([{ group, lag: 3 }]);
@@ -71,12 +72,15 @@ describe('groups in the console', () => {
     expect(done).toEqual({ ...planned, isPreview: false });
     expect(await callApi(test.broker, groups.describe, { names })).toMatchObject({ lag: 3 });
     const { partitions } = await callApi(test.broker, groups.reset, {
-      ...{ names, body: { to: { kind: 'time', time: '2001-01-01T00:00:00Z' } } },
+      names,
+      body: { to: { kind: 'time', time: '2001-01-01T00:00:00Z' } },
     });
     expect(partitions).toMatchObject([{ to: 0 }]);
     await callApi(test.broker, groups.delete, { names });
     await expect(callApi(test.broker, groups.describe, { names })).rejects.toMatchObject({
-      ...{ status: 404, code: 'GROUP_ID_NOT_FOUND', message: expect.stringContaining(group) },
+      status: 404,
+      code: 'GROUP_ID_NOT_FOUND',
+      message: expect.stringContaining(group),
     });
   });
 });

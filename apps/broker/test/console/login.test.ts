@@ -19,7 +19,8 @@ const mixed = useBroker({
       { name: 'LOGIN', ...listen },
     ],
     listenerSecurityProtocolMap: { PLAIN: 'PLAINTEXT', LOGIN: 'SASL_PLAINTEXT' },
-    ...{ superUsers: 'User:ANONYMOUS', connectionFailedAuthenticationDelayMs: 0 },
+    superUsers: 'User:ANONYMOUS',
+    connectionFailedAuthenticationDelayMs: 0,
   },
 });
 
@@ -91,7 +92,8 @@ it('refuses large bodies, of clients without a login earlier', async () => {
   const refusal = { status: 400, text: expect.stringContaining('REQUEST_TOO_LARGE') };
   expect(await send(open.broker, 'POST', '/session', {}, login)).toMatchObject(refusal);
   expect(await send(open.broker, 'POST', '/session', { 'transfer-encoding': 'chunked' }, login)).toMatchObject({
-    ...{ status: 400, text: expect.stringContaining('Content-Length') },
+    status: 400,
+    text: expect.stringContaining('Content-Length'),
   });
   const name = 'x'.repeat(17 * 2 ** 20);
   expect(await send(open.broker, 'POST', '/topics', {}, { name })).toMatchObject(refusal);
@@ -126,7 +128,8 @@ describe('a user of the console', () => {
       () => callApi(mixed.broker, access.addRule, { body: { ...rule, operation: 'all' }, headers }),
     ]) {
       await expect(refused()).rejects.toMatchObject({
-        ...{ status: 403, message: expect.stringContaining('User:alice lacks the right') },
+        status: 403,
+        message: expect.stringContaining('User:alice lacks the right'),
       });
     }
     const search = callApi(mixed.broker, records.search, { names: { topic: other }, body: {}, headers });
@@ -199,7 +202,8 @@ describe('a user of the console', () => {
     await setPassword('second');
     expect(await userOf(other)).toBe('User:ANONYMOUS');
     expect(await send(mixed.broker, 'POST', '/session', {}, { user: 'bob', password: 'first' })).toMatchObject({
-      ...{ status: 401, cookie: '' },
+      status: 401,
+      cookie: '',
     });
     const basic = (password: string) => ({
       authorization: `Basic ${Buffer.from(`bob:${password}`).toString('base64')}`,

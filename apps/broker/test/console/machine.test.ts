@@ -31,7 +31,9 @@ it('the console of a machine with several processes is served by one that is rea
     listeners: [{ host: hostOf(5), port: 9092 }],
   });
   const created = await fetch(`${base}/api/v1/topics`, {
-    ...{ method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ name: 'payments' }) },
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ name: 'payments' }),
   });
   expect(created.status).toBe(200);
   expect((await get('/api/v1/topics', { 'sec-fetch-site': 'cross-site' }))[0]).toBe(403);

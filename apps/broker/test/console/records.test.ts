@@ -108,7 +108,8 @@ describe('records in the console', () => {
     expect(await valuesFrom({ timeMs: 4001 })).toEqual([]);
     expect(await valuesFrom({ offset: 99 })).toEqual([]);
     await test.client.call(apis.deleteRecords, 2, {
-      ...{ timeoutMs: 10_000, topics: [{ name: topic, partitions: [{ partitionIndex: 0, offset: 3 }] }] },
+      timeoutMs: 10_000,
+      topics: [{ name: topic, partitions: [{ partitionIndex: 0, offset: 3 }] }],
     });
     expect(await valuesFrom({ offset: 0 })).toEqual(['4000']);
     const later = { direction: 'newer', positions: { 0: 1 } } as const;
@@ -131,7 +132,9 @@ describe('records in the console', () => {
       const options = { producerId, producerEpoch, baseSequence: 0, isTransactional: true };
       const batch = encodeRecordBatch([{ value }], { ...options, timestamp: Date.now() });
       const { responses } = await test.client.call(apis.produce, 12, {
-        ...{ transactionalId, acks: -1, timeoutMs: 10_000 },
+        transactionalId,
+        acks: -1,
+        timeoutMs: 10_000,
         topicData: [{ name: topic, partitionData: [{ index: 0, records: batch }] }],
       });
       expect(errorName(given(responses[0]?.partitionResponses[0]).errorCode)).toBe('NONE');
@@ -191,11 +194,13 @@ describe('records in the console', () => {
     const found = await readAll(topic, { filter: 'value.index >= 4998 or value.index == 0', limit: 2 });
     expect(found.map(textOf)).toEqual(['{"index":4999}', '{"index":4998}', '{"index":0}']);
     await expect(search(topic, { filter: 'value.index >' })).rejects.toMatchObject({
-      ...{ status: 400, code: 'INVALID_FILTER' },
+      status: 400,
+      code: 'INVALID_FILTER',
     });
     await expect(search(fresh('unknown'))).rejects.toMatchObject({ status: 404 });
     await expect(search(topic, { partitions: [2] })).rejects.toMatchObject({
-      ...{ status: 404, message: `topic ${topic} has no partition 2; allowed: 0 to 1` },
+      status: 404,
+      message: `topic ${topic} has no partition 2; allowed: 0 to 1`,
     });
   });
 
@@ -217,7 +222,8 @@ describe('records in the console', () => {
     const names = { topic };
     const long = 'é'.repeat(400_000);
     const body = {
-      ...{ key: 'customer-7', value: long },
+      key: 'customer-7',
+      value: long,
       headers: [
         { name: '<b>', value: '</b>' },
         { name: 'bytes', value: { base64: 'AP8=' } },
@@ -234,7 +240,9 @@ describe('records in the console', () => {
     const place = { ...names, partition: `${partition}`, offset: `${offset}` };
     const whole = await callApi(test.broker, routes.read, { names: place });
     expect(whole).toMatchObject({
-      ...{ value: { text: long, isCut: false }, producer: null, timeType: 'create' },
+      value: { text: long, isCut: false },
+      producer: null,
+      timeType: 'create',
       headers: [
         { name: '<b>', value: { text: '</b>' } },
         { name: 'bytes', value: { base64: 'AP8=' } },

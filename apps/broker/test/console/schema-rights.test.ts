@@ -20,12 +20,14 @@ describe('rights on schemas, at each of three brokers', () => {
       { name: 'PLAIN', ...listen },
     ],
     listenerSecurityProtocolMap: { PLAIN: 'PLAINTEXT', LOGIN: 'SASL_PLAINTEXT' },
-    ...{ superUsers: 'User:ANONYMOUS;User:admin', connectionFailedAuthenticationDelayMs: 0 },
+    superUsers: 'User:ANONYMOUS;User:admin',
+    connectionFailedAuthenticationDelayMs: 0,
   });
 
   async function register(id: number, user: string, subject: string, schema: string): Promise<unknown> {
     const response = await fetch(`${cluster.broker(id).registryUrl}/subjects/${subject}/versions`, {
-      ...{ method: 'POST', headers: { 'content-type': 'application/json', ...loginOf(user) } },
+      method: 'POST',
+      headers: { 'content-type': 'application/json', ...loginOf(user) },
       body: JSON.stringify({ schema }),
     });
     return response.json();
@@ -84,7 +86,9 @@ describe('rights on schemas, at each of three brokers', () => {
 
       const produce = (topic: string) =>
         callApi(broker, records.produce, {
-          ...{ names: { topic }, headers, body: { value: { subject: `${topic}-value`, json: '{"sum": 8}' } } },
+          names: { topic },
+          headers,
+          body: { value: { subject: `${topic}-value`, json: '{"sum": 8}' } },
         });
       expect(await produce('orders')).toMatchObject({ partition: 0 });
       await expect(produce('salaries')).rejects.toMatchObject({ status: 403 });

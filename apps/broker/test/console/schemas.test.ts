@@ -82,7 +82,8 @@ it('a record is produced with a schema, and refused if it does not fit', async (
   const value = { subject, json: '{"places": [{"city": "Ulm"}]}', message: 'acme.Tour' };
   await callApi(test.broker, records.produce, { names, body: { value } });
   expect((await search(topic, 'value.places[0].city == Ulm'))[0]?.value).toMatchObject({
-    ...{ decoded: '{"places":[{"city":"Ulm"}]}', schema: { name: 'acme.Tour', type: 'PROTOBUF' } },
+    decoded: '{"places":[{"city":"Ulm"}]}',
+    schema: { name: 'acme.Tour', type: 'PROTOBUF' },
   });
   for (const [json, problem] of [
     ['{"places": [{"city": 7}]}', 'places[0].city: 7 is not a string'],
@@ -106,14 +107,20 @@ it('versions of a schema are listed and compared', async () => {
       { name: `:.staging:${subject}`, type: 'AVRO', version: 1, id: 1 },
       { name: subject, type: 'AVRO', version: 2, id: expect.any(Number) },
     ],
-    ...{ total: 2, next: null, isRestricted: false },
+    total: 2,
+    next: null,
+    isRestricted: false,
   });
   const names = { subject };
   expect(await callApi(test.broker, subjects.describe, { names })).toEqual({
-    ...{ name: subject, versions: [1, 2], compatibility: 'BACKWARD' },
+    name: subject,
+    versions: [1, 2],
+    compatibility: 'BACKWARD',
   });
   await fetch(`${test.broker.registryUrl}/config/${encodeURIComponent(subject)}`, {
-    ...{ method: 'PUT', headers: { 'content-type': 'application/json' }, body: '{"compatibility": "NONE"}' },
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: '{"compatibility": "NONE"}',
   });
   await register(subject, orderOf({ name: 'note', type: 'string' }));
   const changes = await callApi(test.broker, subjects.changes, { names, query: { from: 2, to: 3 } });

@@ -43,7 +43,8 @@ describe('topics in the console', () => {
     const body = { name, partitions: 1, settings: { 'retention.ms': '5000000' } };
     expect(await callApi(test.broker, topics.create, { body })).toMatchObject({ name, partitions: 1 });
     await expect(callApi(test.broker, topics.create, { body })).rejects.toMatchObject({
-      ...{ status: 409, code: 'TOPIC_ALREADY_EXISTS' },
+      status: 409,
+      code: 'TOPIC_ALREADY_EXISTS',
       message: expect.stringContaining(name),
     });
     const names = { topic: name };
@@ -78,21 +79,25 @@ describe('topics in the console', () => {
     });
     await callApi(test.broker, topics.delete, { names });
     await expect(callApi(test.broker, topics.describe, { names })).rejects.toMatchObject({
-      ...{ status: 404, message: expect.stringMatching(/: This broker has no such topic or partition\.$/) },
+      status: 404,
+      message: expect.stringMatching(/: This broker has no such topic or partition\.$/),
     });
   });
 
   it('refuses parameters and fields that it does not know, and names them', async () => {
     const query = { serach: 'orders' } as object;
     await expect(callApi(test.broker, topics.list, { query })).rejects.toMatchObject({
-      ...{ status: 400, message: expect.stringContaining('serach') },
+      status: 400,
+      message: expect.stringContaining('serach'),
     });
     await expect(callApi(test.broker, topics.list, { query: { limit: 0 } })).rejects.toMatchObject({
-      ...{ status: 400, message: expect.stringMatching(/limit is "0"/) },
+      status: 400,
+      message: expect.stringMatching(/limit is "0"/),
     });
     const body = { name: 'a b' };
     await expect(callApi(test.broker, topics.create, { body })).rejects.toMatchObject({
-      ...{ status: 400, message: expect.stringContaining('a b') },
+      status: 400,
+      message: expect.stringContaining('a b'),
     });
   });
 });

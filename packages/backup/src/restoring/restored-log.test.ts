@@ -12,7 +12,10 @@ it('takes saved segments that are larger than what a log lets wait', async () =>
   const clock = createManualClock();
   const options = { folder: '/data/log', segmentBytes: 2 ** 30, startOffset: 0, transactionsSinceMs: 0 };
   const log = new RestoredLog(options, {
-    ...{ disk, clock, logger: silentLogger, resources: createLogResources({ disk }) },
+    disk,
+    clock,
+    logger: silentLogger,
+    resources: createLogResources({ disk }),
     compression: createCompression(),
   });
   const value = new Uint8Array(batchBytes);

@@ -43,7 +43,8 @@ export function restoredMetadata(
   { epochOf, nextProducerId, clusterConfigs }: RestoredBounds,
 ): MetadataState {
   const broker: Broker = {
-    ...{ brokerId, incarnation },
+    brokerId,
+    incarnation,
     epoch: metadataVersion(0),
     status: 'fenced',
     // Replaced when the broker starts.
@@ -61,7 +62,9 @@ export function restoredMetadata(
       leader: undefined,
       leaderEpoch: leaderEpoch(epoch),
       partitionEpoch: partitionEpoch(Math.max(partition.partitionEpoch + 1, epoch)),
-      ...{ addingReplicas: [], removingReplicas: [], originalReplicas: [] },
+      addingReplicas: [],
+      removingReplicas: [],
+      originalReplicas: [],
     };
   };
   return stateFromContent({

@@ -22,7 +22,10 @@ function tail(...entries: readonly string[]): TransactionTail {
 
 function decided(epoch: number, updatedMs: number, version: number, ...partitions: readonly number[]): Decision {
   const transaction = {
-    ...{ producerEpoch: epoch, updatedMs, transactionVersion: version, state: 'PrepareCommit' },
+    producerEpoch: epoch,
+    updatedMs,
+    transactionVersion: version,
+    state: 'PrepareCommit',
     partitions: new Map([['t', new Set(partitions)]]),
   };
   return { transaction: transaction as unknown as StoredTransaction, committed: true };

@@ -26,8 +26,11 @@ export function continuePosition(known: SavedPosition | undefined, log: SavedLog
     return { ...known, epoch, startOffset, ...ends, lastEpoch: -1 };
   }
   return {
-    ...{ ...known, epoch, startOffset: Math.max(known.startOffset, startOffset) },
-    ...{ endOffset: commonEnd, lastEpoch: log.epochOf(commonEnd - 1) },
+    ...known,
+    epoch,
+    startOffset: Math.max(known.startOffset, startOffset),
+    endOffset: commonEnd,
+    lastEpoch: log.epochOf(commonEnd - 1),
     segmentsEndOffset: Math.min(known.segmentsEndOffset, commonEnd),
   };
 }

@@ -122,7 +122,10 @@ async function describeClassic(
   return toDescriptions(answer.groups, ({ protocolType, protocolData, members }) => ({
     assignor: protocolData === '' ? null : protocolData,
     members: members.map(({ memberId, groupInstanceId: instanceId, clientId, clientHost, memberAssignment }) => ({
-      ...{ memberId, instanceId, clientId, host: toHost(clientHost) },
+      memberId,
+      instanceId,
+      clientId,
+      host: toHost(clientHost),
       partitions: protocolType === 'consumer' ? readAssignment(memberAssignment) : [],
     })),
   }));
@@ -167,7 +170,11 @@ async function describeConsumer(
   return toDescriptions(groups, ({ assignorName, members }) => ({
     assignor: assignorName,
     members: members.map(({ memberId, instanceId, clientId, clientHost, assignment }) => ({
-      ...{ memberId, instanceId, clientId, host: toHost(clientHost), partitions: partitionsOf(assignment) },
+      memberId,
+      instanceId,
+      clientId,
+      host: toHost(clientHost),
+      partitions: partitionsOf(assignment),
     })),
   }));
 }
@@ -186,7 +193,11 @@ async function describeShare(
   return toDescriptions(groups, ({ assignorName, members }) => ({
     assignor: assignorName,
     members: members.map(({ memberId, clientId, clientHost, assignment }) => ({
-      ...{ memberId, instanceId: null, clientId, host: toHost(clientHost), partitions: partitionsOf(assignment) },
+      memberId,
+      instanceId: null,
+      clientId,
+      host: toHost(clientHost),
+      partitions: partitionsOf(assignment),
     })),
   }));
 }
@@ -210,7 +221,10 @@ async function describeStreams(
     return {
       assignor: null,
       members: members.map(({ memberId, instanceId, clientId, clientHost, assignment }) => ({
-        ...{ memberId, instanceId, clientId, host: toHost(clientHost) },
+        memberId,
+        instanceId,
+        clientId,
+        host: toHost(clientHost),
         // A task reads the partition of its number in each source topic.
         partitions: assignment.activeTasks.flatMap(({ subtopologyId, partitions }) =>
           (sources.get(subtopologyId) ?? []).flatMap((topic) => partitions.map((partition) => ({ topic, partition }))),

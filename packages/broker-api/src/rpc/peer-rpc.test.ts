@@ -70,7 +70,8 @@ describe('requests between brokers', () => {
     });
     await expect(pair.one.call(2, encode('a'), never)).rejects.toMatchObject({ code: 'BROKER_PEER_UNREACHABLE' });
     await expect(pair.one.call(3, encode('a'), never)).rejects.toMatchObject({
-      ...{ code: 'BROKER_PEER_UNREACHABLE', outcome: 'rejected' },
+      code: 'BROKER_PEER_UNREACHABLE',
+      outcome: 'rejected',
     });
   });
 

@@ -20,7 +20,10 @@ export async function abortHanging(cluster: ClusterBrokers, parts: readonly Open
 async function writeMarker(cluster: ClusterBrokers, part: OpenProducer): Promise<string | undefined> {
   const { producerId, producerEpoch, coordinatorEpoch, topic, partition, leader } = part;
   const marker = {
-    ...{ producerId, producerEpoch, transactionResult: false, coordinatorEpoch: Math.max(0, coordinatorEpoch) },
+    producerId,
+    producerEpoch,
+    transactionResult: false,
+    coordinatorEpoch: Math.max(0, coordinatorEpoch),
     topics: [{ name: topic, partitionIndexes: [partition] }],
   };
   const { markers } = await cluster.callTo(leader)(apis.writeTxnMarkers, { markers: [marker] }, markersVersion);

@@ -9,8 +9,20 @@ const any = 1;
 const patterns = { matching: 2, literal: 3, prefixed: 4 } as const;
 const permissions = { deny: 2, allow: 3 } as const;
 const operations = {
-  ...{ all: 2, read: 3, write: 4, create: 5, delete: 6, alter: 7, describe: 8, clusterAction: 9, describeConfigs: 10 },
-  ...{ alterConfigs: 11, idempotentWrite: 12, createTokens: 13, describeTokens: 14, twoPhaseCommit: 15 },
+  all: 2,
+  read: 3,
+  write: 4,
+  create: 5,
+  delete: 6,
+  alter: 7,
+  describe: 8,
+  clusterAction: 9,
+  describeConfigs: 10,
+  alterConfigs: 11,
+  idempotentWrite: 12,
+  createTokens: 13,
+  describeTokens: 14,
+  twoPhaseCommit: 15,
 } as const satisfies Readonly<Record<Operation, number>>;
 
 /** The types of resources, with the operations that brokers check. `all` is allowed for each. */

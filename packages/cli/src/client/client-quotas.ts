@@ -38,7 +38,9 @@ const version = 0;
 /** Lists the quotas of entities that contain `entity`; an empty one selects all. */
 export async function listQuotas(call: CallBroker, entity: QuotaEntity): Promise<readonly Quota[]> {
   const components = toParts(entity).map(({ entityType, entityName: match }) => ({
-    ...{ entityType, match, matchType: match === null ? matchTypes.default : matchTypes.exact },
+    entityType,
+    match,
+    matchType: match === null ? matchTypes.default : matchTypes.exact,
   }));
   const { entries } = await call(apis.describeClientQuotas, { components, strict: false }, version);
   const quotas = (entries ?? []).map(({ entity: parts, values }): Quota => {

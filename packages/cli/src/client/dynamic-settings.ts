@@ -73,7 +73,9 @@ export async function changeSettings(
   resource: ConfiguredResource,
 ): Promise<void> {
   const configs = changes.map(({ key: name, value }) => ({
-    ...{ name, configOperation: value === undefined ? operations.unset : operations.set, value: value ?? null },
+    name,
+    configOperation: value === undefined ? operations.unset : operations.set,
+    value: value ?? null,
   }));
   const resources = [{ ...resource, configs }];
   const { responses } = await call(apis.incrementalAlterConfigs, { resources, validateOnly: false });

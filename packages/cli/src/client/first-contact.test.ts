@@ -14,7 +14,10 @@ async function serve(answer: (socket: Socket) => void): Promise<{ readonly addre
 }
 
 const connectionTo = (...bootstrapBrokers: string[]) => ({
-  ...{ clientId: 'test', bootstrapBrokers, connectTimeout: 5000, requestTimeout: 5000 },
+  clientId: 'test',
+  bootstrapBrokers,
+  connectTimeout: 5000,
+  requestTimeout: 5000,
 });
 
 const contact = (...addresses: string[]): Promise<unknown> =>

@@ -43,7 +43,10 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
     // A command that joins a group for a moment does not change the protocol of the others.
     isClassic: true,
     checkCrcs: options.checkCrcs,
-    ...{ group, from: fromBeginning ? 'beginning' : 'end', uncommitted: isolationLevel === 0, rebalanceTimeoutMs },
+    group,
+    from: fromBeginning ? 'beginning' : 'end',
+    uncommitted: isolationLevel === 0,
+    rebalanceTimeoutMs,
     onMissing: ({ partition, from, to }) =>
       notice(`${topic}-${partition} continues behind offset ${to - 1}: records from offset ${from} on are gone`),
   });
@@ -79,7 +82,10 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
       for (let work = await first(); work !== undefined; work = await consumer.next(false)) {
         const { partition, offset, timestamp, encoded } = work.record;
         const record = toConsumed(topic, partition, {
-          ...{ offset, timestamp, ...encoded, headers: work.record.listHeaders() },
+          offset,
+          timestamp,
+          ...encoded,
+          headers: work.record.listHeaders(),
         });
         works.set(record, work);
         records.push(record);

@@ -36,14 +36,22 @@ export function summarizeKnown(
   const lost = new Set(brokers.filter(({ status }) => status === 'unreachable').map(({ brokerId }) => brokerId));
   const partitions = topics.flatMap((topic) => topic.partitions);
   return {
-    ...{ clusterId, controller: -1, waitsFor },
+    clusterId,
+    controller: -1,
+    waitsFor,
     brokers: brokers.map(({ brokerId: id, host, port, ...broker }) => {
       // The metadata has the address of the listener that the command uses.
       const address = reachable.find(({ nodeId }) => nodeId === id) ?? { host, port };
       return {
-        ...{ id, status: broker.status, address: address.host === '' ? '' : `${address.host}:${address.port}` },
-        ...{ rack: broker.rack, machine: broker.machine, leaders: broker.leaderCount, replicas: broker.replicaCount },
-        ...{ metadata: roleOf(broker.metadata), lag: null },
+        id,
+        status: broker.status,
+        address: address.host === '' ? '' : `${address.host}:${address.port}`,
+        rack: broker.rack,
+        machine: broker.machine,
+        leaders: broker.leaderCount,
+        replicas: broker.replicaCount,
+        metadata: roleOf(broker.metadata),
+        lag: null,
       };
     }),
     partitions: partitions.length,

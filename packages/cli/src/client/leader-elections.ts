@@ -124,7 +124,8 @@ export async function electPreferred(
   const { replicaElectionResults } = await call(apis.electLeaders, { electionType: 0, topicPartitions });
   return replicaElectionResults.flatMap(({ topic, partitionResult }) =>
     partitionResult.map(({ partitionId: partition, errorCode }) => ({
-      ...{ topic, partition },
+      topic,
+      partition,
       outcome: outcomes[errorByCode(errorCode)?.name ?? ''] ?? `error ${errorCode}`,
     })),
   );

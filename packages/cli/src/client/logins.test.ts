@@ -6,7 +6,8 @@ import type { CallBroker } from './protocol-call.ts';
 const certificates = {
   listeners: 'INSIDE://10.0.0.1:9092',
   'listener.security.protocol.map': 'INSIDE:SSL',
-  ...{ 'ssl.client.auth': 'required', 'ssl.principal.mapping.rules': 'DEFAULT' },
+  'ssl.client.auth': 'required',
+  'ssl.principal.mapping.rules': 'DEFAULT',
 };
 const passwords = { ...certificates, 'listener.security.protocol.map': 'INSIDE:SASL_SSL' };
 

@@ -35,7 +35,9 @@ async function readLogins(call: CallBroker): Promise<Logins | undefined> {
     const { brokers } = await call(apis.describeCluster, { includeClusterAuthorizedOperations: false });
     // Each broker describes itself only, and any of them may answer.
     const resources = brokers.map(({ brokerId }) => ({
-      ...{ resourceType: brokerResource, resourceName: String(brokerId), configurationKeys: keys },
+      resourceType: brokerResource,
+      resourceName: String(brokerId),
+      configurationKeys: keys,
     }));
     const { results } = await call(apis.describeConfigs, { resources });
     const configs = results.find(({ errorCode }) => errorCode === 0)?.configs;

@@ -39,7 +39,10 @@ export async function findLostReplicas(
       return replicas.flatMap(({ topic, partition, brokerId: broker, records, logEndOffset }) => {
         if (records !== 'tail' && records !== 'everything') return [];
         return {
-          ...{ topic, partition, broker, lost: records },
+          topic,
+          partition,
+          broker,
+          lost: records,
           copiedFrom: leader < 0 ? null : leader,
           endOffset: knownOffset(logEndOffset),
           leaderEndOffset: knownOffset(ofLeader?.logEndOffset),

@@ -8,7 +8,8 @@ it('names user, right and resource, and the command that grants it', () => {
     'TOPIC_AUTHORIZATION_FAILED: user bob lacks the right "write" on topic orders; "streambus acls add bob --allow write --topic orders" grants it',
   );
   const ofCluster = describeMissingRight('CLUSTER_AUTHORIZATION_FAILED', "O'Hara & co", {
-    ...{ operation: 'alter', type: 'cluster' },
+    operation: 'alter',
+    type: 'cluster',
   });
   expect(ofCluster).toContain(`"alter" on the cluster; "streambus acls add 'O'\\''Hara & co' --allow alter --cluster"`);
 });

@@ -22,7 +22,10 @@ export async function openCluster(
   const { ClusterLink: Link, nodePorts, parseBrokers, readOptions } = await import('@streambus/client/tools');
   const login = loginOf(security);
   const settings = readOptions({
-    ...{ clientId, connectTimeoutMs: connectTimeout, requestTimeoutMs: requestTimeout, ...options },
+    clientId,
+    connectTimeoutMs: connectTimeout,
+    requestTimeoutMs: requestTimeout,
+    ...options,
     ...(login && { sasl: login }),
   });
   return new Link(parseBrokers(bootstrapBrokers), settings, nodePorts(security.tls as TlsOptions | undefined));

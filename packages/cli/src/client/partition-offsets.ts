@@ -43,7 +43,9 @@ export async function findStarts(parts: StartParts, from: StartPosition): Promis
     findPlaces(cluster, topic, partitions, { timestamp, isolationLevel });
   const [starts, ends] = await Promise.all([find(edges.beginning), find(edges.end)]);
   const ranges = partitions.map((partition) => ({
-    ...{ partition, start: starts.get(partition) ?? 0, end: ends.get(partition) ?? 0 },
+    partition,
+    start: starts.get(partition) ?? 0,
+    end: ends.get(partition) ?? 0,
   }));
   if (from.kind === 'offset') checkOffset(topic, ranges, from.offset, notice);
   const later = from.kind === 'time' ? await find(Number(from.timestamp)) : undefined;

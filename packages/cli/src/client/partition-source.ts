@@ -138,8 +138,12 @@ export function toConsumed(
   { offset, timestamp, key, value, headers }: KafkaRecord,
 ): ConsumedRecord {
   return {
-    ...{ topic, partition, offset: BigInt(offset), timestamp: BigInt(timestamp) },
-    ...{ key: key as Buffer | null, value: value as Buffer | null },
+    topic,
+    partition,
+    offset: BigInt(offset),
+    timestamp: BigInt(timestamp),
+    key: key as Buffer | null,
+    value: value as Buffer | null,
     headers: headers.map(({ key: name, value: of }) => [Buffer.from(name), of as Buffer | null] as const),
   };
 }

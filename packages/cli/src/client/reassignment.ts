@@ -43,7 +43,10 @@ export async function listMoving(call: CallBroker): Promise<readonly MovingParti
   const { topics } = await call(apis.listPartitionReassignments, { topics: null });
   return topics.flatMap(({ name: topic, partitions }) =>
     partitions.map(({ partitionIndex: partition, replicas, addingReplicas, removingReplicas }) => ({
-      ...{ topic, partition, adding: addingReplicas, removing: removingReplicas },
+      topic,
+      partition,
+      adding: addingReplicas,
+      removing: removingReplicas,
       replicas: replicas.filter((brokerId) => !removingReplicas.includes(brokerId)),
     })),
   );
@@ -72,7 +75,8 @@ async function presentReplicas(call: CallBroker): Promise<readonly PartitionRepl
   const { topics } = await call(apis.metadata, { topics: null, allowAutoTopicCreation: false });
   return topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex: partition, replicaNodes }) => ({
-      ...{ name: name ?? '', partition },
+      name: name ?? '',
+      partition,
       replicas: moving.get(`${name}-${partition}`) ?? replicaNodes,
     })),
   );
@@ -99,14 +103,18 @@ async function plannedFor(
   const brokers = registered
     .filter(({ brokerId }) => !leaving.includes(brokerId))
     .map(({ brokerId, rack, machine, status }) => ({
-      ...{ brokerId, rack: rack ?? undefined, machine },
+      brokerId,
+      rack: rack ?? undefined,
+      machine,
       isClosed: status !== 'active',
     }));
   const { count, topics } = ('replicas' in wish && wish.replicas) || {};
   const unknownTopic = topics?.find((topic) => !partitions.some(({ name }) => name === topic));
   if (unknownTopic !== undefined) throw new CliError('CLI_FAILED', `there is no topic ${unknownTopic}`);
   return planReassignment({
-    ...{ brokers, partitions, isSpread: wish.kind === 'spread' },
+    brokers,
+    partitions,
+    isSpread: wish.kind === 'spread',
     replicasOf: ({ name }) => (topics?.includes(name) === false ? undefined : count),
   });
 }

@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { createRecordSender, type OutgoingRecord, UndeliveredError } from './record-sender.ts';
 
 const record = (line: number, more: Partial<OutgoingRecord> = {}): OutgoingRecord => ({
-  ...{ line, key: null, value: Buffer.from(`${line}`), headers: [] },
+  line,
+  key: null,
+  value: Buffer.from(`${line}`),
+  headers: [],
   ...more,
 });
 

@@ -76,7 +76,9 @@ export function createRecordSender(
       const bytes = bytesOf(record);
       waitingBytes += bytes;
       const content = {
-        ...{ key, value, headers: headers.map(([name, of]) => [name.toString(), of] as const) },
+        key,
+        value,
+        headers: headers.map(([name, of]) => [name.toString(), of] as const),
         ...(timestamp !== undefined && { timestamp: Number(timestamp) }),
         ...(partition !== undefined && { partition }),
       };

@@ -100,7 +100,9 @@ export async function alterSettings(
     return { name: key, configOperation: value === null ? operations.remove : operations.set, value };
   });
   const resources = names.map((resourceName) => ({
-    ...{ resourceType: configuredTypes[type].code, resourceName, configs },
+    resourceType: configuredTypes[type].code,
+    resourceName,
+    configs,
   }));
   const { responses } = await call(apis.incrementalAlterConfigs, { resources, validateOnly }, alterVersion);
   const refused = responses.find(({ errorCode }) => errorCode !== 0);

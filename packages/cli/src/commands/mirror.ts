@@ -81,7 +81,8 @@ function defineCreate(command: Command, context: CliContext): void {
       ['truncate', options.truncate === true ? 'true' : ''],
     ]);
     const [mirror] = await call(options, context, 'create', `cannot create the mirror ${name}`, {
-      ...{ name, topics: [] },
+      name,
+      topics: [],
       settings: writeMirrorSettings(settings).filter(({ value }) => value !== ''),
     });
     printResult(context, options, mirror, `created mirror ${name}; "streambus mirror status" shows its progress\n`);

@@ -42,8 +42,11 @@ export function define(command: Command, context: CliContext): void {
   command.addHelpText('after', examples);
   command.action(({ mbPerSecond, retention, replicas, partitions, reads, ...options }: PlanOptions) => {
     const size = sizeOfCluster({
-      ...{ megabytesPerSecond: mbPerSecond, retentionMs: retention },
-      ...{ replicas, partitions, reads },
+      megabytesPerSecond: mbPerSecond,
+      retentionMs: retention,
+      replicas,
+      partitions,
+      reads,
     });
     printResult(context, options, size, formatSize(size));
   });

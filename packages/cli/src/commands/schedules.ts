@@ -65,7 +65,12 @@ function defineCreate(command: Command, context: CliContext): void {
     const { topic, cron, timeZone, value = null, key = null, partition = -1 } = options;
     const action = options.dryRun ? 'preview' : options.replace ? 'replace' : 'create';
     const [schedule] = await call(options, context, action, `cannot create the schedule ${name}`, {
-      ...{ name, topic, cron, timeZone, partition, sendsMissed: options.skipMissed !== true },
+      name,
+      topic,
+      cron,
+      timeZone,
+      partition,
+      sendsMissed: options.skipMissed !== true,
       key: key === null ? null : Buffer.from(key),
       value: value === null ? null : Buffer.from(value),
     });
@@ -127,8 +132,15 @@ function toJson({ key, value, nextTimes, ...schedule }: Schedule): object {
 /** The time as clocks in the zone show it, with their distance from UTC: 2026-03-30 Mon 07:00 GMT+2. */
 function formatTime(ms: number, timeZone: string): string {
   const format = new Intl.DateTimeFormat('en-US', {
-    ...{ timeZone, hourCycle: 'h23', weekday: 'short', timeZoneName: 'shortOffset' },
-    ...{ year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit' },
+    timeZone,
+    hourCycle: 'h23',
+    weekday: 'short',
+    timeZoneName: 'shortOffset',
+    year: 'numeric',
+    month: '2-digit',
+    day: '2-digit',
+    hour: '2-digit',
+    minute: '2-digit',
   });
   const parts = new Map(format.formatToParts(ms).map(({ type, value }) => [type, value]));
   const part = (type: Intl.DateTimeFormatPartTypes): string => parts.get(type) ?? '';

@@ -89,7 +89,10 @@ class Walk {
 
   positionAt(current: string): CommandPosition {
     const common = {
-      ...{ command: this.#command, path: this.#path.join(' '), given: this.#given, values: this.#values },
+      command: this.#command,
+      path: this.#path.join(' '),
+      given: this.#given,
+      values: this.#values,
       allowsOptions: this.#allowsOptions,
     };
     const isOption = this.#allowsOptions && current.startsWith('-');

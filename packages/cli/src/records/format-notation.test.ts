@@ -3,15 +3,17 @@ import { formatOption } from './format-notation.ts';
 import type { ConsumedRecord } from './record.ts';
 
 const record: ConsumedRecord = {
-  ...{ topic: 'orders', partition: 2, offset: 12_345_678_901_234_567n, timestamp: 7n },
-  ...{
-    key: Buffer.from('k'),
-    value: Buffer.from('größer %k'),
-    headers: [
-      [Buffer.from('a'), Buffer.from('1')],
-      [Buffer.from('b'), null],
-    ],
-  },
+  topic: 'orders',
+  partition: 2,
+  offset: 12_345_678_901_234_567n,
+  timestamp: 7n,
+
+  key: Buffer.from('k'),
+  value: Buffer.from('größer %k'),
+  headers: [
+    [Buffer.from('a'), Buffer.from('1')],
+    [Buffer.from('b'), null],
+  ],
 };
 const tombstone: ConsumedRecord = { ...record, key: null, value: null, headers: [] };
 

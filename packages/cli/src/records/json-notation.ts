@@ -61,7 +61,9 @@ export function parseJsonLine(line: Buffer): RecordContent {
   const { key = null, value, headers = [], partition, timestamp } = fields;
   if (value === undefined) throw new Error(`has no value; allowed: ${example}, and null as the value of a tombstone`);
   return {
-    ...{ key: toBytes('key', key), value: toBytes('value', value), headers: toHeaders(headers) },
+    key: toBytes('key', key),
+    value: toBytes('value', value),
+    headers: toHeaders(headers),
     ...(partition === undefined ? {} : { partition: toPartition(partition) }),
     ...(timestamp === undefined ? {} : { timestamp: toTimestamp(timestamp) }),
   };

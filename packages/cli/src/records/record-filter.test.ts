@@ -3,8 +3,12 @@ import type { ConsumedRecord } from './record.ts';
 import { filterOption } from './record-filter.ts';
 
 const record: ConsumedRecord = {
-  ...{ topic: 'orders', partition: 2, offset: 5n, timestamp: BigInt(new Date('2026-12-20T19:15').getTime()) },
-  ...{ key: Buffer.from('customer-7'), value: Buffer.from('{"id":202201180000000014,"total":120}') },
+  topic: 'orders',
+  partition: 2,
+  offset: 5n,
+  timestamp: BigInt(new Date('2026-12-20T19:15').getTime()),
+  key: Buffer.from('customer-7'),
+  value: Buffer.from('{"id":202201180000000014,"total":120}'),
   headers: [[Buffer.from('source'), Buffer.from('web')]],
 };
 

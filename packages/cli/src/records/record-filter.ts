@@ -20,7 +20,11 @@ export function filterOption(expression: string): RecordFilter {
 function toFilterable(record: ConsumedRecord): Filterable {
   const { partition, offset, timestamp, key, value, headers } = record;
   return {
-    ...{ partition, offset: Number(offset), timeMs: Number(timestamp), key, value },
+    partition,
+    offset: Number(offset),
+    timeMs: Number(timestamp),
+    key,
+    value,
     get size() {
       return bytesOf(record);
     },

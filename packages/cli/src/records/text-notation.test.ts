@@ -10,7 +10,10 @@ const notation = (parts: readonly TextPart[], more: Partial<TextNotation> = {}):
 });
 
 const record: ConsumedRecord = {
-  ...{ topic: 'orders', partition: 3, offset: 12n, timestamp: 1_700_000_000_000n },
+  topic: 'orders',
+  partition: 3,
+  offset: 12n,
+  timestamp: 1_700_000_000_000n,
   key: Buffer.from('k'),
   value: Buffer.from('v'),
   headers: [

@@ -13,7 +13,9 @@ it('parses a login module with its options', () => {
   expect(
     parse(`PlainLoginModule REQUIRED\n  username='a"b' // the user\n  password = "x\\"y\\\\z" /* secret */ ;\n`),
   ).toEqual({
-    ...{ module: 'PlainLoginModule', username: 'a"b', password: 'x"y\\z' },
+    module: 'PlainLoginModule',
+    username: 'a"b',
+    password: 'x"y\\z',
   });
   expect(parse('OAuthBearerLoginModule required;')).toEqual({ module: 'OAuthBearerLoginModule' });
 });

@@ -5,11 +5,21 @@ import type { WatchReport } from './report.ts';
 function report(brokers: number, topics: number, groups: number, problems: readonly string[] = []): WatchReport {
   const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
   return {
-    ...{ time: '2026-03-31T08:15:00.000Z', clusterId: 'vN0x4rX9', controller: 1, problems },
-    ...{ partitions: topics * 6, recordsPerSecond: 1200, balance: null },
+    time: '2026-03-31T08:15:00.000Z',
+    clusterId: 'vN0x4rX9',
+    controller: 1,
+    problems,
+    partitions: topics * 6,
+    recordsPerSecond: 1200,
+    balance: null,
     brokers: numbers(brokers).map((id) => ({
-      ...{ id, status: id === 5 ? 'fenced' : 'active', address: `broker-${id}.example:9092` },
-      ...{ leaders: 10, replicas: 30, metadata: 'voter', recordsPerSecond: 400 },
+      id,
+      status: id === 5 ? 'fenced' : 'active',
+      address: `broker-${id}.example:9092`,
+      leaders: 10,
+      replicas: 30,
+      metadata: 'voter',
+      recordsPerSecond: 400,
     })),
     topics: numbers(topics).map((id) => ({ topic: `topic-${id}`, recordsPerSecond: null })),
     groups: numbers(groups).map((id) => ({ group: `group-${id}`, state: 'Stable', lag: 100, lagPerSecond: -20 })),

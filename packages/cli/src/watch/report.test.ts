@@ -14,8 +14,13 @@ const broker = {
 
 function sample(atMs: number, ends: readonly number[], lag: number, changes: Partial<SampledPartition> = {}): Sample {
   const partitions = ends.map((endOffset, partition) => ({
-    ...{ topic: partition < 2 ? 'orders' : '__state', partition, leader: (partition % 2) + 1 },
-    ...{ replicas: 2, inSync: 2, endOffset, ...(partition === 1 ? changes : {}) },
+    topic: partition < 2 ? 'orders' : '__state',
+    partition,
+    leader: (partition % 2) + 1,
+    replicas: 2,
+    inSync: 2,
+    endOffset,
+    ...(partition === 1 ? changes : {}),
   }));
   const brokers = [1, 2].map((id) => ({
     ...broker,
@@ -24,8 +29,12 @@ function sample(atMs: number, ends: readonly number[], lag: number, changes: Par
   }));
   const counts = { partitions: 3, underReplicated: 0, offline: 0, lostReplicas: [], waitsFor: null };
   return {
-    ...{ timeMs: atMs, monotonicMs: atMs, cluster: { clusterId: 'x', controller: 1, brokers, ...counts } },
-    ...{ partitions, groups: [{ group: 'billing', state: 'Stable', lag }], balance: undefined },
+    timeMs: atMs,
+    monotonicMs: atMs,
+    cluster: { clusterId: 'x', controller: 1, brokers, ...counts },
+    partitions,
+    groups: [{ group: 'billing', state: 'Stable', lag }],
+    balance: undefined,
   };
 }
 

@@ -62,7 +62,12 @@ export function reportOn(now: Sample, before: Sample | undefined): WatchReport {
     partitions: now.partitions.length,
     recordsPerSecond: rateOf(now.partitions),
     brokers: cluster.brokers.map(({ id, status, address, leaders, replicas, metadata }) => ({
-      ...{ id, status, address, leaders, replicas, metadata },
+      id,
+      status,
+      address,
+      leaders,
+      replicas,
+      metadata,
       recordsPerSecond: rateOf(byLeader.get(id)),
     })),
     topics: Array.from(byTopic, ([topic, partitions]) => ({ topic, recordsPerSecond: rateOf(partitions) }))

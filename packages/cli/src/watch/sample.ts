@@ -43,8 +43,11 @@ export async function takeSample(connection: ClientConnection, clock: Clock): Pr
   ]);
   const all = brokers.topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => ({
-      ...{ topic: name ?? '', partition: partitionIndex, leader: leaderId },
-      ...{ replicas: replicaNodes.length, inSync: isrNodes.length },
+      topic: name ?? '',
+      partition: partitionIndex,
+      leader: leaderId,
+      replicas: replicaNodes.length,
+      inSync: isrNodes.length,
     })),
   );
   const monotonicMs = clock.monotonicMs();
@@ -56,7 +59,10 @@ export async function takeSample(connection: ClientConnection, clock: Clock): Pr
   // A coordinator that has just changed does not hide the rest.
   const offsets = await findGroupOffsets(brokers, call, groups).catch(fallbackTo(undefined));
   return {
-    ...{ timeMs: clock.wallTimeMs(), monotonicMs, cluster, balance },
+    timeMs: clock.wallTimeMs(),
+    monotonicMs,
+    cluster,
+    balance,
     partitions: all.map((each) => ({ ...each, endOffset: endOf(each) })),
     groups: groups.map(({ group, state }) => ({ group, state, lag: totalLag(offsets?.get(group) ?? []) })),
   };

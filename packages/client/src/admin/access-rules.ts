@@ -57,7 +57,8 @@ export async function addAccessRules(link: ClusterLink, rules: readonly AccessRu
     resourceType: codeOf(resourceTypes, 'resource', rule.resource),
     resourceName: rule.name,
     resourcePatternType: codeOf(patterns, 'pattern', rule.pattern ?? 'literal'),
-    ...{ principal: rule.principal, host: rule.host ?? '*' },
+    principal: rule.principal,
+    host: rule.host ?? '*',
     operation: codeOf(operations, 'operation', rule.operation),
     permissionType: codeOf(permissions, 'permission', rule.permission),
   }));
@@ -87,7 +88,8 @@ function toFilter(filter: AccessRuleFilter) {
     resourceTypeFilter: resource === undefined ? any : codeOf(resourceTypes, 'resource', resource),
     resourceNameFilter: name ?? null,
     patternTypeFilter: pattern === undefined ? any : codeOf(patterns, 'pattern', pattern),
-    ...{ principalFilter: principal ?? null, hostFilter: host ?? null },
+    principalFilter: principal ?? null,
+    hostFilter: host ?? null,
     operation: operation === undefined ? any : codeOf(operations, 'operation', operation),
     permissionType: permission === undefined ? any : codeOf(permissions, 'permission', permission),
   };

@@ -65,7 +65,10 @@ export async function describeGroup(link: ClusterLink, id: string): Promise<Desc
       const [group] = groups;
       if (group?.errorCode === 0) {
         const members = group.members.map(({ memberId, instanceId, clientId, clientHost, assignment }) => ({
-          ...{ id: memberId, instanceId, clientId, host: clientHost },
+          id: memberId,
+          instanceId,
+          clientId,
+          host: clientHost,
           partitions: assignment.topicPartitions.flatMap(({ topicName, partitions }) =>
             partitions.map((partition) => ({ topic: topicName, partition })),
           ),
@@ -78,7 +81,10 @@ export async function describeGroup(link: ClusterLink, id: string): Promise<Desc
     if (group === undefined || group.errorCode !== 0)
       throw protocolError(`cannot ${what}`, group?.errorCode ?? -1, group?.errorMessage);
     const members = group.members.map(({ memberId, groupInstanceId, clientId, clientHost, memberAssignment }) => ({
-      ...{ id: memberId, instanceId: groupInstanceId, clientId, host: clientHost },
+      id: memberId,
+      instanceId: groupInstanceId,
+      clientId,
+      host: clientHost,
       partitions: partitionsIn(memberAssignment),
     }));
     return { id, state: group.groupState, members };
@@ -120,7 +126,9 @@ export async function setGroupOffsets(
   offsets: readonly PartitionOffset[],
 ): Promise<void> {
   const topics = byTopic(offsets, ({ partition, offset }) => ({
-    ...{ partitionIndex: partition, committedOffset: offset, committedMetadata: null },
+    partitionIndex: partition,
+    committedOffset: offset,
+    committedMetadata: null,
   }));
   await atCoordinator(link, id, `set the offsets of the group ${id}`, async (target, what) => {
     const request = { groupId: id, memberId: '', topics };

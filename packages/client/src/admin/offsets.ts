@@ -36,7 +36,9 @@ export async function findOffsets(
     partitions.map(({ index }) => ({ topic, partition: index })),
     {
       request: (places) => ({
-        ...{ replicaId: -1, isolationLevel: 0, timeoutMs: link.settings.requestTimeoutMs },
+        replicaId: -1,
+        isolationLevel: 0,
+        timeoutMs: link.settings.requestTimeoutMs,
         topics: byTopic(places, ({ partition }) => ({ partitionIndex: partition, timestamp })),
       }),
       answers: ({ topics }) =>

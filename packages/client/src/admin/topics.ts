@@ -46,7 +46,8 @@ export async function listTopics(link: ClusterLink): Promise<readonly TopicSumma
         .map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => ({
           partition: partitionIndex,
           leader: leaderId < 0 ? undefined : leaderId,
-          ...{ replicas: replicaNodes, inSync: isrNodes },
+          replicas: replicaNodes,
+          inSync: isrNodes,
         }))
         .sort((one, other) => one.partition - other.partition),
     }))

@@ -147,7 +147,11 @@ function newer(answer: PartitionAnswer, known: PartitionView | undefined): Parti
   const leader = answer.leaderId < 0 ? undefined : answer.leaderId;
   const { partitionIndex, leaderEpoch, replicaNodes, isrNodes, offlineReplicas } = answer;
   return {
-    ...{ index: partitionIndex, leader, leaderEpoch },
-    ...{ replicas: replicaNodes, inSync: isrNodes, offline: offlineReplicas },
+    index: partitionIndex,
+    leader,
+    leaderEpoch,
+    replicas: replicaNodes,
+    inSync: isrNodes,
+    offline: offlineReplicas,
   };
 }

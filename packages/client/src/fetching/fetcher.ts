@@ -170,7 +170,10 @@ export class Fetcher {
 
   async #validate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
     const questions = partitions.map(({ topic, partition, leaderEpoch, offsetEpoch }) => ({
-      ...{ topic, partition, leaderEpoch, epoch: offsetEpoch },
+      topic,
+      partition,
+      leaderEpoch,
+      epoch: offsetEpoch,
     }));
     const found = await findEpochEnds(this.#link, broker, questions);
     for (const [at, partition] of partitions.entries())
@@ -194,7 +197,9 @@ export class Fetcher {
     timestampOf: (partition: PartitionFetch) => number,
   ): ReturnType<typeof findOffsets> {
     const questions = partitions.map((partition) => ({
-      ...{ topic: partition.topic, partition: partition.partition, leaderEpoch: partition.leaderEpoch },
+      topic: partition.topic,
+      partition: partition.partition,
+      leaderEpoch: partition.leaderEpoch,
       timestamp: timestampOf(partition),
     }));
     return findOffsets(this.#link, broker, questions, this.#parts.isolationLevel);

@@ -32,11 +32,15 @@ export async function findOffsets(
   isolationLevel: number,
 ): Promise<readonly (FoundOffset | ClientError)[]> {
   const { topics } = await link.call({ broker }, apis.listOffsets, {
-    ...{ replicaId: -1, isolationLevel, timeoutMs: link.settings.requestTimeoutMs },
+    replicaId: -1,
+    isolationLevel,
+    timeoutMs: link.settings.requestTimeoutMs,
     topics: [...Map.groupBy(questions, ({ topic }) => topic)].map(([name, items]) => ({
       name,
       partitions: items.map(({ partition, leaderEpoch, timestamp }) => ({
-        ...{ partitionIndex: partition, currentLeaderEpoch: leaderEpoch, timestamp },
+        partitionIndex: partition,
+        currentLeaderEpoch: leaderEpoch,
+        timestamp,
       })),
     })),
   });
@@ -66,7 +70,9 @@ export async function findEpochEnds(
     topics: [...Map.groupBy(questions, ({ topic }) => topic)].map(([topic, items]) => ({
       topic,
       partitions: items.map(({ partition, leaderEpoch, epoch }) => ({
-        ...{ partition, currentLeaderEpoch: leaderEpoch, leaderEpoch: epoch },
+        partition,
+        currentLeaderEpoch: leaderEpoch,
+        leaderEpoch: epoch,
       })),
     })),
   });

@@ -34,19 +34,24 @@ export async function sendFetch(
     const idOf = (topic: string): string | undefined => link.view.topic(topic)?.id;
     const { sessionId, sessionEpoch, changed, forgotten } = session.request(
       partitions.map(({ topic, partition, offset, leaderEpoch }) => ({
-        ...{ topic, topicId: idOf(topic), partition, fetchOffset: offset },
-        ...{ currentLeaderEpoch: leaderEpoch, partitionMaxBytes },
+        topic,
+        topicId: idOf(topic),
+        partition,
+        fetchOffset: offset,
+        currentLeaderEpoch: leaderEpoch,
+        partitionMaxBytes,
       })),
     );
     const hasIds = [...partitions, ...forgotten].every(({ topic }) => idOf(topic) !== undefined);
     const withId = (topic: string) => ({ topic, topicId: idOf(topic) ?? '' });
     const request = {
-      ...{
-        maxWaitMs: Math.min(maxWaitMs, link.settings.requestTimeoutMs / 2),
-        minBytes: 1,
-        maxBytes: maxResponseBytes,
-      },
-      ...{ isolationLevel, rackId, sessionId, sessionEpoch },
+      maxWaitMs: Math.min(maxWaitMs, link.settings.requestTimeoutMs / 2),
+      minBytes: 1,
+      maxBytes: maxResponseBytes,
+      isolationLevel,
+      rackId,
+      sessionId,
+      sessionEpoch,
       topics: byTopic(changed).map(([topic, items]) => ({ ...withId(topic), partitions: items })),
       forgottenTopicsData: byTopic(forgotten).map(([topic, items]) => ({
         ...withId(topic),

@@ -159,8 +159,13 @@ export class ClassicMembership implements Membership {
     const owned = this.#strategy.isCooperative ? this.#owned : [];
     const metadata = encodeSubscription({ topics: [topic], owned, generation: this.#generation, rack });
     const request = {
-      ...{ groupId, sessionTimeoutMs, rebalanceTimeoutMs, memberId: this.#memberId, groupInstanceId: instanceId },
-      ...{ protocolType, protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })) },
+      groupId,
+      sessionTimeoutMs,
+      rebalanceTimeoutMs,
+      memberId: this.#memberId,
+      groupInstanceId: instanceId,
+      protocolType,
+      protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
     };
     const target = { coordinator: 'group', key: groupId } as const;
     // The answer comes when all members have joined.
@@ -179,8 +184,13 @@ export class ClassicMembership implements Membership {
     const assignments = isLeader && !joined.skipAssignment ? await this.#divide(joined) : [];
     if (!isLeader) this.#led = undefined;
     const request = {
-      ...{ groupId, generationId, memberId: joined.memberId, groupInstanceId: instanceId },
-      ...{ protocolType, protocolName: joined.protocolName, assignments },
+      groupId,
+      generationId,
+      memberId: joined.memberId,
+      groupInstanceId: instanceId,
+      protocolType,
+      protocolName: joined.protocolName,
+      assignments,
     };
     const target = { coordinator: 'group', key: groupId } as const;
     const timeoutMs = rebalanceTimeoutMs + this.#link.settings.requestTimeoutMs;

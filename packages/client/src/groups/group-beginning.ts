@@ -59,7 +59,9 @@ export class GroupBeginning {
     // A partition that has no leader for longer is read from its beginning, once it has one.
     const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, founderMs);
     const positions = Array.from(ends, ([partition, offset]) => ({
-      ...{ topic: this.#topic, partition, next: { offset, leaderEpoch: -1 } },
+      topic: this.#topic,
+      partition,
+      next: { offset, leaderEpoch: -1 },
     }));
     const refused = await commitPositions(this.#link, group, instanceId, member, positions);
     for (const error of refused.values()) throw error;

@@ -75,13 +75,17 @@ export class GroupConsumer implements PartitionOwner {
       rack: options.rack ?? '',
     });
     this.#reader = new RecordReader({
-      ...{ fetcher: this.#fetcher, clock: link.ports.clock, topic },
+      fetcher: this.#fetcher,
+      clock: link.ports.clock,
+      topic,
       isOver: () => this.#closing !== undefined || this.#failure !== undefined,
       onEnd: (batch) => this.#pass(batch),
     });
     this.#owner = { view: link.view, onEnd: (held, batch, isProcessed) => this.#end(held, batch, isProcessed) };
     this.#commits = new CommitLoop({
-      ...{ link, groupId: options.group, instanceId: options.instanceId ?? null },
+      link,
+      groupId: options.group,
+      instanceId: options.instanceId ?? null,
       membership: () => this.#membership,
       held: () => this.#held.values(),
       onFailure: (error) => this.#fail(error),
@@ -219,7 +223,12 @@ export class GroupConsumer implements PartitionOwner {
   async #takePart(isModern: boolean): Promise<void> {
     const { group, instanceId = null, rack = '', rebalanceTimeoutMs = 300_000, assign } = this.#options;
     const settings: MemberSettings = {
-      ...{ groupId: group, instanceId, topic: this.#topic.name, rack, rebalanceTimeoutMs, assign },
+      groupId: group,
+      instanceId,
+      topic: this.#topic.name,
+      rack,
+      rebalanceTimeoutMs,
+      assign,
     };
     const Protocol = isModern ? ModernMembership : ClassicMembership;
     const membership = new Protocol(this.#link, this.#lane, settings, this);

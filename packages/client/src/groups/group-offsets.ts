@@ -59,14 +59,20 @@ export async function commitPositions<Position extends GroupPosition>(
 ): Promise<ReadonlyMap<Position, ClientError>> {
   const hasIds = positions.every(({ next }) => next.topicId !== undefined);
   const request = {
-    ...{ groupId, memberId, generationIdOrMemberEpoch: generation, groupInstanceId: instanceId },
+    groupId,
+    memberId,
+    generationIdOrMemberEpoch: generation,
+    groupInstanceId: instanceId,
     topics: Array.from(
       Map.groupBy(positions, ({ topic }) => topic),
       ([name, own]) => ({
-        ...{ name, topicId: own[0]?.next.topicId ?? '' },
+        name,
+        topicId: own[0]?.next.topicId ?? '',
         partitions: own.map(({ partition, next: { offset, leaderEpoch } }) => ({
-          ...{ partitionIndex: partition, committedOffset: offset },
-          ...{ committedLeaderEpoch: leaderEpoch, committedMetadata: null },
+          partitionIndex: partition,
+          committedOffset: offset,
+          committedLeaderEpoch: leaderEpoch,
+          committedMetadata: null,
         })),
       }),
     ),

@@ -38,7 +38,9 @@ export class PartitionReading implements RecordSource {
       rack: options.rack ?? '',
     });
     this.#reader = new RecordReader({
-      ...{ fetcher: this.#fetcher, clock: link.ports.clock, topic },
+      fetcher: this.#fetcher,
+      clock: link.ports.clock,
+      topic,
       isOver: () => this.#isClosed || this.#ends?.size === 0,
       onEnd: (batch) => this.#pass(batch),
       onIdle: () => {

@@ -43,7 +43,10 @@ const isText = (value: unknown): boolean => typeof value === 'string' && value !
 const unchecked: OptionRule = { allowed: 'as for connect', isAllowed: () => true };
 
 const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
-  ...{ brokers: unchecked, clientId: unchecked, tls: unchecked, sasl: unchecked },
+  brokers: unchecked,
+  clientId: unchecked,
+  tls: unchecked,
+  sasl: unchecked,
   groupId: { allowed: 'a text that is not empty', isAllowed: isText },
   topics: {
     allowed: "a list of names such as ['orders']",

@@ -33,11 +33,20 @@ it('renews each lock once while the broker does not answer', async () => {
   };
   const deliveries: Delivery[] = [];
   const session = new ShareSession({
-    ...{ groupId: 'workers', memberId: 'worker', clock, random: createSeededRandom(1) },
-    ...{ connection: connection as unknown as BrokerConnection, compression: createCompression() },
+    groupId: 'workers',
+    memberId: 'worker',
+    clock,
+    random: createSeededRandom(1),
+    connection: connection as unknown as BrokerConnection,
+    compression: createCompression(),
     taker: {
-      ...{ maxReleaseDelayMs: 0, reserve: () => ({ count: 10, isScarce: false }), unreserve() {} },
-      ...{ onDeliveries: (added) => deliveries.push(...added), onLost() {}, onUnacknowledged() {}, onFailure() {} },
+      maxReleaseDelayMs: 0,
+      reserve: () => ({ count: 10, isScarce: false }),
+      unreserve() {},
+      onDeliveries: (added) => deliveries.push(...added),
+      onLost() {},
+      onUnacknowledged() {},
+      onFailure() {},
     },
   });
   session.assign(new Set([{ topicId, topic: 'orders', partition: 0 }]));

@@ -22,7 +22,8 @@ export function encodeRecord<Key extends AnyCodec, Value extends AnyCodec>(
   if (!(key instanceof Promise) && !(value instanceof Promise)) return { ...record, key, value };
   return Promise.all([key, value]).then(([encodedKey, encodedValue]) => ({
     ...record,
-    ...{ key: encodedKey, value: encodedValue },
+    key: encodedKey,
+    value: encodedValue,
   }));
 }
 

@@ -38,11 +38,17 @@ export async function commitOffsets(
   const { groupId, memberId = '', generation = -1, instanceId = null } = member;
   if (!isImplicit) await coordinator.addGroup(producer, groupId);
   const request = {
-    ...{ transactionalId, groupId, ...producer },
-    ...{ generationIdOrMemberEpoch: generation, memberId, groupInstanceId: instanceId },
+    transactionalId,
+    groupId,
+    ...producer,
+    generationIdOrMemberEpoch: generation,
+    memberId,
+    groupInstanceId: instanceId,
     topics: byTopic(offsets, ({ partition, offset, leaderEpoch = -1, metadata = null }) => ({
       partitionIndex: partition,
-      ...{ committedOffset: offset, committedLeaderEpoch: leaderEpoch, committedMetadata: metadata },
+      committedOffset: offset,
+      committedLeaderEpoch: leaderEpoch,
+      committedMetadata: metadata,
     })),
   };
   const what = `commit offsets of the group ${groupId}`;

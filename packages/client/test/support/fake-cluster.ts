@@ -118,13 +118,17 @@ export class FakeCluster {
       offlineReplicas: [],
     };
     return {
-      ...{ throttleTimeMs: 0, errorCode: 0, clusterId: 'fake', controllerId: 1 },
+      throttleTimeMs: 0,
+      errorCode: 0,
+      clusterId: 'fake',
+      controllerId: 1,
       brokers: [{ nodeId: 1, ...this.address }],
       topics: (topics ?? []).map(({ name }) => {
         const isKnown = name === this.topic;
         return {
           errorCode: isKnown ? 0 : errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
-          ...{ name, topicId: isKnown ? topicId : '00000000-0000-0000-0000-000000000000' },
+          name,
+          topicId: isKnown ? topicId : '00000000-0000-0000-0000-000000000000',
           partitions: isKnown ? this.partitions.map((_, partitionIndex) => ({ ...partition, partitionIndex })) : [],
         };
       }),
@@ -135,7 +139,8 @@ export class FakeCluster {
     return {
       throttleTimeMs: 0,
       responses: topicData.map(({ name, partitionData, ...topic }) => ({
-        ...{ name, topicId: topic.topicId },
+        name,
+        topicId: topic.topicId,
         partitionResponses: partitionData.map(({ index, records }) => this.#append(index, records ?? new Uint8Array())),
       })),
     };

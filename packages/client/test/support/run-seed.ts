@@ -63,7 +63,9 @@ export async function runSeed(seed: number): Promise<void> {
       addresses,
       { patienceMs, requestTimeoutMs: 5000, maxBatchBytes: 1024 },
       {
-        ...{ clock, random, logger: silentLogger },
+        clock,
+        random,
+        logger: silentLogger,
         dial: (address, timeoutMs) => network.connect(address, { timeoutMs }),
       },
     );

@@ -49,7 +49,10 @@ export class SimulatedBrokers {
   constructor(parts: SimulatedBrokersParts, partitions: number) {
     this.#parts = parts;
     this.#brokers = [1, 2, 3].map((id) => ({
-      ...{ id, port: firstPort + id, connections: new Set<Connection>(), listener: undefined },
+      id,
+      port: firstPort + id,
+      connections: new Set<Connection>(),
+      listener: undefined,
     }));
     this.addresses = this.#brokers.map(({ port }) => `${host}:${port}`);
     this.partitions = Array.from({ length: partitions }, (_, at) => new SimulatedPartition((at % 3) + 1));
@@ -135,14 +138,23 @@ export class SimulatedBrokers {
     const alive = this.#brokers.filter(({ listener }) => listener !== undefined);
     const ids = [1, 2, 3];
     return {
-      ...{ clusterId: 'simulated', controllerId: alive[0]?.id ?? -1, errorCode: 0 },
+      clusterId: 'simulated',
+      controllerId: alive[0]?.id ?? -1,
+      errorCode: 0,
       brokers: alive.map(({ id, port }) => ({ nodeId: id, host, port })),
       topics: [
         {
-          ...{ errorCode: 0, name: this.topic, topicId },
+          errorCode: 0,
+          name: this.topic,
+          topicId,
           partitions: this.partitions.map(({ leader, epoch }, partitionIndex) => ({
-            ...{ errorCode: 0, partitionIndex, leaderEpoch: epoch, replicaNodes: ids, isrNodes: ids },
-            ...{ leaderId: alive.some(({ id }) => id === leader) ? leader : -1, offlineReplicas: [] },
+            errorCode: 0,
+            partitionIndex,
+            leaderEpoch: epoch,
+            replicaNodes: ids,
+            isrNodes: ids,
+            leaderId: alive.some(({ id }) => id === leader) ? leader : -1,
+            offlineReplicas: [],
           })),
         },
       ],
@@ -161,7 +173,8 @@ export class SimulatedBrokers {
   async #produce(id: number, { topicData }: RequestOf<typeof apis.produce>): Promise<object> {
     const responses = await Promise.all(
       topicData.map(async ({ name, topicId, partitionData }) => ({
-        ...{ name, topicId },
+        name,
+        topicId,
         partitionResponses: await Promise.all(
           partitionData.map(async ({ index, records }) => ({
             index,
@@ -193,7 +206,8 @@ export class SimulatedBrokers {
 
   async #fetch(id: number, { topics }: RequestOf<typeof apis.fetch>): Promise<object> {
     const responses = topics.map(({ topic, topicId, partitions }) => ({
-      ...{ topic, topicId },
+      topic,
+      topicId,
       partitions: partitions.map(({ partition: partitionIndex, currentLeaderEpoch, fetchOffset }) => {
         const found = this.#find(id, partitionIndex, currentLeaderEpoch);
         const nothing = { partitionIndex, highWatermark: -1, abortedTransactions: null, records: null };

@@ -203,7 +203,10 @@ export class BalancingTerm {
       ...unserved.map((brokerId) => shareGiven(brokerId, false)),
       ...cancelled.map(({ name, partition }) => ({ kind: 'cancelReassignment' as const, name, partition })),
       ...moves.map(({ name, partition, to }) => ({
-        ...{ kind: 'beginReassignment' as const, name, partition, targetReplicas: to },
+        kind: 'beginReassignment' as const,
+        name,
+        partition,
+        targetReplicas: to,
       })),
     ];
     // Others lead at once; a partition with new replicas gets its leader when they are in sync.

@@ -21,7 +21,11 @@ it('the controller removes delegation tokens that have expired', async () => {
   const hour = 3_600_000;
   const users = { owner: 'User:a', requester: 'User:a', renewers: [] };
   const token = (tokenId: string, expiresMs: number): DelegationToken => ({
-    ...{ tokenId, ...users, issuedMs: 0, expiresMs, maxMs: 24 * hour },
+    tokenId,
+    ...users,
+    issuedMs: 0,
+    expiresMs,
+    maxMs: 24 * hour,
   });
   for (const each of [token('short', hour), token('long', 2 * hour)]) await store.createDelegationToken(each);
   const node = { status: () => ({ role: 'leader' }), subscribe: () => () => {} } as unknown as LeadershipSource;

@@ -63,7 +63,12 @@ export async function requestAdmission(
   if ((folder.incarnations ?? []).length === 0) await folder.saveIncarnation(randomUuid(dependencies.random));
   const incarnations = folder.incarnations ?? [];
   const question: JoinRequest = {
-    ...{ type: 'join', clusterId, nodeId, incarnations, endpoints, supportedFeatures },
+    type: 'join',
+    clusterId,
+    nodeId,
+    incarnations,
+    endpoints,
+    supportedFeatures,
     ...(machine !== undefined && { machine }),
   };
   const answer = await sendUntilAnswered(contacts, question, dependencies);

@@ -99,7 +99,9 @@ export function createJoinRequestSender(
 ): SendJoinRequest {
   return async (address, question, signal) => {
     const options = {
-      ...{ address, question: encode(question), signal },
+      address,
+      question: encode(question),
+      signal,
       plaintext: isInsecure ? ('anywhere-without-encryption' as const) : ('loopback-only' as const),
       ...(security !== undefined && { credentials: security.credentials(), use: security.use }),
     };

@@ -120,7 +120,11 @@ export class JoinServer {
     if (lacking !== undefined) return refused(lacking);
     await store.registerBroker(
       {
-        ...{ brokerId, incarnation, endpoints, supportedFeatures, previousIncarnation: null },
+        brokerId,
+        incarnation,
+        endpoints,
+        supportedFeatures,
+        previousIncarnation: null,
         ...(machine !== undefined && { machine }),
       },
       { timeoutMs },

@@ -16,13 +16,15 @@ function setUp(voters: readonly number[]) {
   const seen = { leader: 0, peers: new Map<number, ConnectFailure | 'connected'>() };
   const peers = () =>
     Array.from(seen.peers, ([id, state]) => ({
-      ...{ id, connected: state === 'connected' },
+      id,
+      connected: state === 'connected',
       lastFailure: state === 'connected' ? undefined : { failure: state, detail: 'why', address: address(id) },
     }));
   const watch = new QuorumWatch({
     node: { status: () => ({ nodeId: 1, leader: seen.leader, members: { voters } }) as unknown as RaftNodeStatus },
     transport: { metrics: () => ({ peers: peers() }) as unknown as TransportMetrics },
-    ...{ clock, waitStatus: report },
+    clock,
+    waitStatus: report,
   });
   watch.start();
   return { clock, report, seen, watch, said: () => logger.lines.map(({ message }) => message) };

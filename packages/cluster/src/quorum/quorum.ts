@@ -127,7 +127,11 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
   const store = createMetadataStore(
     { maxInflightCommands, maxQueuedCommands },
     {
-      ...{ proposer: createMetadataProposer(node), stateMachine: machine, clock, random, logger },
+      proposer: createMetadataProposer(node),
+      stateMachine: machine,
+      clock,
+      random,
+      logger,
       explainWait: () => waitStatus.text,
     },
   );
@@ -204,7 +208,10 @@ function createPeerTransport(
       ...(config.listenInsecure && { plaintext: 'anywhere-without-encryption' as const }),
     },
     {
-      ...{ clock, random, network, logger: logger.child({ part: 'peers' }) },
+      clock,
+      random,
+      network,
+      logger: logger.child({ part: 'peers' }),
       ...(security !== undefined && { tls: security.tls }),
     },
   );

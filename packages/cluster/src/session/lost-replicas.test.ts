@@ -57,7 +57,10 @@ function session(brokerId: number, store: MetadataStore): BrokerSession {
   return new BrokerSession(
     { brokerId, endpoints: [{ listener: 'kafka', host: 'h', port: 1 }], onReplaced },
     {
-      ...{ store, clock, logger: silentLogger, random: createSeededRandom(brokerId) },
+      store,
+      clock,
+      logger: silentLogger,
+      random: createSeededRandom(brokerId),
       folder: { incarnations, saveIncarnation: noteIncarnation, unsynced },
     },
   );

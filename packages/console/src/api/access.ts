@@ -18,35 +18,51 @@ import {
 /** The routes for users, access rules and quotas. */
 export const accessRoutes = {
   users: defineRoute({
-    ...{ method: 'GET', path: '/users', result: userList },
+    method: 'GET',
+    path: '/users',
+    result: userList,
     summary: 'Lists the users that have a password.',
   }),
   setPassword: defineRoute({
-    ...{ method: 'PUT', path: '/users/:user', body: newPassword },
+    method: 'PUT',
+    path: '/users/:user',
+    body: newPassword,
     summary: 'Adds a user, or changes the password of one.',
   }),
   removeUser: defineRoute({
-    ...{ method: 'DELETE', path: '/users/:user' },
+    method: 'DELETE',
+    path: '/users/:user',
     summary: 'Removes a user. Its connections stay open until they close by themselves.',
   }),
   rules: defineRoute({
-    ...{ method: 'GET', path: '/access-rules', query: accessRuleQuery, result: accessRuleList },
+    method: 'GET',
+    path: '/access-rules',
+    query: accessRuleQuery,
+    result: accessRuleList,
     summary: 'Lists access rules, which Kafka calls ACLs.',
   }),
   addRule: defineRoute({
-    ...{ method: 'POST', path: '/access-rules', body: accessRule },
+    method: 'POST',
+    path: '/access-rules',
+    body: accessRule,
     summary: 'Adds an access rule.',
   }),
   removeRule: defineRoute({
-    ...{ method: 'DELETE', path: '/access-rules', query: accessRule },
+    method: 'DELETE',
+    path: '/access-rules',
+    query: accessRule,
     summary: 'Removes the access rule that has exactly these fields.',
   }),
   quotas: defineRoute({
-    ...{ method: 'GET', path: '/quotas', result: quotaList },
+    method: 'GET',
+    path: '/quotas',
+    result: quotaList,
     summary: 'Lists the quotas of clients.',
   }),
   changeQuotas: defineRoute({
-    ...{ method: 'PATCH', path: '/quotas', body: quotaChange },
+    method: 'PATCH',
+    path: '/quotas',
+    body: quotaChange,
     summary: 'Changes the quotas of a user, a client id, both together, or an address.',
   }),
 } as const;

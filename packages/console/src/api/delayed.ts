@@ -10,15 +10,20 @@ import { type DelayedRecord, delayedList, delayedQuery } from '../schemas/delaye
 /** The routes for records that are due later. */
 export const delayedRoutes = {
   list: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic/delayed-records', query: delayedQuery, result: delayedList },
+    method: 'GET',
+    path: '/topics/:topic/delayed-records',
+    query: delayedQuery,
+    result: delayedList,
     summary: 'Lists the delayed records of a topic that are due next.',
   }),
   deliver: defineRoute({
-    ...{ method: 'POST', path: '/topics/:topic/delayed-records/:id/delivery' },
+    method: 'POST',
+    path: '/topics/:topic/delayed-records/:id/delivery',
     summary: 'Delivers a delayed record now.',
   }),
   delete: defineRoute({
-    ...{ method: 'DELETE', path: '/topics/:topic/delayed-records/:id' },
+    method: 'DELETE',
+    path: '/topics/:topic/delayed-records/:id',
     summary: 'Deletes a delayed record.',
   }),
 } as const;

@@ -29,23 +29,35 @@ const maxPartitionsOfMember = 100;
 /** The routes for groups. */
 export const groupRoutes = {
   list: defineRoute({
-    ...{ method: 'GET', path: '/groups', query: groupQuery, result: groupPage },
+    method: 'GET',
+    path: '/groups',
+    query: groupQuery,
+    result: groupPage,
     summary: 'Lists groups with their members and lag, sorted by name.',
   }),
   describe: defineRoute({
-    ...{ method: 'GET', path: '/groups/:group', result: groupDescription },
+    method: 'GET',
+    path: '/groups/:group',
+    result: groupDescription,
     summary: 'Describes a group, its members and the topics that it reads.',
   }),
   partitions: defineRoute({
-    ...{ method: 'GET', path: '/groups/:group/partitions', query: groupPartitionQuery, result: groupPartitionPage },
+    method: 'GET',
+    path: '/groups/:group/partitions',
+    query: groupPartitionQuery,
+    result: groupPartitionPage,
     summary: 'Lists the partitions that a group has read, with its offset and lag in each.',
   }),
   reset: defineRoute({
-    ...{ method: 'POST', path: '/groups/:group/reset', body: resetRequest, result: resetResult },
+    method: 'POST',
+    path: '/groups/:group/reset',
+    body: resetRequest,
+    result: resetResult,
     summary: 'Moves a group without members to other offsets, or shows what would change.',
   }),
   delete: defineRoute({
-    ...{ method: 'DELETE', path: '/groups/:group' },
+    method: 'DELETE',
+    path: '/groups/:group',
     summary: 'Deletes a group without members, and its offsets.',
   }),
 } as const;
@@ -63,9 +75,13 @@ export function addGroupRoutes(app: ConsoleApp): void {
     return {
       committedRecords: partitions.reduce((sum, { committedOffset }) => sum + (committedOffset ?? 0), 0),
       uncommittedPartitions: all.length - partitions.length,
-      ...{ ...rest, type: type as GroupSummary['type'], lag: sumOf(partitions), memberCount: members.length },
+      ...rest,
+      type: type as GroupSummary['type'],
+      lag: sumOf(partitions),
+      memberCount: members.length,
       members: members.slice(0, maxMembers).map((member) => ({
-        ...{ ...member, partitionCount: member.partitions.length },
+        ...member,
+        partitionCount: member.partitions.length,
         partitions: member.partitions.slice(0, maxPartitionsOfMember),
       })),
       topics: Array.from(

@@ -17,21 +17,31 @@ import { foundRecord, newRecord, producedRecord, recordPage, recordSearch, saved
 /** The routes for records. */
 export const recordRoutes = {
   search: defineRoute({
-    ...{ method: 'POST', path: '/topics/:topic/records/search', body: recordSearch, result: recordPage },
+    method: 'POST',
+    path: '/topics/:topic/records/search',
+    body: recordSearch,
+    result: recordPage,
     summary: 'Reads records, all or those that match a filter. A search takes 0.1 s at most; `next` continues it.',
   }),
   read: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic/partitions/:partition/records/:offset', result: foundRecord },
+    method: 'GET',
+    path: '/topics/:topic/partitions/:partition/records/:offset',
+    result: foundRecord,
     summary: 'Reads one record with up to 1 MiB of its key, its value and each header.',
   }),
   save: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic/records', query: savedRecords },
+    method: 'GET',
+    path: '/topics/:topic/records',
+    query: savedRecords,
     summary:
       'Returns all records that match as a file. If it cannot be completed, the connection is closed before the end of the response.',
     result: z.string().describe('text in UTF-8'),
   }),
   produce: defineRoute({
-    ...{ method: 'POST', path: '/topics/:topic/records', body: newRecord, result: producedRecord },
+    method: 'POST',
+    path: '/topics/:topic/records',
+    body: newRecord,
+    result: producedRecord,
     summary: 'Appends a record, and waits for all in-sync replicas.',
   }),
 } as const;
@@ -48,7 +58,8 @@ export interface RecordPorts {
 export function addRecordRoutes(app: ConsoleApp, ports: RecordPorts): void {
   const processor = createRecordProcessor(ports.compression);
   const decoderOf = ({ var: { registry } }: ConsoleContext): DecodeParts => ({
-    ...{ clock: ports.clock, processor },
+    clock: ports.clock,
+    processor,
     schemas: registry && new SchemaDecoding(registry, processor),
   });
   serve(app, recordRoutes.search, ({ context, body, name }) =>
@@ -69,7 +80,8 @@ export function addRecordRoutes(app: ConsoleApp, ports: RecordPorts): void {
     const topic = context.req.param('topic') ?? '';
     const format = query.format === 'csv' ? csv(query.timeZone) : jsonLines(topic);
     return sendFile(context, saveRecords(context.var.cluster, decoderOf(context), topic, query, format), {
-      ...{ name: `${topic}.${format.extension}`, contentType: format.contentType },
+      name: `${topic}.${format.extension}`,
+      contentType: format.contentType,
     });
   });
   serve(app, recordRoutes.produce, ({ context, body, name }) => produceRecord(context, ports, name('topic'), body));

@@ -15,19 +15,29 @@ import { pageQuery } from '../schemas/topics.ts';
 /** The routes for schemas. */
 export const subjectRoutes = {
   list: defineRoute({
-    ...{ method: 'GET', path: '/subjects', query: pageQuery, result: subjectPage },
+    method: 'GET',
+    path: '/subjects',
+    query: pageQuery,
+    result: subjectPage,
     summary: 'Lists the subjects of the schema registry, sorted by name.',
   }),
   describe: defineRoute({
-    ...{ method: 'GET', path: '/subjects/:subject', result: subjectDescription },
+    method: 'GET',
+    path: '/subjects/:subject',
+    result: subjectDescription,
     summary: 'Describes a subject.',
   }),
   version: defineRoute({
-    ...{ method: 'GET', path: '/subjects/:subject/versions/:version', result: versionDescription },
+    method: 'GET',
+    path: '/subjects/:subject/versions/:version',
+    result: versionDescription,
     summary: 'Returns a version of a schema; `latest` is the last one.',
   }),
   changes: defineRoute({
-    ...{ method: 'GET', path: '/subjects/:subject/changes', query: changesQuery, result: versionChanges },
+    method: 'GET',
+    path: '/subjects/:subject/changes',
+    query: changesQuery,
+    result: versionChanges,
     summary: 'Compares two versions: their lines, and which records cannot be read any more.',
   }),
 } as const;

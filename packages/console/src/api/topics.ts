@@ -31,48 +31,72 @@ import {
 /** The routes for topics. */
 export const topicRoutes = {
   list: defineRoute({
-    ...{ method: 'GET', path: '/topics', query: topicQuery, result: topicPage },
+    method: 'GET',
+    path: '/topics',
+    query: topicQuery,
+    result: topicPage,
     summary: 'Lists topics, sorted by name.',
   }),
   listFigures: defineRoute({
-    ...{ method: 'GET', path: '/topic-figures', query: figuresQuery, result: topicFiguresList },
+    method: 'GET',
+    path: '/topic-figures',
+    query: figuresQuery,
+    result: topicFiguresList,
     summary:
       'Reads size, rate, retention and consumers of the topics that `/topics` lists for the same parameters, or sorts by them.',
   }),
   create: defineRoute({
-    ...{ method: 'POST', path: '/topics', body: newTopic, result: topicSchema },
+    method: 'POST',
+    path: '/topics',
+    body: newTopic,
+    result: topicSchema,
     summary: 'Creates a topic.',
   }),
   describe: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic', result: topicSchema },
+    method: 'GET',
+    path: '/topics/:topic',
+    result: topicSchema,
     summary: 'Describes a topic.',
   }),
   figures: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic/figures', result: topicFigures },
+    method: 'GET',
+    path: '/topics/:topic/figures',
+    result: topicFigures,
     summary: 'Reads size, rate, retention and consumers of a topic.',
   }),
   delete: defineRoute({
-    ...{ method: 'DELETE', path: '/topics/:topic' },
+    method: 'DELETE',
+    path: '/topics/:topic',
     summary: 'Deletes a topic with all its records.',
   }),
   empty: defineRoute({
-    ...{ method: 'DELETE', path: '/topics/:topic/records' },
+    method: 'DELETE',
+    path: '/topics/:topic/records',
     summary: 'Deletes all records of a topic. Offsets continue from where they were.',
   }),
   partitions: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic/partitions', query: partitionQuery, result: partitionPage },
+    method: 'GET',
+    path: '/topics/:topic/partitions',
+    query: partitionQuery,
+    result: partitionPage,
     summary: 'Lists the partitions of a topic with their replicas, offsets and sizes.',
   }),
   addPartitions: defineRoute({
-    ...{ method: 'PATCH', path: '/topics/:topic/partitions', body: partitionCount },
+    method: 'PATCH',
+    path: '/topics/:topic/partitions',
+    body: partitionCount,
     summary: 'Adds partitions to a topic. Records with the same key may then go to another partition than before.',
   }),
   settings: defineRoute({
-    ...{ method: 'GET', path: '/topics/:topic/settings', result: settingList },
+    method: 'GET',
+    path: '/topics/:topic/settings',
+    result: settingList,
     summary: 'Reads the settings of a topic, defaults included.',
   }),
   changeSettings: defineRoute({
-    ...{ method: 'PATCH', path: '/topics/:topic/settings', body: settingChanges },
+    method: 'PATCH',
+    path: '/topics/:topic/settings',
+    body: settingChanges,
     summary: 'Changes settings of a topic: all that are named, or none after an error.',
   }),
 } as const;
@@ -115,8 +139,10 @@ export function addTopicRoutes(app: ConsoleApp, clock: Pick<Clock, 'wallTimeMs'>
       partitions: partitions.map(({ topic, partition, leader, replicas, inSyncReplicas }) => {
         const key = nameOf({ topic, partition });
         return {
-          ...{ partition, leader: leader < 0 ? null : leader },
-          ...{ replicas, inSyncReplicas },
+          partition,
+          leader: leader < 0 ? null : leader,
+          replicas,
+          inSyncReplicas,
           startOffset: starts.get(key) ?? null,
           endOffset: ends.get(key) ?? null,
           sizeBytes: sizes.get(key) ?? null,
@@ -174,7 +200,8 @@ function addChanges(app: ConsoleApp): void {
   serve(app, topicRoutes.addPartitions, async ({ context, name, body: { partitions: count } }) => {
     const request = {
       topics: [{ name: name('topic'), count, assignments: null }],
-      ...{ timeoutMs: changeWithinMs, validateOnly: false },
+      timeoutMs: changeWithinMs,
+      validateOnly: false,
     };
     const { results } = await context.var.cluster.call(apis.createPartitions, request, { withinMs: changeWithinMs });
     for (const each of results) requireSuccess(each.errorCode, `topic ${each.name}`, 'Alter', each.errorMessage);
@@ -192,8 +219,11 @@ function find(
   { search, after, limit, internal, problems }: z.infer<typeof topicQuery>,
 ): Promise<ResponseOf<typeof findTopics>> {
   return cluster.call(findTopics, {
-    ...{ search, after: after ?? null, limit },
-    ...{ includeInternal: internal, onlyProblems: problems },
+    search,
+    after: after ?? null,
+    limit,
+    includeInternal: internal,
+    onlyProblems: problems,
   });
 }
 
@@ -233,7 +263,10 @@ async function findTopic(cluster: ClusterClient, name: string): Promise<Placemen
 async function describe(cluster: ClusterClient, name: string): Promise<z.infer<typeof topicSchema>> {
   const { partitions, topicIds, internal } = await findTopic(cluster, name);
   return {
-    ...{ name, topicId: topicIds.get(name) ?? '', isInternal: internal.has(name), partitions: partitions.length },
+    name,
+    topicId: topicIds.get(name) ?? '',
+    isInternal: internal.has(name),
+    partitions: partitions.length,
     replicationFactor: partitions[0]?.replicas.length ?? 0,
     offline: partitions.filter(({ leader }) => leader < 0).length,
     underReplicated: partitions.filter(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length)

@@ -127,7 +127,10 @@ async function requirePassword(
   { user, password }: Pick<ConsoleLogin, 'user' | 'password'>,
 ): Promise<Principal> {
   const result = await access.checkLogin({
-    ...{ user, password, address: addressOf(context, access), signal: context.req.raw.signal },
+    user,
+    password,
+    address: addressOf(context, access),
+    signal: context.req.raw.signal,
   });
   if (result === 'refused') throw new ConsoleError(401, 'LOGIN_REFUSED', 'wrong user or password');
   if (result === 'unavailable') throw new ConsoleError(503, 'STARTING', 'the broker is starting');

@@ -9,13 +9,31 @@ const any = 1;
 const permissions = { deny: 2, allow: 3 } as const;
 const patterns = { literal: 3, prefixed: 4 } as const;
 const resourceTypes = {
-  ...{ topic: 2, group: 3, cluster: 4, transactionalId: 5, delegationToken: 6, user: 7 },
+  topic: 2,
+  group: 3,
+  cluster: 4,
+  transactionalId: 5,
+  delegationToken: 6,
+  user: 7,
   // Of StreamBus.
-  ...{ subject: 100, registry: 101 },
+  subject: 100,
+  registry: 101,
 } as const satisfies Readonly<Record<ResourceType, number>>;
 const operations = {
-  ...{ all: 2, read: 3, write: 4, create: 5, delete: 6, alter: 7, describe: 8, clusterAction: 9, describeConfigs: 10 },
-  ...{ alterConfigs: 11, idempotentWrite: 12, createTokens: 13, describeTokens: 14, twoPhaseCommit: 15 },
+  all: 2,
+  read: 3,
+  write: 4,
+  create: 5,
+  delete: 6,
+  alter: 7,
+  describe: 8,
+  clusterAction: 9,
+  describeConfigs: 10,
+  alterConfigs: 11,
+  idempotentWrite: 12,
+  createTokens: 13,
+  describeTokens: 14,
+  twoPhaseCommit: 15,
 } as const satisfies Readonly<Record<Operation, number>>;
 
 /** Lists the rules that have these fields, sorted by principal. @throws ConsoleError */
@@ -27,7 +45,9 @@ export async function listRules(
   requireSuccess(errorCode, 'access rules', 'Describe on the cluster', errorMessage);
   const rules = resources.flatMap(({ resourceType, resourceName, patternType, acls }) =>
     acls.map(({ principal, host, operation, permissionType }) => ({
-      ...{ principal, host, resourceName },
+      principal,
+      host,
+      resourceName,
       permission: nameOf(permissions, permissionType),
       operation: nameOf(operations, operation),
       resourceType: nameOf(resourceTypes, resourceType),
@@ -41,7 +61,9 @@ export async function listRules(
 export async function addRule(cluster: ClusterClient, rule: AccessRule): Promise<void> {
   const { principal, host, resourceName } = rule;
   const creation = {
-    ...{ principal, host, resourceName },
+    principal,
+    host,
+    resourceName,
     resourceType: resourceTypes[rule.resourceType],
     resourcePatternType: patterns[rule.pattern],
     operation: operations[rule.operation],

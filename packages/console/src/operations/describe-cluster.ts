@@ -31,13 +31,25 @@ async function describeWithoutController(
   // Their partitions keep them as leaders until a controller chooses others.
   const lost = brokers.filter(({ status }) => status === 'unreachable');
   const described = brokers.map(async ({ brokerId: id, status, host, port, rack, metadata, ...counts }) => ({
-    ...{ id, status, host, port: Math.max(port, 0), rack, leaders: counts.leaderCount, replicas: counts.replicaCount },
+    id,
+    status,
+    host,
+    port: Math.max(port, 0),
+    rack,
+    leaders: counts.leaderCount,
+    replicas: counts.replicaCount,
     ...(id === cluster.brokerId ? await findOwn(cluster, id) : unknownOwn),
-    ...{ metadata: roles.find((role) => role === metadata) ?? ('none' as const), metadataLag: null },
+    metadata: roles.find((role) => role === metadata) ?? ('none' as const),
+    metadataLag: null,
   }));
   return {
-    ...{ clusterId, controller: null, waitsFor, brokers: await Promise.all(described) },
-    ...{ topics: sums.total, partitions: sums.partitions, underReplicated: sums.underReplicated },
+    clusterId,
+    controller: null,
+    waitsFor,
+    brokers: await Promise.all(described),
+    topics: sums.total,
+    partitions: sums.partitions,
+    underReplicated: sums.underReplicated,
     offline: sums.offline + lost.reduce((sum, { leaderCount }) => sum + leaderCount, 0),
   };
 }
@@ -57,23 +69,39 @@ async function describeWithController(cluster: ClusterClient, clusterId: string)
     described.brokers.map(({ brokerId, status }) => (status === 'fenced' ? unknownOwn : findOwn(cluster, brokerId))),
   );
   const brokers = described.brokers.map((broker, index) => ({
-    ...{ id: broker.brokerId, status: broker.status, host: broker.host, port: broker.port, rack: broker.rack },
-    ...{ leaders: broker.leaderCount, replicas: broker.replicaCount },
+    id: broker.brokerId,
+    status: broker.status,
+    host: broker.host,
+    port: broker.port,
+    rack: broker.rack,
+    leaders: broker.leaderCount,
+    replicas: broker.replicaCount,
     ...(own[index] ?? unknownOwn),
     ...metadataPart(group, broker.brokerId),
   }));
   // Voters of the first start that have never started themselves.
   const missing = (group?.currentVoters ?? []).filter(({ replicaId }) => brokers.every(({ id }) => id !== replicaId));
   const unknown = missing.map(({ replicaId: id }) => ({
-    ...{ id, status: 'unknown', host: '', port: 0, rack: null, leaders: 0, replicas: 0, ...unknownOwn },
+    id,
+    status: 'unknown',
+    host: '',
+    port: 0,
+    rack: null,
+    leaders: 0,
+    replicas: 0,
+    ...unknownOwn,
     ...metadataPart(group, id),
   }));
   const { total: topics, partitions, offline, underReplicated } = sums;
   return {
-    ...{ clusterId, controller: group === undefined || group.leaderId < 0 ? null : group.leaderId },
+    clusterId,
+    controller: group === undefined || group.leaderId < 0 ? null : group.leaderId,
     waitsFor: '',
     brokers: [...brokers, ...unknown].sort((one, other) => one.id - other.id),
-    ...{ topics, partitions, offline, underReplicated },
+    topics,
+    partitions,
+    offline,
+    underReplicated,
   };
 }
 

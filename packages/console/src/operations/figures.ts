@@ -34,7 +34,8 @@ export async function readFigures(
     const { name } = topic;
     const values = settings.get(name);
     return {
-      ...{ ...topic, ...sumUp(topic, sizes.get(name)) },
+      ...topic,
+      ...sumUp(topic, sizes.get(name)),
       retentionMs: numberOf(values?.get('retention.ms')),
       retentionBytes: numberOf(values?.get('retention.bytes')),
       cleanupPolicy: values?.get('cleanup.policy') ?? null,
@@ -112,7 +113,9 @@ async function readRetention(
 ): Promise<ReadonlyMap<string, ReadonlyMap<string, string | null>>> {
   const keys = ['retention.ms', 'retention.bytes', 'cleanup.policy'];
   const resources = names.map((resourceName) => ({
-    ...{ resourceType: resourceTypes.topic, resourceName, configurationKeys: keys },
+    resourceType: resourceTypes.topic,
+    resourceName,
+    configurationKeys: keys,
   }));
   const { results } = await cluster.call(apis.describeConfigs, { resources });
   return new Map(

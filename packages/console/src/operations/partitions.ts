@@ -50,7 +50,11 @@ export async function findPartitions(cluster: ClusterClient, topics: readonly st
     partitions: answer.topics.flatMap(({ name, partitions }) =>
       partitions
         .map(({ partitionIndex: partition, leaderId: leader, replicaNodes: replicas, isrNodes: inSyncReplicas }) => ({
-          ...{ topic: name ?? '', partition, leader, replicas, inSyncReplicas },
+          topic: name ?? '',
+          partition,
+          leader,
+          replicas,
+          inSyncReplicas,
         }))
         .sort((one, other) => one.partition - other.partition),
     ),

@@ -39,7 +39,10 @@ export async function readSettings(cluster: ClusterClient, resource: Resource): 
   );
   return (result?.configs ?? [])
     .map(({ name, value, configSource, configType, readOnly: isReadOnly, documentation }) => ({
-      ...{ name, value, isReadOnly, documentation: documentation ?? '' },
+      name,
+      value,
+      isReadOnly,
+      documentation: documentation ?? '',
       source: sources[configSource] ?? ('other' as const),
       type: types[configType] ?? ('string' as const),
     }))
@@ -53,7 +56,9 @@ export async function changeSettings(
   changes: SettingChanges,
 ): Promise<void> {
   const configs = Object.entries(changes).map(([name, value]) => ({
-    ...{ name, value, configOperation: value === null ? operations.delete : operations.set },
+    name,
+    value,
+    configOperation: value === null ? operations.delete : operations.set,
   }));
   const request = { resources: [{ ...toRequest(resource), configs }], validateOnly: false };
   const { responses } = await cluster.call(apis.incrementalAlterConfigs, request, atBroker(resource));

@@ -84,8 +84,11 @@ export class LocatedRecord implements Filterable {
     const producerId = batchProducerId(batch);
     const { keyStart, keyBytes, valueStart, valueBytes } = this.#cursor;
     return {
-      ...{ partition: this.partition, offset: this.offset, timeMs: this.timeMs },
-      ...{ timeType: batchTimestampType(batch), size: this.size },
+      partition: this.partition,
+      offset: this.offset,
+      timeMs: this.timeMs,
+      timeType: batchTimestampType(batch),
+      size: this.size,
       key: contentOf(this.#part(keyStart, keyBytes), previewBytes, this.decoded?.key),
       value: contentOf(this.#part(valueStart, valueBytes), previewBytes, this.decoded?.value),
       headers: this.#headers().map(({ key: name, value }) => ({ name, value: contentOf(value, previewBytes) })),
@@ -95,7 +98,8 @@ export class LocatedRecord implements Filterable {
         producerId < 0
           ? null
           : {
-              ...{ id: producerId, epoch: batchProducerEpoch(batch) },
+              id: producerId,
+              epoch: batchProducerEpoch(batch),
               sequence: batchBaseSequence(batch) + this.#cursor.offsetDelta,
               isTransactional: batchIsTransactional(batch),
             },

@@ -39,7 +39,8 @@ export async function produceRecord(
   const data = { name: topic, topicId: topicIds.get(topic) ?? '', partitionData: [{ index: chosen, records: batch }] };
   const request = { acks: allReplicas, timeoutMs, topicData: [data] };
   const { responses } = await cluster.call(apis.produce, request, {
-    ...{ brokerId: partition.leader, withinMs: 2 * timeoutMs },
+    brokerId: partition.leader,
+    withinMs: 2 * timeoutMs,
   });
   const answer = responses[0]?.partitionResponses[0];
   if (answer === undefined) throw new ConsoleError(500, 'INTERNAL_ERROR', 'the leader has not answered for the record');

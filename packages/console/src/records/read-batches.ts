@@ -60,12 +60,19 @@ async function fetchFrom(
   const [first] = partitions;
   if (first === undefined) return [];
   const request = {
-    ...{ maxWaitMs, minBytes: 1, maxBytes, isolationLevel: readCommitted, forgottenTopicsData: [] },
+    maxWaitMs,
+    minBytes: 1,
+    maxBytes,
+    isolationLevel: readCommitted,
+    forgottenTopicsData: [],
     topics: [
       {
-        ...{ topic: first.partition.topic, topicId: first.partition.topicId },
+        topic: first.partition.topic,
+        topicId: first.partition.topicId,
         partitions: partitions.map(({ partition: { partition }, fetchOffset }) => ({
-          ...{ partition, fetchOffset, partitionMaxBytes: maxBytes },
+          partition,
+          fetchOffset,
+          partitionMaxBytes: maxBytes,
         })),
       },
     ],

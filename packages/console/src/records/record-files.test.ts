@@ -9,8 +9,16 @@ const bytes = (content: string | Uint8Array | null) =>
 
 function record(key: string | Uint8Array | null, value: string | Uint8Array | null, headers: object = {}): FoundRecord {
   return {
-    ...{ partition: 2, offset: 7, timeMs: Date.parse('2026-12-20T19:15:03.007Z'), timeType: 'create', size: 1 },
-    ...{ key: bytes(key), value: bytes(value), compression: 'none', leaderEpoch: 0, producer: null },
+    partition: 2,
+    offset: 7,
+    timeMs: Date.parse('2026-12-20T19:15:03.007Z'),
+    timeType: 'create',
+    size: 1,
+    key: bytes(key),
+    value: bytes(value),
+    compression: 'none',
+    leaderEpoch: 0,
+    producer: null,
     headers: Object.entries(headers).map(([name, content]) => ({ name, value: bytes(content) })),
   };
 }
@@ -22,7 +30,11 @@ describe('records in a file', () => {
     const line = format(record('k\n', '{"id":202201180000000014}', headers));
     expect(head + line).toBe(
       `${JSON.stringify({
-        ...{ topic: 'orders', partition: 2, offset: 7, timestamp: 1797794103007, key: 'k\n' },
+        topic: 'orders',
+        partition: 2,
+        offset: 7,
+        timestamp: 1797794103007,
+        key: 'k\n',
         value: '{"id":202201180000000014}',
         headers: [
           { key: 'a', value: '1' },

@@ -13,7 +13,9 @@ export interface RecordFormat {
 /** A line of JSON for each record, as `streambus consume --json` writes it and `streambus produce --from-json` reads it. */
 export function jsonLines(topic: string): RecordFormat {
   return {
-    ...{ contentType: 'application/x-ndjson', extension: 'jsonl', head: '' },
+    contentType: 'application/x-ndjson',
+    extension: 'jsonl',
+    head: '',
     format: ({ partition, offset, timeMs: timestamp, key, value, headers }) => {
       const contents = { key: jsonOf(key), value: jsonOf(value) };
       const named = headers.map(({ name, value: content }) => ({ key: name, value: jsonOf(content) }));
@@ -33,7 +35,8 @@ const columns = ['partition', 'offset', 'key', 'value', 'tombstone', 'headers'];
 export function csv(timeZone: string): RecordFormat {
   const toSecond = new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short', timeStyle: 'medium' });
   return {
-    ...{ contentType: 'text/csv; charset=utf-8', extension: 'csv' },
+    contentType: 'text/csv; charset=utf-8',
+    extension: 'csv',
     head: `${byteOrderMark}${[quote(`time, ${timeZone}`), ...columns].join(',')}\r\n`,
     format: ({ partition, offset, timeMs, key, value, headers }) => {
       const named = headers.map(({ name, value: content }) => ({ key: name, value: jsonOf(content) }));

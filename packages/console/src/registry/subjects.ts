@@ -84,7 +84,8 @@ export async function compareVersions(
     lines: compareLines(readable(earlier.schema), readable(later.schema)),
     problems: problems.map(({ direction, path, message }) => ({
       ...(direction === 'BACKWARD' ? { reader: to, writer: from } : { reader: from, writer: to }),
-      ...{ path, message },
+      path,
+      message,
     })),
   };
 }

@@ -51,8 +51,14 @@ export function assignInSteps(
   const { assigning } = group;
   if (assigning !== undefined) turn.state.deadlines.clear(assigning.timer);
   group.assigning = {
-    ...{ managed, epoch: managed.epoch, steps, timer, stepSize, maxStepSize: maxGrowth * stepSize },
-    ...{ isOutdated: false, waiting: assigning?.waiting },
+    managed,
+    epoch: managed.epoch,
+    steps,
+    timer,
+    stepSize,
+    maxStepSize: maxGrowth * stepSize,
+    isOutdated: false,
+    waiting: assigning?.waiting,
   };
   doStep(turn, group, group.assigning, records);
 }

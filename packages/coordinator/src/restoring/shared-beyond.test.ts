@@ -24,11 +24,17 @@ it('ends the state of a share group where its partition ends', async () => {
   const decoded = records.map((record, offset) => decodeShareState({ ...record, offset } as StoredOffsetsRecord));
   expect(decoded).toEqual([
     {
-      ...{ kind: 'snapshot', key: keyOf(1), snapshotEpoch: 4, createdMs: 1000 },
+      kind: 'snapshot',
+      key: keyOf(1),
+      snapshotEpoch: 4,
+      createdMs: 1000,
       state: { ...state, deliveryCompleteCount: 2, batches: [finished(6, 7)] },
     },
     {
-      ...{ kind: 'snapshot', key: keyOf(2), snapshotEpoch: 4, createdMs: 1000 },
+      kind: 'snapshot',
+      key: keyOf(2),
+      snapshotEpoch: 4,
+      createdMs: 1000,
       state: { ...state, startOffset: 2 },
     },
   ]);

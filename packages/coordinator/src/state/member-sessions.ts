@@ -9,7 +9,8 @@ const leastMs = 5_000;
 /** The sessions of all members, except those that a waiting call keeps alive. */
 export function memberSessions(state: PartitionState, monotonicMs: number): MemberSession[] {
   return Array.from(sessionTimers(state), ({ groupId, memberId, timer }) => ({
-    ...{ groupId, memberId },
+    groupId,
+    memberId,
     remainingMs: Math.max(0, timer.atMs - monotonicMs),
   }));
 }

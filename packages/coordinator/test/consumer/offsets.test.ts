@@ -8,7 +8,10 @@ function commit(
   request: Partial<OffsetCommitRequest> = {},
 ): readonly string[] {
   const complete: OffsetCommitRequest = {
-    ...{ groupId: 'group', memberId: 'a', generationId: 2, groupInstanceId: null },
+    groupId: 'group',
+    memberId: 'a',
+    generationId: 2,
+    groupInstanceId: null,
     topics: [
       {
         name: 'orders',

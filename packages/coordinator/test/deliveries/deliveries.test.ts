@@ -15,7 +15,9 @@ const unstarted: ShareState = { stateEpoch: 1, startOffset: -1, deliveryComplete
 function batchesFrom(offset: number, count: number) {
   const first = offset - (offset % 3);
   return Array.from({ length: count }, (_, index) => ({
-    ...{ firstOffset: first + 3 * index, lastOffset: first + 3 * index + 2, isDelivered: true },
+    firstOffset: first + 3 * index,
+    lastOffset: first + 3 * index + 2,
+    isDelivered: true,
   }));
 }
 
@@ -27,8 +29,14 @@ function acquire(
   const fromOffset = deliveries.nextOffset;
   if (fromOffset === undefined) return [];
   return deliveries.acquire({
-    ...{ memberId, fromOffset, batches: batchesFrom(fromOffset, 4), maxRecords: 100, batchSize: 100 },
-    ...{ mode: 'batches', nowMs: 0, ...request },
+    memberId,
+    fromOffset,
+    batches: batchesFrom(fromOffset, 4),
+    maxRecords: 100,
+    batchSize: 100,
+    mode: 'batches',
+    nowMs: 0,
+    ...request,
   });
 }
 

@@ -61,8 +61,14 @@ export class ShareFixture {
   ): Promise<ShareGroupHeartbeatResponse> {
     return this.until(
       this.coordinator.shareGroups.heartbeat({
-        ...{ groupId: 'workers', memberId, memberEpoch, rackId: null, subscribedTopicNames: topicNames },
-        ...{ clientId: 'client', clientHost: '/127.0.0.1', ...request },
+        groupId: 'workers',
+        memberId,
+        memberEpoch,
+        rackId: null,
+        subscribedTopicNames: topicNames,
+        clientId: 'client',
+        clientHost: '/127.0.0.1',
+        ...request,
       }),
     );
   }
@@ -86,7 +92,12 @@ export class ShareFixture {
   #create(): GroupCoordinator {
     const { clock, logger, topics, log } = this;
     return createGroupCoordinator(this.#options, {
-      ...{ clock, logger, topics, offsetsLog: log, random: createSeededRandom(1), shareState: this.store },
+      clock,
+      logger,
+      topics,
+      offsetsLog: log,
+      random: createSeededRandom(1),
+      shareState: this.store,
       settingsOf: () => this.settings,
     });
   }

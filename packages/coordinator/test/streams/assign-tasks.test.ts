@@ -26,7 +26,8 @@ function member(memberId: string, fields: Partial<AssignorMember> = {}): Assigno
 }
 
 const stateful = (subtopologyId: string, taskCount: number): AssignorSubtopology => ({
-  ...{ subtopologyId, taskCount },
+  subtopologyId,
+  taskCount,
   isStateful: true,
 });
 
@@ -70,7 +71,9 @@ it('every assignment is complete, balanced and stable', () => {
   const upTo = (limit: number): number => random.below(limit);
   for (let round = 0; round < 100; round++) {
     const subtopologies = Array.from({ length: 1 + upTo(4) }, (_, index) => ({
-      ...{ subtopologyId: String(index), taskCount: 1 + upTo(12), isStateful: upTo(2) === 0 },
+      subtopologyId: String(index),
+      taskCount: 1 + upTo(12),
+      isStateful: upTo(2) === 0,
     }));
     const settings = { numStandbyReplicas: upTo(3), rackAwareAssignmentTags: upTo(2) === 0 ? [] : ['zone'] };
     let members: readonly AssignorMember[] = [];

@@ -76,10 +76,26 @@ export class StreamsFixture {
   send(request: Partial<StreamsGroupHeartbeatRequest>): Effect[] {
     const token = ++this.#lastToken as CallToken;
     const complete: StreamsGroupHeartbeatRequest = {
-      ...{ apiVersion: 1, clientId: 'client', clientHost: '/127.0.0.1', groupId: 'group', memberId: 'a' },
-      ...{ memberEpoch: 0, endpointInformationEpoch: 0, instanceId: null, rackId: null, rebalanceTimeoutMs: -1 },
-      ...{ topology: null, activeTasks: null, standbyTasks: null, warmupTasks: null, processId: null },
-      ...{ userEndpoint: null, clientTags: null, taskOffsets: null, taskEndOffsets: null, shutdownApplication: false },
+      apiVersion: 1,
+      clientId: 'client',
+      clientHost: '/127.0.0.1',
+      groupId: 'group',
+      memberId: 'a',
+      memberEpoch: 0,
+      endpointInformationEpoch: 0,
+      instanceId: null,
+      rackId: null,
+      rebalanceTimeoutMs: -1,
+      topology: null,
+      activeTasks: null,
+      standbyTasks: null,
+      warmupTasks: null,
+      processId: null,
+      userEndpoint: null,
+      clientTags: null,
+      taskOffsets: null,
+      taskEndOffsets: null,
+      shutdownApplication: false,
       ...request,
     };
     return this.core.handle((turn) => handleHeartbeat(turn, complete, token), this.moment);

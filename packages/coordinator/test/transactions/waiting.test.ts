@@ -54,7 +54,10 @@ it('verification tells which partitions are part of the transaction', async () =
   expect(await add({ ...producer, verifyOnly: true }, 0)).toBe('TRANSACTION_ABORTABLE');
   await add(producer, 1);
   const request = {
-    ...{ ...producer, transactionalId, apiVersion: 5, verifyOnly: true },
+    ...producer,
+    transactionalId,
+    apiVersion: 5,
+    verifyOnly: true,
     partitions: [0, 1].map((partitionIndex) => ({ topic: 'orders', partitionIndex })),
   };
   expect(await until(coordinator.addPartitions(request))).toEqual({

@@ -92,7 +92,8 @@ export class DelayQueue {
     this.#waiting = new WaitingRecords({ ...dependencies, signal });
     this.#seen = new SeenIds(dependencies.clock);
     this.schedules = new Schedules({
-      ...{ ...dependencies, signal },
+      ...dependencies,
+      signal,
       append: (records) => dependencies.log.append(records),
       onWaiting: (record) => {
         this.#waiting.add(record);

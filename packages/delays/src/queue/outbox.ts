@@ -139,7 +139,9 @@ export class Outbox {
         this.#nextSequence = 0;
       }
       const stored = {
-        ...{ producerId: this.#producerId, producerEpoch: 0, firstSequence: this.#nextSequence },
+        producerId: this.#producerId,
+        producerEpoch: 0,
+        firstSequence: this.#nextSequence,
         offsets: taken.map(({ loggedAt }) => loggedAt),
       };
       await log.append([...this.#tombstones(), deliveryRecord(this.target, stored)]);

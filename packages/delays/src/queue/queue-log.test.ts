@@ -10,7 +10,8 @@ const tooFew = new PartitionError('PARTITION_NOT_ENOUGH_REPLICAS', 'too few');
 function withoutReplicas() {
   let waits = 0;
   return {
-    ...{ leaderEpoch: 1, highWatermark: 5 },
+    leaderEpoch: 1,
+    highWatermark: 5,
     append: () => ({ kind: 'appended', firstOffset: 5, endOffset: 6, recordCount: 1, logAppendTimeMs: -1 }) as const,
     whenStored: async () => {},
     async whenAcknowledged(): Promise<void> {

@@ -36,7 +36,8 @@ export function encodeHeldBack(
 ): Uint8Array {
   const first = { key: controlKey, value: encodeMessage(heldBackValue, version, content, true) };
   const batch = encodeRecordBatch(count === 1 ? [first] : [first, { key: controlKey, value: null }], {
-    ...{ timestamp: content.receivedMs, isControl: true },
+    timestamp: content.receivedMs,
+    isControl: true,
     ...(producer !== undefined && {
       producerId: producer.producerId,
       producerEpoch: producer.producerEpoch,

@@ -82,7 +82,10 @@ describe('a cron expression', () => {
     for (let run = 0; run < 150; run++) {
       const timeZone = zones[random.below(zones.length)] ?? 'UTC';
       const format = new Intl.DateTimeFormat('en-GB', {
-        ...{ timeZone, hourCycle: 'h23', hour: 'numeric', minute: 'numeric' },
+        timeZone,
+        hourCycle: 'h23',
+        hour: 'numeric',
+        minute: 'numeric',
       });
       const [minute, hour] = [field(0, 59), '*'];
       const cron = parseCron(`${minute} ${hour} * * *`, timeZone);

@@ -268,8 +268,10 @@ export class Schedules {
       const free = key === null ? random.below(count) : partitionOfKey(key, count);
       const partition = schedule.partition < 0 ? free : Math.min(schedule.partition, count - 1);
       const waiting: WaitingRecord = {
-        ...{ offset: firstScheduledOffset + random.below(2 ** 20) * 2 ** 32 + random.uint32(), index: 0 },
-        ...{ dueMs, batch: sent },
+        offset: firstScheduledOffset + random.below(2 ** 20) * 2 ** 32 + random.uint32(),
+        index: 0,
+        dueMs,
+        batch: sent,
       };
       return waitingRecord({ topicId, partition }, waiting);
     });

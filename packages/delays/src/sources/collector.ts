@@ -190,7 +190,9 @@ export class Collector {
       return false;
     }
     const found = await findHeldBack(partition, from, {
-      ...{ ...this.#source, ...this.#dependencies, enoughRecords: maxRecords },
+      ...this.#source,
+      ...this.#dependencies,
+      enoughRecords: maxRecords,
       maxBytes: from < this.#searchedTo ? searchedBytes : knownBytes,
     });
     if (found === undefined) return false;

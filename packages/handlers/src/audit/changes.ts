@@ -71,7 +71,8 @@ function ruleFields(
   const { resourceName, principal, host } = rule;
   return {
     permission: permissionCodes.nameOf(rule.permissionType) ?? rule.permissionType,
-    ...{ principal, host },
+    principal,
+    host,
     operation: operationCodes.nameOf(rule.operation) ?? rule.operation,
     resourceType: resourceTypeCodes.nameOf(rule.resourceType) ?? rule.resourceType,
     resourceName,

@@ -41,7 +41,8 @@ export function describeClusterHandler(services: Services): Handler<typeof apis.
         clusterId,
         controllerId: config.nodeId,
         brokers: brokerEndpoints(services, context, () => includeFencedBrokers).map(({ nodeId, ...broker }) => ({
-          ...{ brokerId: nodeId, ...broker },
+          brokerId: nodeId,
+          ...broker,
           isFenced: nodeId !== config.nodeId && !isThere(state, nodeId),
         })),
         ...(includeClusterAuthorizedOperations && {

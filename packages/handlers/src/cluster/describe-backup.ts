@@ -38,7 +38,10 @@ export function describeBackupHandler({
       const unchecked = isStarting ? 'has not finished checking the location yet' : null;
       const problem = failure === undefined ? unchecked : `cannot ${failure.what}: ${failure.error.message}`;
       return {
-        ...{ errorCode: errorCode('NONE'), location, lagMs: Math.round(lagMs), problem },
+        errorCode: errorCode('NONE'),
+        location,
+        lagMs: Math.round(lagMs),
+        problem,
         sinceMs: failure?.sinceMs ?? -1,
       };
     },

@@ -24,17 +24,25 @@ export function describeBalanceHandler({
       const status = await balancer.describe();
       const { isEnabled, waitsFor, underWay, next } = status;
       return {
-        ...{ errorCode: errorCode('NONE'), errorMessage: null, isEnabled, waitsFor },
+        errorCode: errorCode('NONE'),
+        errorMessage: null,
+        isEnabled,
+        waitsFor,
         brokers: Array.from(store.state.brokerLoads, ([brokerId, { replicaCount }]) => ({
-          ...{ brokerId, replicaCount },
+          brokerId,
+          replicaCount,
           ...loadOf(status, brokerId),
         })),
         moves: [...toMoves(underWay, true), ...toMoves(next, false)],
       };
     },
     refuse: (error) => ({
-      ...{ errorCode: errorCode(clusterErrorName(error)), errorMessage: error.message },
-      ...{ isEnabled: false, waitsFor: '', brokers: [], moves: [] },
+      errorCode: errorCode(clusterErrorName(error)),
+      errorMessage: error.message,
+      isEnabled: false,
+      waitsFor: '',
+      brokers: [],
+      moves: [],
     }),
   };
 }
@@ -51,6 +59,11 @@ function loadOf(
 
 function toMoves(moves: BalanceStatus['next'], isUnderWay: boolean): Response['moves'] {
   return moves.map(({ name: topic, partition, from, to, reason }) => ({
-    ...{ topic, partition, from, to, reason, isUnderWay },
+    topic,
+    partition,
+    from,
+    to,
+    reason,
+    isUnderWay,
   }));
 }

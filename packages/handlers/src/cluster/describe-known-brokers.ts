@@ -53,7 +53,9 @@ function describe(quorum: KnownBrokersDependencies['quorum']): ResponseInputOf<t
     .sort((one, other) => one - other)
     .map((brokerId) => {
       const broker: ListedBroker = registered.get(brokerId) ?? {
-        ...{ brokerId, status: 'unknown', machine: brokerId },
+        brokerId,
+        status: 'unknown',
+        machine: brokerId,
         ...notRegistered,
       };
       // Without a controller nobody can fence the brokers that are lost.

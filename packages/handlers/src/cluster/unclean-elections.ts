@@ -50,7 +50,8 @@ export function electReplicasHandler(services: Services): Handler<typeof electRe
             'unclean leader election on request of an operator: the new leaders may lack acknowledged records',
           );
         return {
-          ...{ errorCode: errorCode('NONE'), errorMessage: null },
+          errorCode: errorCode('NONE'),
+          errorMessage: null,
           partitions: elections.map(({ name: topic, partition, outcome }) => ({ topic, partition, outcome })),
         };
       } catch (thrown) {

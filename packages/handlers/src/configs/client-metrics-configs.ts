@@ -23,15 +23,24 @@ const mostIntervalMs = 3_600_000;
 /** The settings of a subscription to client metrics (KIP-714). */
 const settings: readonly Setting[] = [
   {
-    ...{ name: 'interval.ms', type: 'int', defaultValue: '300000', check: checkInterval },
+    name: 'interval.ms',
+    type: 'int',
+    defaultValue: '300000',
+    check: checkInterval,
     documentation: 'How often clients push their metrics, in milliseconds.',
   },
   {
-    ...{ name: 'match', type: 'list', defaultValue: '', check: checkMatch },
+    name: 'match',
+    type: 'list',
+    defaultValue: '',
+    check: checkMatch,
     documentation: `Which clients push: PROPERTY=PATTERN, divided by commas, all of which match; empty for all clients. Properties are ${clientFactNames.join(', ')}.`,
   },
   {
-    ...{ name: 'metrics', type: 'list', defaultValue: '', check() {} },
+    name: 'metrics',
+    type: 'list',
+    defaultValue: '',
+    check() {},
     documentation: 'Which metrics they push: the beginnings of their names, divided by commas; * for all.',
   },
 ];

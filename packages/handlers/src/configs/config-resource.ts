@@ -85,7 +85,11 @@ export function describedSetting(
   request: DescribeConfigsRequest,
 ): DescribedConfig {
   return {
-    ...{ name, value: own?.value ?? defaultValue, readOnly: false, isDefault: own === undefined, isSensitive: false },
+    name,
+    value: own?.value ?? defaultValue,
+    readOnly: false,
+    isDefault: own === undefined,
+    isSensitive: false,
     configSource: own?.source ?? defaultSource,
     synonyms: request.includeSynonyms ? synonyms : [],
     configType: configTypeCode(type),

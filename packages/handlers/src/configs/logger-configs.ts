@@ -20,8 +20,15 @@ export const describeLoggerConfigs: DescribeResource = ({ config, logLevels }, r
   return described(
     resource,
     levels.map(([logger, level]) => ({
-      ...{ name: logger, value: level, readOnly: false, isDefault: false, isSensitive: false },
-      ...{ configSource: loggerSource, synonyms: [], configType: 0, documentation: '' },
+      name: logger,
+      value: level,
+      readOnly: false,
+      isDefault: false,
+      isSensitive: false,
+      configSource: loggerSource,
+      synonyms: [],
+      configType: 0,
+      documentation: '',
     })),
   );
 };

@@ -10,9 +10,13 @@ import { commitTopics } from './commit-topics.ts';
 const known = 2500;
 const topics = new Map(['many', 'few'].map((name) => [name, { partitions: new Array(known).fill({}) }]));
 const requested = (name: string, count: number) => ({
-  ...{ name, topicId: noTopicId },
+  name,
+  topicId: noTopicId,
   partitions: Array.from({ length: count }, (_, partitionIndex) => ({
-    ...{ partitionIndex, committedOffset: 7, committedLeaderEpoch: -1, committedMetadata: null },
+    partitionIndex,
+    committedOffset: 7,
+    committedLeaderEpoch: -1,
+    committedMetadata: null,
   })),
 });
 

@@ -146,7 +146,8 @@ async function commitPart(
 export function refuseCommit({ topics }: CommitRequest, error: ErrorName): CommitResponse {
   return {
     topics: topics.map(({ name, topicId, partitions }) => ({
-      ...{ name, topicId },
+      name,
+      topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode: errorCode(error) })),
     })),
   };

@@ -59,8 +59,14 @@ export function consumerGroupDescribeHandler(services: Services): Handler<typeof
       throttleTimeMs: 0,
       groups: await mapInTurns(clock, invalidFirst(request.groupIds), (groupId) => {
         const refused = (error: ErrorName, errorMessage: string) => ({
-          ...{ errorCode: errorCode(error), errorMessage, groupId, groupState: '' },
-          ...{ groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] },
+          errorCode: errorCode(error),
+          errorMessage,
+          groupId,
+          groupState: '',
+          groupEpoch: 0,
+          assignmentEpoch: 0,
+          assignorName: '',
+          members: [],
         });
         if (!authorizer.allows(context, 'describe', 'group', groupId))
           return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);

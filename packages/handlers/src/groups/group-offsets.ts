@@ -61,7 +61,10 @@ function fetchGroup(
   const isVisible = ({ name }: { readonly name: string }): boolean =>
     authorizer.allows(context, 'describe', 'topic', name);
   const fetched = groups.fetchOffsets({
-    ...{ groupId, memberId, memberEpoch, requireStable },
+    groupId,
+    memberId,
+    memberEpoch,
+    requireStable,
     topics: topics?.filter(isVisible) ?? null,
   });
   const found = fetched.topics.filter(isVisible).map(({ name, partitions }) => ({

@@ -19,8 +19,13 @@ async function errorAfter(refusal: ErrorName, apiVersion: number): Promise<Error
   } as unknown as BrokerServices;
   const partitions = [{ partitionIndex: 0, committedOffset: 1, committedLeaderEpoch: -1, committedMetadata: null }];
   const request: TxnOffsetCommitRequest = {
-    ...{ transactionalId: 'payer', groupId: 'readers', producerId: 7, producerEpoch: 0 },
-    ...{ generationIdOrMemberEpoch: -1, memberId: '', groupInstanceId: null },
+    transactionalId: 'payer',
+    groupId: 'readers',
+    producerId: 7,
+    producerEpoch: 0,
+    generationIdOrMemberEpoch: -1,
+    memberId: '',
+    groupInstanceId: null,
     topics: [{ name: 'orders', topicId: noTopicId, partitions }],
   };
   const context = { apiVersion, signal: new AbortController().signal } as RequestContext;

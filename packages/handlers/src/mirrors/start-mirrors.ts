@@ -28,7 +28,8 @@ export function startMirrors(parts: MirrorsParts): Mirrors {
     },
     async createTopic({ name, partitionCount, replicationFactor, settings }) {
       await topics.create({
-        ...{ name, configs: settings },
+        name,
+        configs: settings,
         placement: { kind: 'automatic', partitionCount, replicationFactor },
       });
     },

@@ -7,7 +7,8 @@ const asked = { currentLeaderEpoch: -1, lastFetchedEpoch: -1, logStartOffset: -1
 
 function request(sessionId: number, sessionEpoch: number, partitions: readonly number[], forgotten: number[] = []) {
   return {
-    ...{ sessionId, sessionEpoch },
+    sessionId,
+    sessionEpoch,
     topics: [
       { topic: 't', topicId: '', partitions: partitions.map((partition) => ({ ...asked, partition, fetchOffset: 0 })) },
     ],

@@ -45,15 +45,16 @@ function fetchOf(
   const asked = { fetchOffset: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, partitionMaxBytes: 100_000_000 };
   const partitions = Array.from({ length: partitionCount }, (_, index) => ({ ...asked, partition: index }));
   const request = {
-    ...{
-      isolationLevel: 0,
-      replicaId: -1,
-      replicaState: { replicaId: -1 },
-      rackId: '',
-      sessionId: 0,
-      sessionEpoch: -1,
-    },
-    ...{ maxWaitMs: 60_000, minBytes: 1, maxBytes: 1000, forgottenTopicsData: [] },
+    isolationLevel: 0,
+    replicaId: -1,
+    replicaState: { replicaId: -1 },
+    rackId: '',
+    sessionId: 0,
+    sessionEpoch: -1,
+    maxWaitMs: 60_000,
+    minBytes: 1,
+    maxBytes: 1000,
+    forgottenTopicsData: [],
     topics: [{ topic: 'orders', topicId: '', partitions }],
     ...wanted,
   } as unknown as FetchRequest;

@@ -80,7 +80,11 @@ async function inspectInTurns(
 function inspect(services: Services, part: Part, apiVersion: number): Inspection | Promise<Inspection> {
   const { topic, index, records } = part;
   const failed = (error: ErrorName, message: string | null): Inspection => ({
-    ...{ topic, index, kind: 'failed', error, message },
+    topic,
+    index,
+    kind: 'failed',
+    error,
+    message,
   });
   if (!part.isAllowed) return failed('TOPIC_AUTHORIZATION_FAILED', null);
   if (!mayCarry(apiVersion, records)) {

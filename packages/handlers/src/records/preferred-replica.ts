@@ -19,7 +19,9 @@ export function preferredReplica(
   if (leaderEpochProblem(currentLeaderEpoch, leaderEpoch) !== undefined) return undefined;
   const { brokers } = store.state;
   const candidates = partition.followers.map(({ brokerId, endOffset, logStartOffset }) => ({
-    ...{ brokerId, endOffset, logStartOffset },
+    brokerId,
+    endOffset,
+    logStartOffset,
     rack: brokers.get(brokerId)?.rack,
     // A broker that is shutting down would only send the consumer back.
     isInSync: registration.isr.includes(brokerId) && brokers.get(brokerId)?.status === 'active',

@@ -305,7 +305,8 @@ function respond(services: Services, context: RequestContext, topics: readonly A
 function refuseAll(request: ProduceRequest, errorOf: (topic: string) => ErrorName): ProduceResponseInput {
   return {
     responses: request.topicData.map(({ name, topicId, partitionData }) => ({
-      ...{ name, topicId },
+      name,
+      topicId,
       partitionResponses: partitionData.map(({ index }) => failed(index, errorOf(name), null).answer),
     })),
   };

@@ -36,14 +36,17 @@ async function createBroker() {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const log = { segmentBytes: 1_000_000, indexIntervalBytes: 4096 };
   const settings = {
-    ...{
-      log,
-      maxMessageBytes: 1_000_000,
-      timestampType: 'CreateTime' as const,
-      timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-    },
-    ...{ timestampAfterMaxMs: 3_600_000, minInsyncReplicas: 1, compacted: false, deleted: true },
-    ...{ retentionMs: undefined, retentionBytes: undefined, producerExpirationMs: 86_400_000 },
+    log,
+    maxMessageBytes: 1_000_000,
+    timestampType: 'CreateTime' as const,
+    timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
+    timestampAfterMaxMs: 3_600_000,
+    minInsyncReplicas: 1,
+    compacted: false,
+    deleted: true,
+    retentionMs: undefined,
+    retentionBytes: undefined,
+    producerExpirationMs: 86_400_000,
   } satisfies PartitionSettings;
   const partitions = await Promise.all(
     [0, 1].map(async (index) => {
@@ -96,7 +99,11 @@ function clientOf(services: BrokerServices) {
   const listOffsets = listOffsetsHandler(services);
   const context = (apiVersion: number) =>
     ({
-      ...{ apiVersion, signal: connection, onHurry() {}, onSent() {}, failUnanswered() {} },
+      apiVersion,
+      signal: connection,
+      onHurry() {},
+      onSent() {},
+      failUnanswered() {},
       answerMemory: { reserve: (bytes: number) => bytes, release() {} },
     }) as unknown as RequestContext;
   return {
@@ -117,8 +124,16 @@ function clientOf(services: BrokerServices) {
     async read(isolationLevel: number, { fetchOffset = 0, maxWaitMs = 0 } = {}) {
       const asked = { fetchOffset, currentLeaderEpoch: -1, lastFetchedEpoch: -1, partitionMaxBytes: 100_000 };
       const request = {
-        ...{ isolationLevel, replicaId: -1, replicaState: { replicaId: -1 }, rackId: '', sessionId: 0 },
-        ...{ sessionEpoch: -1, maxWaitMs, minBytes: 1, maxBytes: 100_000, forgottenTopicsData: [] },
+        isolationLevel,
+        replicaId: -1,
+        replicaState: { replicaId: -1 },
+        rackId: '',
+        sessionId: 0,
+        sessionEpoch: -1,
+        maxWaitMs,
+        minBytes: 1,
+        maxBytes: 100_000,
+        forgottenTopicsData: [],
         topics: [{ topic, topicId: '', partitions: [{ ...asked, partition: 0 }] }],
       } as unknown as FetchRequest;
       const answer = (await fetch.handle(request, context(12)))?.responses[0]?.partitions[0];

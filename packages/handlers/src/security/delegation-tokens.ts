@@ -21,14 +21,15 @@ export function createDelegationTokenHandler(services: TokenServices): Handler<t
       const { principal: requester } = context;
       const owner = ownerPrincipalName ? { type: ownerPrincipalType ?? '', name: ownerPrincipalName } : requester;
       const refuse = (error: ErrorName, time = unknownTime): CreateDelegationTokenResponseInput => ({
-        ...{ ...unthrottled, errorCode: errorCode(error), ...namesOf(owner, requester) },
-        ...{
-          issueTimestampMs: time,
-          expiryTimestampMs: time,
-          maxTimestampMs: time,
-          tokenId: '',
-          hmac: new Uint8Array(),
-        },
+        ...unthrottled,
+        errorCode: errorCode(error),
+        ...namesOf(owner, requester),
+
+        issueTimestampMs: time,
+        expiryTimestampMs: time,
+        maxTimestampMs: time,
+        tokenId: '',
+        hmac: new Uint8Array(),
       });
       if (!mayUseTokens(context)) return refuse('DELEGATION_TOKEN_REQUEST_NOT_ALLOWED');
       const isOwn = formatPrincipal(owner) === formatPrincipal(requester);
@@ -52,9 +53,14 @@ export function createDelegationTokenHandler(services: TokenServices): Handler<t
       const error = await errorOf(store.createDelegationToken(token));
       if (error !== 'NONE') return refuse(error, 0);
       return {
-        ...{ ...unthrottled, errorCode: errorCode('NONE'), ...namesOf(owner, requester) },
-        ...{ issueTimestampMs: issuedMs, expiryTimestampMs: token.expiresMs, maxTimestampMs: maxMs },
-        ...{ tokenId: token.tokenId, hmac: tokens.secrets.secretOf(token.tokenId) },
+        ...unthrottled,
+        errorCode: errorCode('NONE'),
+        ...namesOf(owner, requester),
+        issueTimestampMs: issuedMs,
+        expiryTimestampMs: token.expiresMs,
+        maxTimestampMs: maxMs,
+        tokenId: token.tokenId,
+        hmac: tokens.secrets.secretOf(token.tokenId),
       };
     },
   };

@@ -70,7 +70,10 @@ describe('the groups that a broker leads', () => {
     const opened = Promise.withResolvers<void>();
     const told: string[] = [];
     const groups = new CoordinatorLoader({
-      ...{ nodeId: 1, topic: offsetsTopicName, clock: bench.clock, logger: bench.log },
+      nodeId: 1,
+      topic: offsetsTopicName,
+      clock: bench.clock,
+      logger: bench.log,
       partitions: { settled: () => opened.promise, lookup: () => ({ kind: 'absent' }) },
       coordinator: { load: async (partition) => void told.push(`load ${partition}`), unload: () => {} },
     });
@@ -108,7 +111,10 @@ describe('the groups that a broker leads', () => {
     const loading = Promise.withResolvers<void>();
     let latestOffset: number | undefined;
     const groups = new CoordinatorLoader({
-      ...{ nodeId: 1, topic: offsetsTopicName, clock, logger: createRecordingLogger() },
+      nodeId: 1,
+      topic: offsetsTopicName,
+      clock,
+      logger: createRecordingLogger(),
       partitions: {
         settled: async () => {},
         lookup: () => ({ kind: 'leading', partition: { latestOffset } as unknown as Partition }),

@@ -18,7 +18,11 @@ function createBench() {
     const resumed: (readonly MemberSession[])[] = [];
     const contact = { isLost: false };
     const handover: GroupHandover = new GroupHandover({
-      ...{ nodeId, contact, clock, logger: silentLogger, store: { state: { brokers } } as never },
+      nodeId,
+      contact,
+      clock,
+      logger: silentLogger,
+      store: { state: { brokers } } as never,
       coordinator: {
         load: async () => {},
         unload() {},

@@ -8,26 +8,36 @@ import { expect, it } from 'vitest';
 import { createOffsetsLog } from './offsets-log.ts';
 
 const settings: PartitionSettings = {
-  ...{ log: {}, maxMessageBytes: 1024 * 1024, timestampType: 'CreateTime', minInsyncReplicas: 1 },
-  ...{
-    timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-    timestampAfterMaxMs: 3_600_000,
-    producerExpirationMs: 86_400_000,
-  },
-  ...{ compacted: true, deleted: false, retentionMs: undefined, retentionBytes: undefined },
+  log: {},
+  maxMessageBytes: 1024 * 1024,
+  timestampType: 'CreateTime',
+  minInsyncReplicas: 1,
+
+  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
+  timestampAfterMaxMs: 3_600_000,
+  producerExpirationMs: 86_400_000,
+  compacted: true,
+  deleted: false,
+  retentionMs: undefined,
+  retentionBytes: undefined,
 };
 
 /** Segments of some records, and tombstones that are removed soon. */
 const smallSettings: PartitionSettings = {
   ...settings,
-  ...{ log: { segmentBytes: 1000, indexIntervalBytes: 200 }, compaction: { deleteRetentionMs: 1000 } },
+  log: { segmentBytes: 1000, indexIntervalBytes: 200 },
+  compaction: { deleteRetentionMs: 1000 },
 };
 
 /** A partition of the offsets topic that this broker leads. */
 async function openOffsetsPartition(clock: ManualClock, changed = settings): Promise<Partition> {
   const { partition } = await openPartition(
     {
-      ...{ topic: offsetsTopicName, partition: 0, brokerId: 1, folder: '/data/0', lagTimeMaxMs: 1000 },
+      topic: offsetsTopicName,
+      partition: 0,
+      brokerId: 1,
+      folder: '/data/0',
+      lagTimeMaxMs: 1000,
       settings: changed,
     },
     {
@@ -71,7 +81,11 @@ it('stores transactions, which another coordinator reads', async () => {
     const guard = isConfirmed ? partition.verifyTransaction(7, 0) : undefined;
     const { topics } = await clock.until(
       coordinator.commitTransactionOffsets({
-        ...{ groupId: 'readers', generationId: -1, memberId: '', groupInstanceId: null, apiVersion: 5 },
+        groupId: 'readers',
+        generationId: -1,
+        memberId: '',
+        groupInstanceId: null,
+        apiVersion: 5,
         topics: [{ name: 'orders', partitions: [{ partitionIndex, offset, leaderEpoch: -1, metadata: null }] }],
         transaction: { producerId: 7, producerEpoch: 0, ...(guard && { guard }) },
       }),
@@ -136,7 +150,11 @@ it('refuses a marker that arrives late and would end the next transaction', asyn
     const partitions = [{ partitionIndex: 0, offset, leaderEpoch: -1, metadata: null }];
     await clock.until(
       coordinator.commitTransactionOffsets({
-        ...{ groupId: 'readers', generationId: -1, memberId: '', groupInstanceId: null, apiVersion: 5 },
+        groupId: 'readers',
+        generationId: -1,
+        memberId: '',
+        groupInstanceId: null,
+        apiVersion: 5,
         topics: [{ name: 'orders', partitions }],
         transaction: { producerId: 7, producerEpoch, ...(guard && { guard }) },
       }),

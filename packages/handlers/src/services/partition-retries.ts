@@ -53,8 +53,10 @@ export class PartitionRetries {
   begin(partition: TransactionPartition, marker: TransactionMarker): MarkerRetries {
     const key = `${partition.topic}-${partition.partitionIndex}`;
     const blocked = this.#blocked.get(key) ?? {
-      ...{ sinceMs: this.#clock.monotonicMs(), transactions: 0 },
-      ...{ reportedMs: undefined, wakers: new Set<() => void>() },
+      sinceMs: this.#clock.monotonicMs(),
+      transactions: 0,
+      reportedMs: undefined,
+      wakers: new Set<() => void>(),
     };
     this.#blocked.set(key, blocked);
     blocked.transactions++;

@@ -33,17 +33,29 @@ const codes = { initialize: 0, read: 1, write: 2, summarize: 3, delete: 4 } as c
 /** The operation for a call of a {@link ShareStateStore}. */
 export const operations = {
   initialize: (key: SharePartitionKey, state: Pick<ShareState, 'stateEpoch' | 'startOffset'>): OperationInput => ({
-    ...{ ...key, ...state, operation: codes.initialize, batches: [] },
+    ...key,
+    ...state,
+    operation: codes.initialize,
+    batches: [],
   }),
   read: (key: SharePartitionKey, leaderEpoch: number): OperationInput => ({
-    ...{ ...key, leaderEpoch, operation: codes.read, batches: [] },
+    ...key,
+    leaderEpoch,
+    operation: codes.read,
+    batches: [],
   }),
   write: (key: SharePartitionKey, leaderEpoch: number, change: ShareState): OperationInput => ({
-    ...{ ...key, leaderEpoch, ...change, operation: codes.write },
+    ...key,
+    leaderEpoch,
+    ...change,
+    operation: codes.write,
   }),
   summarize: (key: SharePartitionKey): OperationInput => ({ ...key, operation: codes.summarize, batches: [] }),
   delete: (key: SharePartitionKey, stateEpoch: number): OperationInput => ({
-    ...{ ...key, stateEpoch, operation: codes.delete, batches: [] },
+    ...key,
+    stateEpoch,
+    operation: codes.delete,
+    batches: [],
   }),
 };
 

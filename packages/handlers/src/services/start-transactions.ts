@@ -53,7 +53,10 @@ export function startTransactions(
       maxPendingCallsPerPartition: limits.maxPendingCallsPerPartition,
     },
     {
-      ...{ clock, logger, producerIds, onCommitLatency },
+      clock,
+      logger,
+      producerIds,
+      onCommitLatency,
       log: createOffsetsLog({ ...dependencies, topic }, ending.signal),
       writeMarkers: markers.write,
     },

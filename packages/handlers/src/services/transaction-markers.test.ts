@@ -17,8 +17,11 @@ import { createTransactionMarkers } from './transaction-markers.ts';
 type Markers = ReturnType<typeof decodeRequest<typeof apis.writeTxnMarkers>>['markers'];
 
 const marker = (producerId: number): DecisionMarker => ({
-  ...{ producerId, producerEpoch: 1, coordinatorEpoch: 0 },
-  ...{ committed: true, transactionVersion: 2 },
+  producerId,
+  producerEpoch: 1,
+  coordinatorEpoch: 0,
+  committed: true,
+  transactionVersion: 2,
 });
 
 /** Broker 1 of a cluster, in which the test plays the others. */

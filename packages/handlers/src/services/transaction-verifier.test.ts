@@ -55,7 +55,11 @@ function setUp(coordinatorOf: Parameters<typeof createTransactionVerifier>[0]['c
   const ask = (transactionalId: string, partitions: readonly number[], change: Partial<TransactionQuestion> = {}) =>
     verifier.verify(
       {
-        ...{ transactionalId, producerId: 1, producerEpoch: 0, adds: true, ...change },
+        transactionalId,
+        producerId: 1,
+        producerEpoch: 0,
+        adds: true,
+        ...change,
         partitions: partitions.map((partitionIndex) => ({ topic: 'orders', partitionIndex })),
       },
       connection.signal,

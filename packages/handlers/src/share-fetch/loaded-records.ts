@@ -92,7 +92,10 @@ export class LoadedRecords {
     const isCommitted = this.#isCommitted();
     const answer = this.#partition.fetch({
       reader: { kind: 'consumer', readsFromFollowers: false, ...(isCommitted && { isolation: 'committed' }) },
-      ...{ currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset: offset, minOneBatch: true },
+      currentLeaderEpoch: -1,
+      lastFetchedEpoch: -1,
+      fetchOffset: offset,
+      minOneBatch: true,
       maxBytes: sizeOf(this.#partition, records),
     });
     if (!(answer instanceof Promise)) return this.#take(answer, offset);

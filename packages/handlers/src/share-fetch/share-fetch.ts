@@ -116,7 +116,9 @@ function updatePartitions(
 
 function answerOf({ partition, error, records, acquired }: AcquiredPartition): PartitionInput {
   const acquiredRecords = acquired.map(({ firstOffset, lastOffset, deliveryCount }) => ({
-    ...{ firstOffset, lastOffset, deliveryCount },
+    firstOffset,
+    lastOffset,
+    deliveryCount,
   }));
   return { ...emptyAnswer(partition.partition), errorCode: errorCode(error), records, acquiredRecords };
 }
@@ -124,7 +126,11 @@ function answerOf({ partition, error, records, acquired }: AcquiredPartition): P
 function emptyAnswer(partitionIndex: number): PartitionInput {
   const none = errorCode('NONE');
   return {
-    ...{ partitionIndex, errorCode: none, acknowledgeErrorCode: none },
-    ...{ currentLeader: noLeader, records: [], acquiredRecords: [] },
+    partitionIndex,
+    errorCode: none,
+    acknowledgeErrorCode: none,
+    currentLeader: noLeader,
+    records: [],
+    acquiredRecords: [],
   };
 }

@@ -63,7 +63,10 @@ export class SharePartition {
     this.records = new LoadedRecords(partition, isCommitted);
     const { signal } = this.#ending;
     this.#writer = new DeliveryWriter(this.deliveries, {
-      ...{ clock, random, write, signal },
+      clock,
+      random,
+      write,
+      signal,
       refuse: (refused, onLate) => dependencies.refuse(refused, signal, onLate),
       onFailure: () => void this.end(),
     });

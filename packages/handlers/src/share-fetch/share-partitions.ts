@@ -104,7 +104,10 @@ export class SharePartitions {
       if (startOffset === undefined) return 'OFFSET_NOT_AVAILABLE';
       if (partition.leaderEpoch !== leaderEpoch) return 'NOT_LEADER_OR_FOLLOWER';
       const found = new SharePartition(state, startOffset, {
-        ...{ clock, random, partition, settings },
+        clock,
+        random,
+        partition,
+        settings,
         isCommitted: () => settings().isolationLevel === 'read_committed',
         write: (change) => shareState.write(key, leaderEpoch, change),
         refuse: (refused, signal, onLate) =>

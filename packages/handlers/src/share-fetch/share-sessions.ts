@@ -52,7 +52,8 @@ export class ShareSessions {
     if (earlier === undefined && this.#sessions.size >= this.#maxSessions()) return 'SHARE_SESSION_LIMIT_REACHED';
     earlier?.stopWatching();
     const session: ShareSession = {
-      ...{ groupId, memberId },
+      groupId,
+      memberId,
       partitions: new Map(),
       held: earlier?.held ?? new Set(),
       nextEpoch: 1,

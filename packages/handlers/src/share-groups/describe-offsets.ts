@@ -34,7 +34,10 @@ async function describeGroup(services: Services, context: RequestContext, group:
   const { authorizer, coordinator, store } = services;
   const { groupId } = group;
   const refused = (error: ErrorName, errorMessage: string | null): DescribedGroup => ({
-    ...{ groupId, topics: [], errorCode: errorCode(error), errorMessage },
+    groupId,
+    topics: [],
+    errorCode: errorCode(error),
+    errorMessage,
   });
   if (!hasManagedGroups(store.state)) return refused('UNSUPPORTED_VERSION', duringUpgrade);
   if (!authorizer.allows(context, 'describe', 'group', groupId))
@@ -43,7 +46,9 @@ async function describeGroup(services: Services, context: RequestContext, group:
   if (error !== 'NONE') return refused(error, errorMessage);
   const isVisible = (name: string): boolean => authorizer.allows(context, 'describe', 'topic', name);
   const wanted = group.topics?.map(({ topicName, partitions }) => ({
-    ...{ topicName, topicId: store.state.topics.get(topicName)?.topicId ?? noTopicId, partitions },
+    topicName,
+    topicId: store.state.topics.get(topicName)?.topicId ?? noTopicId,
+    partitions,
   }));
   const topics = wanted ?? started.filter(({ topicName }) => isVisible(topicName));
   const ends = await services.replicaPositions.highWatermarks(
@@ -66,8 +71,12 @@ function refusedTopic(topicName: string, partitions: readonly number[]): Describ
     topicName,
     topicId: noTopicId,
     partitions: partitions.map((partitionIndex) => ({
-      ...{ partitionIndex, startOffset: -1, leaderEpoch: 0, lag: -1 },
-      ...{ errorCode: errorCode('TOPIC_AUTHORIZATION_FAILED'), errorMessage },
+      partitionIndex,
+      startOffset: -1,
+      leaderEpoch: 0,
+      lag: -1,
+      errorCode: errorCode('TOPIC_AUTHORIZATION_FAILED'),
+      errorMessage,
     })),
   };
 }

@@ -14,8 +14,13 @@ export const duringUpgrade = 'share groups are available when all brokers of the
 export function shareGroupHeartbeatHandler(services: Services): Handler<typeof apis.shareGroupHeartbeat> {
   const { authorizer, coordinator, store } = services;
   const refused = (error: ErrorName, errorMessage: string) => ({
-    ...{ throttleTimeMs: 0, errorCode: errorCode(error), errorMessage },
-    ...{ memberId: null, memberEpoch: 0, heartbeatIntervalMs: 0, assignment: null },
+    throttleTimeMs: 0,
+    errorCode: errorCode(error),
+    errorMessage,
+    memberId: null,
+    memberEpoch: 0,
+    heartbeatIntervalMs: 0,
+    assignment: null,
   });
   return {
     api: apis.shareGroupHeartbeat,
@@ -46,8 +51,14 @@ export function shareGroupDescribeHandler(services: Services): Handler<typeof ap
       throttleTimeMs: 0,
       groups: await mapInTurns(clock, invalidFirst(request.groupIds), (groupId) => {
         const refused = (error: ErrorName, errorMessage: string) => ({
-          ...{ errorCode: errorCode(error), errorMessage, groupId, groupState: '' },
-          ...{ groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] },
+          errorCode: errorCode(error),
+          errorMessage,
+          groupId,
+          groupState: '',
+          groupEpoch: 0,
+          assignmentEpoch: 0,
+          assignorName: '',
+          members: [],
         });
         if (!authorizer.allows(context, 'describe', 'group', groupId))
           return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);

@@ -16,8 +16,13 @@ export function streamsGroupDescribeHandler(services: Services): Handler<typeof 
       throttleTimeMs: 0,
       groups: await mapInTurns(clock, request.groupIds, (groupId) => {
         const refused = (error: ErrorName, errorMessage: string) => ({
-          ...{ errorCode: errorCode(error), errorMessage, groupId, groupState: '' },
-          ...{ groupEpoch: 0, assignmentEpoch: 0, members: [] },
+          errorCode: errorCode(error),
+          errorMessage,
+          groupId,
+          groupState: '',
+          groupEpoch: 0,
+          assignmentEpoch: 0,
+          members: [],
         });
         if (!authorizer.allows(context, 'describe', 'group', groupId))
           return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);

@@ -23,9 +23,14 @@ export function getTelemetrySubscriptionsHandler({
       const subscription = telemetry.ask(factsOf(id, context));
       if (typeof subscription === 'string') return refusal(errorCode(subscription));
       return {
-        ...{ throttleTimeMs: 0, errorCode: errorCode('NONE'), clientInstanceId: id },
-        ...{ subscriptionId: subscription.id, pushIntervalMs: subscription.pushIntervalMs },
-        ...{ acceptedCompressionTypes, telemetryMaxBytes, deltaTemporality: true },
+        throttleTimeMs: 0,
+        errorCode: errorCode('NONE'),
+        clientInstanceId: id,
+        subscriptionId: subscription.id,
+        pushIntervalMs: subscription.pushIntervalMs,
+        acceptedCompressionTypes,
+        telemetryMaxBytes,
+        deltaTemporality: true,
         requestedMetrics: subscription.metrics,
       };
     },
@@ -46,8 +51,14 @@ export function pushTelemetryHandler({ telemetry }: Services): Handler<typeof ap
 
 function refusal(code: number): GetTelemetrySubscriptionsResponseInput {
   return {
-    ...{ throttleTimeMs: 0, errorCode: code, clientInstanceId: noId, subscriptionId: 0 },
-    ...{ acceptedCompressionTypes: [], pushIntervalMs: 0, telemetryMaxBytes: 0, deltaTemporality: false },
+    throttleTimeMs: 0,
+    errorCode: code,
+    clientInstanceId: noId,
+    subscriptionId: 0,
+    acceptedCompressionTypes: [],
+    pushIntervalMs: 0,
+    telemetryMaxBytes: 0,
+    deltaTemporality: false,
     requestedMetrics: [],
   };
 }

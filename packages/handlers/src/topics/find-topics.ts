@@ -49,7 +49,11 @@ function summarize({ name, partitions }: Topic): FoundTopic {
     if (isr.length < replicas.length) underReplicated += 1;
   }
   return {
-    ...{ name, isInternal: isInternalTopic(name), partitions: partitions.length, offline, underReplicated },
+    name,
+    isInternal: isInternalTopic(name),
+    partitions: partitions.length,
+    offline,
+    underReplicated,
     replicationFactor: partitions[0]?.replicas.length ?? 0,
   };
 }

@@ -49,8 +49,11 @@ describe('a request of another broker', () => {
     const { clock, handle } = createBroker();
     const topics = [{ name: 'orders', partitions: [0] }];
     const transactions = ['quick', slow].map((transactionalId) => ({
-      ...{ transactionalId, producerId: 1, producerEpoch: 0 },
-      ...{ verifyOnly: false, topics },
+      transactionalId,
+      producerId: 1,
+      producerEpoch: 0,
+      verifyOnly: false,
+      topics,
     }));
     const answer = handle(apis.addPartitionsToTxn, { transactions });
     await clock.advance(100);

@@ -12,8 +12,12 @@ export function describeTransactionsHandler({
   transactions,
 }: Services): Handler<typeof apis.describeTransactions> {
   const unknown = {
-    ...{ transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0 },
-    ...{ producerId: 0, producerEpoch: 0, topics: [] },
+    transactionState: '',
+    transactionTimeoutMs: 0,
+    transactionStartTimeMs: 0,
+    producerId: 0,
+    producerEpoch: 0,
+    topics: [],
   };
   return {
     api: apis.describeTransactions,

@@ -78,8 +78,15 @@ export class World {
 
   fetch(member: MemberConnection, request: Partial<ShareFetchRequest>): Promise<ShareFetchResponseInput> {
     return this.#call(apis.shareFetch.key, member, {
-      ...{ maxWaitMs: 500, minBytes: 1, maxBytes: 1 << 20, maxRecords: 10, batchSize: 10 },
-      ...{ shareAcquireMode: 0, isRenewAck: false, topics: [], forgottenTopicsData: [] },
+      maxWaitMs: 500,
+      minBytes: 1,
+      maxBytes: 1 << 20,
+      maxRecords: 10,
+      batchSize: 10,
+      shareAcquireMode: 0,
+      isRenewAck: false,
+      topics: [],
+      forgottenTopicsData: [],
       ...request,
     });
   }
@@ -128,7 +135,10 @@ export class World {
   async #call<Response>(key: number, member: MemberConnection, request: object): Promise<Response> {
     const handler = this.#brokers[member.broker]?.find(({ api }) => api.key === key);
     const context = {
-      ...{ apiVersion: 2, signal: member.connection.signal, onHurry() {}, onSent() {} },
+      apiVersion: 2,
+      signal: member.connection.signal,
+      onHurry() {},
+      onSent() {},
       answerMemory: { reserve: (bytes: number) => bytes, release() {} },
     } as unknown as RequestContext;
     const full = { groupId, memberId: member.memberId, ...request };
@@ -139,21 +149,27 @@ export class World {
     const partition = this.#partition(broker);
     const lookup = () => (this.leader === broker ? { kind: 'leading', partition } : { kind: 'notLeading' });
     const state = {
-      ...{ topics: new Map(), brokers: new Map(), featureLevels: new Map([['streambus.metadata', 6]]) },
+      topics: new Map(),
+      brokers: new Map(),
+      featureLevels: new Map([['streambus.metadata', 6]]),
       topicNamesById: new Map([[topicId, 'orders']]),
     };
     return {
-      ...{ clock: this.clock, random: this.random.fork(), logger: createRecordingLogger() },
-      ...{
-        authorizer: openAuthorizer,
-        config: {
-          ...{ fetchMaxBytes: 1 << 20, groupShareMaxShareSessions: 100 },
-          errorsDeadletterqueueTopicNamePrefix: 'dlq.',
-        },
-        store: { state },
-        partitions: { lookup },
+      clock: this.clock,
+      random: this.random.fork(),
+      logger: createRecordingLogger(),
+
+      authorizer: openAuthorizer,
+      config: {
+        fetchMaxBytes: 1 << 20,
+        groupShareMaxShareSessions: 100,
+        errorsDeadletterqueueTopicNamePrefix: 'dlq.',
       },
-      ...{ meters: createTopicMeters(), stopping: new AbortController().signal, shareState: this.store },
+      store: { state },
+      partitions: { lookup },
+      meters: createTopicMeters(),
+      stopping: new AbortController().signal,
+      shareState: this.store,
       groupSettings: () => ({ ...defaultGroupSettings, share: this.settings }),
     } as unknown as Parameters<typeof shareFetchHandlers>[0];
   }
@@ -173,7 +189,9 @@ export class World {
       get logEndOffset() {
         return world.endOffset;
       },
-      ...{ earliestOffset: 0, logStartOffset: 0, sizeBytes: 1000 },
+      earliestOffset: 0,
+      logStartOffset: 0,
+      sizeBytes: 1000,
       fetch({ fetchOffset }: PartitionFetchRequest) {
         const chunks = world.#batches.filter(({ lastOffset }) => lastOffset >= fetchOffset).map(({ bytes }) => bytes);
         const answer = { kind: 'records', chunks, sizeBytes: chunks.reduce((sum, { length }) => sum + length, 0) };

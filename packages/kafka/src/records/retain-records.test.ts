@@ -37,7 +37,12 @@ describe('retaining some records of a batch', () => {
         const batch = encodeRecordBatch(
           records.map(([input]) => input),
           {
-            ...{ ...codec, baseOffset: 100, partitionLeaderEpoch: 3, producerId: 9, producerEpoch: 1, baseSequence: 7 },
+            ...codec,
+            baseOffset: 100,
+            partitionLeaderEpoch: 3,
+            producerId: 9,
+            producerEpoch: 1,
+            baseSequence: 7,
             ...(appendTime && ({ timestampType: 'append', timestamp: 5 } satisfies RecordBatchOptions)),
           },
         );

@@ -26,9 +26,13 @@ function toFilter(filter: AclFilter) {
     if (text !== undefined && text !== null) checkText(text, what);
   checkKinds(filter);
   return {
-    ...{ resourceTypeFilter: filter.resourceType, resourceNameFilter: resourceName ?? null },
-    ...{ patternTypeFilter: filter.resourcePatternType, principalFilter: principal ?? null, hostFilter: host ?? null },
-    ...{ operation: filter.operation, permissionType: filter.permissionType },
+    resourceTypeFilter: filter.resourceType,
+    resourceNameFilter: resourceName ?? null,
+    patternTypeFilter: filter.resourcePatternType,
+    principalFilter: principal ?? null,
+    hostFilter: host ?? null,
+    operation: filter.operation,
+    permissionType: filter.permissionType,
   };
 }
 
@@ -56,12 +60,16 @@ export async function describeAcls(link: ClusterLink, filter: AclFilter): Return
     return answer;
   });
   return {
-    ...{ throttleTime: 0, errorCode: 0 },
+    throttleTime: 0,
+    errorCode: 0,
     resources: resources.map(({ resourceType, resourceName, patternType, acls }) => ({
-      ...{ resourceType: resourceType as AclResourceTypes, resourceName },
+      resourceType: resourceType as AclResourceTypes,
+      resourceName,
       resourcePatternType: patternType as ResourcePatternTypes,
       acls: acls.map(({ principal, host, operation, permissionType }) => ({
-        ...{ principal, host, operation: operation as AclOperationTypes },
+        principal,
+        host,
+        operation: operation as AclOperationTypes,
         permissionType: permissionType as AclPermissionTypes,
       })),
     })),

@@ -46,19 +46,22 @@ export async function describeConfigs(
   const described = answers.flat().map(({ errorCode, errorMessage, resourceType, resourceName, configs }) => {
     if (errorCode !== 0) throw protocolErrorOf(errorCode, errorMessage);
     return {
-      ...{
-        errorCode,
-        errorMessage: errorMessage ?? '',
-        resourceType: resourceType as ConfigResourceTypes,
-        resourceName,
-      },
+      errorCode,
+      errorMessage: errorMessage ?? '',
+      resourceType: resourceType as ConfigResourceTypes,
+      resourceName,
       configEntries: configs.map(
         (config): ConfigEntries => ({
-          ...{ configName: config.name, configValue: config.value as string, readOnly: config.readOnly },
-          ...{ isSensitive: config.isSensitive, configSource: config.configSource as ConfigSource },
+          configName: config.name,
+          configValue: config.value as string,
+          readOnly: config.readOnly,
+          isSensitive: config.isSensitive,
+          configSource: config.configSource as ConfigSource,
           isDefault: config.isDefault || config.configSource === ConfigSource.DEFAULT_CONFIG,
           configSynonyms: config.synonyms.map(({ name, value, source }) => ({
-            ...{ configName: name, configValue: value as string, configSource: source as ConfigSource },
+            configName: name,
+            configValue: value as string,
+            configSource: source as ConfigSource,
           })),
         }),
       ),

@@ -98,7 +98,8 @@ export async function fetchOffsets(
     answer.topics.map(async ({ name, partitions }) => {
       const found = partitions
         .map(({ partitionIndex, committedOffset, metadata }) => ({
-          ...{ partition: partitionIndex, offset: String(committedOffset) },
+          partition: partitionIndex,
+          offset: String(committedOffset),
           metadata: metadata || null,
         }))
         .sort((one, other) => one.partition - other.partition);
@@ -124,13 +125,18 @@ export async function setOffsets(
     throw new KafkaJSNonRetriableError(`The consumer group must have no running instances, current state: ${state}`);
   const resolved = await resolveEnds(link, topic, partitions);
   const request = {
-    ...{ groupId, memberId: '', generationIdOrMemberEpoch: -1, groupInstanceId: null },
+    groupId,
+    memberId: '',
+    generationIdOrMemberEpoch: -1,
+    groupInstanceId: null,
     topics: [
       {
         name: topic,
         partitions: resolved.map(({ partition, offset }) => ({
-          ...{ partitionIndex: partition, committedOffset: Number(offset) },
-          ...{ committedLeaderEpoch: -1, committedMetadata: null },
+          partitionIndex: partition,
+          committedOffset: Number(offset),
+          committedLeaderEpoch: -1,
+          committedMetadata: null,
         })),
       },
     ],

@@ -72,8 +72,10 @@ export async function listPartitionReassignments(
     topics: answer.topics.map(({ name, partitions }) => ({
       topic: name,
       partitions: partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => ({
-        ...{ partitionIndex, replicas: [...replicas] },
-        ...{ addingReplicas: [...addingReplicas], removingReplicas: [...removingReplicas] },
+        partitionIndex,
+        replicas: [...replicas],
+        addingReplicas: [...addingReplicas],
+        removingReplicas: [...removingReplicas],
       })),
     })),
   };

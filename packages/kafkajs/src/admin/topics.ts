@@ -56,7 +56,8 @@ function toCreation({
   // An explicit assignment determines the partition count and the replication factor.
   const isAssigned = replicaAssignment.length > 0;
   return {
-    ...{ name: topic, numPartitions: isAssigned ? -1 : numPartitions },
+    name: topic,
+    numPartitions: isAssigned ? -1 : numPartitions,
     replicationFactor: isAssigned ? -1 : replicationFactor,
     assignments: replicaAssignment.map(({ partition, replicas }) => ({
       partitionIndex: partition,
@@ -85,7 +86,8 @@ export async function createPartitions(link: ClusterLink, options: Options<'crea
   const { topicPartitions, validateOnly = false, timeout = defaultTimeoutMs } = options;
   checkTopics(checkList(topicPartitions, 'topicPartitions', false).map(({ topic }) => topic));
   const topics = topicPartitions.map(({ topic, count, assignments }) => ({
-    ...{ name: topic, count },
+    name: topic,
+    count,
     assignments: assignments?.map((brokerIds) => ({ brokerIds })) ?? null,
   }));
   const request = { topics, timeoutMs: timeout, validateOnly };

@@ -49,8 +49,15 @@ export function observeRequests(connection: Connection, broker: string, observer
     const nowMs = clock.wallTimeMs();
     const apiName = apiByKey(apiKey)?.name ?? String(apiKey);
     waiting.set(correlationId, {
-      ...{ apiKey, apiName, apiVersion, correlationId, broker, clientId },
-      ...{ createdAt: nowMs, sentAt: nowMs, pendingDuration: 0 },
+      apiKey,
+      apiName,
+      apiVersion,
+      correlationId,
+      broker,
+      clientId,
+      createdAt: nowMs,
+      sentAt: nowMs,
+      pendingDuration: 0,
     });
     emitQueueSize();
     onRequest?.(apiName, broker);

@@ -171,14 +171,26 @@ export class ConsumerRun implements RunningMember {
     const beganMs = clock.monotonicMs();
     const joined = await this.#membership.join(this.#stopping.signal);
     const generation = await prepareGeneration({
-      ...{ link, joined, topics, logger, emitter, offsets: this.#offsets, seeks: this.#seeks },
-      ...{ identity: this.#membership.identity, reader: this.#parts.reader, paused: this.#parts.paused },
+      link,
+      joined,
+      topics,
+      logger,
+      emitter,
+      offsets: this.#offsets,
+      seeks: this.#seeks,
+      identity: this.#membership.identity,
+      reader: this.#parts.reader,
+      paused: this.#parts.paused,
     });
     this.#startHeartbeats(generation);
     const { groupId, memberId } = this.#membership.identity;
     const payload = {
-      ...{ groupId, memberId, leaderId: joined.leaderId, isLeader: joined.isLeader },
-      ...{ memberAssignment: joined.assignment, groupProtocol: joined.groupProtocol },
+      groupId,
+      memberId,
+      leaderId: joined.leaderId,
+      isLeader: joined.isLeader,
+      memberAssignment: joined.assignment,
+      groupProtocol: joined.groupProtocol,
       duration: Math.round(clock.monotonicMs() - beganMs),
     };
     emitter.emit(consumerEvents.GROUP_JOIN, payload);
@@ -238,9 +250,14 @@ export class ConsumerRun implements RunningMember {
     const { emitter, clock } = this.#parts;
     const { partition, batch } = taken;
     const payload = {
-      ...{ topic: batch.topic, partition: batch.partition, highWatermark: batch.highWatermark },
-      ...{ offsetLag: batch.offsetLag(), offsetLagLow: batch.offsetLagLow(), batchSize: batch.messages.length },
-      ...{ firstOffset: batch.firstOffset(), lastOffset: batch.lastOffset() },
+      topic: batch.topic,
+      partition: batch.partition,
+      highWatermark: batch.highWatermark,
+      offsetLag: batch.offsetLag(),
+      offsetLagLow: batch.offsetLagLow(),
+      batchSize: batch.messages.length,
+      firstOffset: batch.firstOffset(),
+      lastOffset: batch.lastOffset(),
     };
     const beganMs = clock.monotonicMs();
     emitter.emit(consumerEvents.START_BATCH_PROCESS, payload);

@@ -30,8 +30,13 @@ export interface ConsumerParts {
 }
 
 const defaults = {
-  ...{ sessionTimeout: 30_000, rebalanceTimeout: 60_000, heartbeatInterval: 3000, metadataMaxAge: 300_000 },
-  ...{ maxBytesPerPartition: 1_048_576, maxBytes: 10_485_760, rackId: '' },
+  sessionTimeout: 30_000,
+  rebalanceTimeout: 60_000,
+  heartbeatInterval: 3000,
+  metadataMaxAge: 300_000,
+  maxBytesPerPartition: 1_048_576,
+  maxBytes: 10_485_760,
+  rackId: '',
 } as const;
 
 export function createConsumer(parts: ConsumerParts): Consumer {
@@ -202,10 +207,19 @@ class RunningConsumer {
     const consumer = { ...defaults, ...this.#parts.config };
     const { groupId, sessionTimeout, rebalanceTimeout, maxBytes, maxBytesPerPartition, rackId } = consumer;
     return new ConsumerRun({
-      ...{ link, clock: session.clock, logger, emitter, config, retry, topics: new Map(this.#topics) },
+      link,
+      clock: session.clock,
+      logger,
+      emitter,
+      config,
+      retry,
+      topics: new Map(this.#topics),
       membership: {
-        ...{ groupId, topics: [...this.#topics.keys()], assigners: this.#assigners },
-        ...{ sessionTimeoutMs: sessionTimeout, rebalanceTimeoutMs: rebalanceTimeout },
+        groupId,
+        topics: [...this.#topics.keys()],
+        assigners: this.#assigners,
+        sessionTimeoutMs: sessionTimeout,
+        rebalanceTimeoutMs: rebalanceTimeout,
       },
       reader: {
         maxBytes,

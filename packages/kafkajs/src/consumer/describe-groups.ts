@@ -21,10 +21,15 @@ export function describeGroups(link: ClusterLink, groupIds: readonly string[]): 
       { onRetry: () => link.forgetCoordinator('group', groupId) },
     );
     return {
-      ...{ errorCode: 0, groupId, protocol: answer.protocolData, protocolType: answer.protocolType },
+      errorCode: 0,
+      groupId,
+      protocol: answer.protocolData,
+      protocolType: answer.protocolType,
       state: answer.groupState as GroupDescription['state'],
       members: answer.members.map(({ memberId, clientId, clientHost, memberMetadata, memberAssignment }) => ({
-        ...{ memberId, clientId, clientHost },
+        memberId,
+        clientId,
+        clientHost,
         memberMetadata: Buffer.from(memberMetadata),
         memberAssignment: Buffer.from(memberAssignment),
       })),

@@ -122,8 +122,13 @@ export class GroupMembership {
     const { groupId, sessionTimeoutMs, rebalanceTimeoutMs, assigners, topics } = this.#settings;
     const protocols = assigners.map((assigner) => assigner.protocol({ topics: [...topics] }));
     const request = {
-      ...{ groupId, sessionTimeoutMs, rebalanceTimeoutMs, memberId: this.#memberId, groupInstanceId: null },
-      ...{ protocolType, protocols },
+      groupId,
+      sessionTimeoutMs,
+      rebalanceTimeoutMs,
+      memberId: this.#memberId,
+      groupInstanceId: null,
+      protocolType,
+      protocols,
     };
     const response = await this.#link.call(this.#target, apis.joinGroup, request, this.#rebalanceCallOptions);
     this.#memberId = response.memberId || this.#memberId;

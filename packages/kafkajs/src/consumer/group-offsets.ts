@@ -86,12 +86,17 @@ export class GroupOffsets {
   ): Promise<void> {
     const { groupId, memberId, generation } = this.#membership.identity;
     const request = {
-      ...{ groupId, memberId, generationIdOrMemberEpoch: generation, groupInstanceId: null },
+      groupId,
+      memberId,
+      generationIdOrMemberEpoch: generation,
+      groupInstanceId: null,
       topics: topics.map(({ topic, partitions }) => ({
         name: topic,
         partitions: partitions.map(({ partition, offset, metadata = null }) => ({
-          ...{ partitionIndex: partition, committedOffset: Number(offset) },
-          ...{ committedLeaderEpoch: -1, committedMetadata: metadata },
+          partitionIndex: partition,
+          committedOffset: Number(offset),
+          committedLeaderEpoch: -1,
+          committedMetadata: metadata,
         })),
       })),
     };

@@ -82,8 +82,12 @@ function reportUnsubscribed({ joined, identity, topics, logger, emitter }: Gener
   if (topicsNotSubscribed.length === 0) return;
   const { groupId, memberId, generation } = identity;
   const payload = {
-    ...{ groupId, memberId, generationId: generation, assignedTopics },
-    ...{ topicsSubscribed: [...topics.keys()], topicsNotSubscribed },
+    groupId,
+    memberId,
+    generationId: generation,
+    assignedTopics,
+    topicsSubscribed: [...topics.keys()],
+    topicsNotSubscribed,
   };
   emitter.emit(consumerEvents.RECEIVED_UNSUBSCRIBED_TOPICS, payload);
   logger.warn('Consumer group received unsubscribed topics', payload);

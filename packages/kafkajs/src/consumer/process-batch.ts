@@ -41,7 +41,8 @@ async function eachOfBatch(
 ): Promise<void> {
   const { topic, messages } = batch;
   const common = {
-    ...{ topic, partition: batch.partition },
+    topic,
+    partition: batch.partition,
     heartbeat: () => context.heartbeat(),
     pause: () => context.pause(partition),
   };

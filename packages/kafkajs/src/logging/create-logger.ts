@@ -33,7 +33,10 @@ export function createLogger(
         });
       };
     return {
-      ...{ info: log('INFO'), error: log('ERROR'), warn: log('WARN'), debug: log('DEBUG') },
+      info: log('INFO'),
+      error: log('ERROR'),
+      warn: log('WARN'),
+      debug: log('DEBUG'),
       namespace: (name, ownLevel) => part(name, ownLevel === undefined ? undefined : effectiveLevel(ownLevel)),
       setLogLevel: (newLevel) => {
         current = newLevel;

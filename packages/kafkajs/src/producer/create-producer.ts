@@ -173,8 +173,12 @@ class RunningProducer {
     const { logger, config } = this.#parts;
     const mayCreateTopics = config.allowAutoTopicCreation ?? true;
     return new MessageSender({
-      ...{ link, logger, send, mayCreateTopics },
-      ...{ partitioner: this.#partitioner, window: this.#window },
+      link,
+      logger,
+      send,
+      mayCreateTopics,
+      partitioner: this.#partitioner,
+      window: this.#window,
     });
   }
 

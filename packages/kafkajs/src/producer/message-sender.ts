@@ -85,7 +85,9 @@ export class MessageSender {
       );
     const { key = null, value, headers, timestamp } = message;
     return send(topic, {
-      ...{ key, value, partition },
+      key,
+      value,
+      partition,
       ...(headers && { headers: headersOf(headers) }),
       ...(timestamp !== undefined && timestamp !== null && { timestamp: Number(timestamp) }),
     });
@@ -108,7 +110,8 @@ export class MessageSender {
     if (failed.length === 0) return [...written.values()];
     const error = convertError(failure) as KafkaJSError;
     this.#parts.logger.error(`Failed to send messages: ${error.message}`, {
-      ...{ failed: failed.length, written: results.length - failed.length },
+      failed: failed.length,
+      written: results.length - failed.length,
     });
     throw Object.assign(error, { failedMessages: failed });
   }
@@ -119,8 +122,11 @@ function note(written: Map<string, RecordMetadata>, { topic, partition, offset }
   // The first message of a partition has the lowest offset.
   if (written.has(name)) return;
   written.set(name, {
-    ...{ topicName: topic, partition, errorCode: 0 },
-    ...{ baseOffset: String(offset), logAppendTime: '-1' },
+    topicName: topic,
+    partition,
+    errorCode: 0,
+    baseOffset: String(offset),
+    logAppendTime: '-1',
   });
 }
 

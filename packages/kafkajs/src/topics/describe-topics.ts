@@ -8,7 +8,9 @@ export async function describeTopics(link: ClusterLink, topics: readonly string[
   const answer = await link.retry('read the metadata', () => link.call('any', apis.metadata, request));
   return {
     brokers: answer.brokers.map(({ nodeId, host, port, rack }) => ({
-      ...{ nodeId, host, port },
+      nodeId,
+      host,
+      port,
       ...(rack !== null && { rack }),
     })),
     topicMetadata: answer.topics.map(({ errorCode, name, partitions }) => ({

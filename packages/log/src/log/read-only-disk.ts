@@ -35,11 +35,13 @@ function unchangeable(file: DiskFile): DiskFile {
     read: (target, position) => file.read(target, position),
     size: () => file.size(),
     close: () => file.close(),
-    ...{ write: nothing, sync: nothing, truncate: nothing },
+    write: nothing,
+    sync: nothing,
+    truncate: nothing,
   };
 }
 
 function emptyFile(path: string): DiskFile {
   const zero = async (): Promise<number> => 0;
-  return { path, read: zero, size: zero, ...{ write: nothing, sync: nothing, truncate: nothing, close: nothing } };
+  return { path, read: zero, size: zero, write: nothing, sync: nothing, truncate: nothing, close: nothing };
 }

@@ -45,8 +45,13 @@ export class LogRewriter {
     const revision = 1 + Math.max(...sources.map((source) => source.revision));
     const path = `${this.#context.folder}/${segmentFileName(fromOffset, revision)}`;
     const summary = {
-      ...{ baseOffset: fromOffset, revision, sizeBytes: 0, endOffset: fromOffset, maxTimestampMs: -1 },
-      ...{ createdMs: first.createdMs, lastAppendMs: last.lastAppendMs },
+      baseOffset: fromOffset,
+      revision,
+      sizeBytes: 0,
+      endOffset: fromOffset,
+      maxTimestampMs: -1,
+      createdMs: first.createdMs,
+      lastAppendMs: last.lastAppendMs,
     };
     const segment = new Segment(path, summary, new SegmentIndex(this.#context, path, true));
     segment.sealed = true;
@@ -56,7 +61,9 @@ export class LogRewriter {
       const file = await this.#context.disk.open(path, 'create');
       const { cuts } = this.#state;
       return new SegmentRewrite(this.#context, {
-        ...{ file, segment, endOffset },
+        file,
+        segment,
+        endOffset,
         replace: () => this.#replace({ sources, endOffset, cuts }, segment),
         isOfLog: () => [...this.#state.segments].includes(segment),
       });

@@ -57,7 +57,8 @@ export function beginReassignment(draft: Draft, command: BeginReassignmentComman
   const addingReplicas = target.filter((brokerId) => !original.includes(brokerId));
   const reassignment = { addingReplicas, removingReplicas };
   return replacePartition(draft, command.kind, command, {
-    ...{ replicas, ...reassignment },
+    replicas,
+    ...reassignment,
     originalReplicas: isBeingReassigned(reassignment) ? original : nobody,
   });
 }

@@ -43,7 +43,10 @@ describe('placement while brokers are away', () => {
   it('uses them where a partition would otherwise span fewer racks', () => {
     const racks = ['a', 'a', 'b'];
     const placed = placePartitions({
-      ...{ brokers: brokers([true, true, false], racks), present: [], partitionCount: 4, replicationFactor: 2 },
+      brokers: brokers([true, true, false], racks),
+      present: [],
+      partitionCount: 4,
+      replicationFactor: 2,
     });
     for (const replicas of placed) expect(replicas[1]).toBe(3);
   });

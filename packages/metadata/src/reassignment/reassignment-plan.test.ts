@@ -225,11 +225,13 @@ describe('another number of replicas', () => {
 
 describe('a plan for machines with several brokers', () => {
   const brokers = [1, 2, 3, 1001, 1002, 1003].map((brokerId) => ({
-    ...{ brokerId, rack: undefined },
+    brokerId,
+    rack: undefined,
     machine: brokerId % 1000,
   }));
   const partitions = Array.from({ length: 12 }, (_, partition) => ({
-    ...{ name: 'orders', partition },
+    name: 'orders',
+    partition,
     replicas: [1, 2, 3].map((id) => 1 + ((id + partition) % 3)),
   }));
 

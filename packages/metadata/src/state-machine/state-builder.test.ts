@@ -28,8 +28,10 @@ function give(parts: StateParts, { brokers, topics, ...content }: MetadataConten
   parts.addSecurity({ ...none, accessRules: [...accessRules.values()].slice(0, 1) });
   parts.addSecurity({ ...none, accessRules: [...accessRules.values()].slice(1) });
   parts.addSecurity({
-    ...{ accessRules: [], scramCredentials: [...scramCredentials] },
-    ...{ clientQuotas: [...clientQuotas.values()], delegationTokens: [...delegationTokens.values()] },
+    accessRules: [],
+    scramCredentials: [...scramCredentials],
+    clientQuotas: [...clientQuotas.values()],
+    delegationTokens: [...delegationTokens.values()],
   });
   for (const broker of brokers) parts.addBroker(broker);
   for (const { partitions, ...topic } of topics) {

@@ -185,8 +185,14 @@ function register(model: Model, command: CommandOf<'registerBroker'>, verdicts: 
   const moves = known !== undefined && machineIn(model, brokerId) !== (command.machine ?? brokerId);
   refuseIf(moves && partitionsOf(model).some(({ replicas }) => replicas.includes(brokerId)), 'BROKER_IN_USE');
   const broker: ModelBroker = known ?? {
-    ...{ brokerId, incarnation: '', epoch: 0, status: 'fenced' as const },
-    ...{ endpoints: [], rack: undefined, supportedFeatures: [], configs: {} },
+    brokerId,
+    incarnation: '',
+    epoch: 0,
+    status: 'fenced' as const,
+    endpoints: [],
+    rack: undefined,
+    supportedFeatures: [],
+    configs: {},
   };
   if (known === undefined) model.brokers.push(broker);
   if (broker.incarnation !== incarnation) {
@@ -283,9 +289,18 @@ function addPartitions(model: Model, command: CommandOf<'addPartitions'>, contex
 function created(model: Model, replicas: number[]): ModelPartition {
   const isr = replicas.filter((brokerId) => statusOf(model, brokerId) === 'active');
   return {
-    ...{ replicas, isr, eligibleReplicas: [], leader: isr[0], leaderEpoch: 0, partitionEpoch: 0 },
-    ...{ lostReplicas: undefined, uncleanEpoch: undefined, startOffset: undefined },
-    ...{ addingReplicas: [], removingReplicas: [], originalReplicas: [] },
+    replicas,
+    isr,
+    eligibleReplicas: [],
+    leader: isr[0],
+    leaderEpoch: 0,
+    partitionEpoch: 0,
+    lostReplicas: undefined,
+    uncleanEpoch: undefined,
+    startOffset: undefined,
+    addingReplicas: [],
+    removingReplicas: [],
+    originalReplicas: [],
   };
 }
 

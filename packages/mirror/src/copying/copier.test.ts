@@ -37,7 +37,12 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
   const copier = new Copier({ source: source as never, clock, random, logger: silentLogger, throttle });
   const copies = Array.from({ length: partitions }, (_, index) => {
     const partition = {
-      ...{ topic: 't', partition: index, logEndOffset: 0, logStartOffset: 0, highWatermark: 0, settings: {} },
+      topic: 't',
+      partition: index,
+      logEndOffset: 0,
+      logStartOffset: 0,
+      highWatermark: 0,
+      settings: {},
       whenAcknowledged: async () => {},
       copies: {
         append({ length }: Uint8Array) {

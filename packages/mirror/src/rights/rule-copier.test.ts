@@ -3,8 +3,13 @@ import { expect, it } from 'vitest';
 import { planRules } from './rule-copier.ts';
 
 const rule = (principal: string): AccessRule => ({
-  ...{ resourceType: 'topic', pattern: 'literal', resourceName: 'orders' },
-  ...{ principal, host: '*', operation: 'read', permission: 'allow' },
+  resourceType: 'topic',
+  pattern: 'literal',
+  resourceName: 'orders',
+  principal,
+  host: '*',
+  operation: 'read',
+  permission: 'allow',
 });
 const keyed = (...rules: readonly AccessRule[]) => new Map(rules.map((one) => [accessRuleKey(one), one]));
 

@@ -107,7 +107,8 @@ export class SourceCluster {
   ): Promise<readonly (FetchedPartition | undefined)[]> {
     const hasIds = partitions.every(({ topic }) => this.#topics.get(topic)?.id);
     const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, items]) => ({
-      ...{ topic, topicId: this.#topics.get(topic)?.id ?? '' },
+      topic,
+      topicId: this.#topics.get(topic)?.id ?? '',
       partitions: items.map(({ topic: _topic, ...item }) => item),
     }));
     // Below the last stable offset every transaction is decided, so a stop knows how to end those that are open here.

@@ -4,7 +4,9 @@ import { changedSettings, copiedSettings, planTopics } from './plan-topics.ts';
 
 const there = (name: string, partitionCount: number, id = 'a') => ({ name, id, partitionCount, replicationFactor: 1 });
 const here = (name: string, partitionCount: number, configs: Readonly<Record<string, string>>): Topic => ({
-  ...{ name, topicId: 'own', configs: new Map(Object.entries(configs)) },
+  name,
+  topicId: 'own',
+  configs: new Map(Object.entries(configs)),
   partitions: Array(partitionCount).fill({}) as Topic['partitions'],
 });
 

@@ -40,7 +40,8 @@ function credentialsIn(text: string): Credentials {
     throw new Error('its answer has no credentials');
   }
   return {
-    ...{ accessKeyId, secretAccessKey },
+    accessKeyId,
+    secretAccessKey,
     ...(typeof sessionToken === 'string' && { sessionToken }),
     ...(Number.isFinite(expiresMs) && { expiresMs }),
   };

@@ -83,7 +83,8 @@ function send(
     const isSecure = url.protocol === 'https:';
     const length = body === undefined && method === 'GET' ? {} : { 'content-length': String(body?.length ?? 0) };
     const options: RequestOptions = {
-      ...{ method, headers: { ...headers, ...length } },
+      method,
+      headers: { ...headers, ...length },
       agent: isSecure ? secure : plain,
     };
     const request = (isSecure ? requestSecure : requestPlain)(url, options);

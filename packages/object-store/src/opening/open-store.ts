@@ -42,7 +42,8 @@ export function parseLocation(location: string): string | S3Options {
   for (const address of [endpoint, instance]) if (address) parseEndpoint(address);
   const prefix = path.replace(/^\/+|\/+$/g, '');
   return {
-    ...{ bucket, prefix },
+    bucket,
+    prefix,
     ...(endpoint !== undefined && { endpoint }),
     ...(region !== undefined && { region }),
     ...(addressing !== undefined && { addressing }),

@@ -94,7 +94,9 @@ class LogCleaner {
     try {
       const others = await othersCompactedOffset(partition, signal);
       const report = await partition.compact({
-        ...{ maxKeyBytes, bytesPerSecond, signal },
+        maxKeyBytes,
+        bytesPerSecond,
+        signal,
         ...(others !== undefined && { othersCompactedOffset: others }),
       });
       if (report === undefined) return;

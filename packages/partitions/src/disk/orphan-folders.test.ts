@@ -41,7 +41,8 @@ async function filesIn(disk: MemoryDisk, folder: string): Promise<string[]> {
 async function tidy(disk: MemoryDisk, machine: MetadataStateMachine): Promise<readonly string[]> {
   const logger = createRecordingLogger();
   await reconcileTopicFolders(folders, machine.state, {
-    ...{ disk: new ReadAheadDisk(disk), logger },
+    disk: new ReadAheadDisk(disk),
+    logger,
     memory: { forget: async () => {} },
   });
   return logger.lines.flatMap(({ fields }) => {

@@ -8,7 +8,9 @@ function createBench() {
   const logger = createRecordingLogger();
   let calls = 0;
   const hanging = new DiskWatchdog(5000, {
-    ...{ disk, clock, logger },
+    disk,
+    clock,
+    logger,
     onHanging: () => {
       calls += 1;
     },

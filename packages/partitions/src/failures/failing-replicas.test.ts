@@ -32,7 +32,9 @@ function createBench() {
   const told: string[] = [];
   const given = { hasRoom: false, isControllerAway: false, state: 'rejecting' as 'absent' | 'failed' | 'rejecting' };
   const failing = new FailingReplicas(self, {
-    ...{ store: machine, clock, logger: silentLogger },
+    store: machine,
+    clock,
+    logger: silentLogger,
     acceptsWrites: async () => given.hasRoom,
     async withdraw(topics: PartitionsByTopic) {
       told.push(`ask ${JSON.stringify(topics.map(({ name, partitions }) => [name, ...partitions]))}`);

@@ -28,7 +28,11 @@ it('finds damage in records that no client reads, and can be stopped', async () 
     const dependencies = { disk, clock, logger: silentLogger, compression: createCompression() };
     const opened = await clock.until(openPartition(options, dependencies));
     opened.partition.becomeLeader({
-      ...{ leaderEpoch: 1, partitionEpoch: 1, replicas: [1], isr: [1], minInsyncReplicas: 1 },
+      leaderEpoch: 1,
+      partitionEpoch: 1,
+      replicas: [1],
+      isr: [1],
+      minInsyncReplicas: 1,
     });
     for (let count = 0; count < 20; count++) {
       opened.partition.append(encodeRecordBatch([{ value: Buffer.from(`record ${count}`) }], { timestamp: 1 }));

@@ -27,9 +27,16 @@ import { PartitionManager } from './partition-manager.ts';
 
 const topicsFolder = '/data/topics';
 const settings: PartitionSettings = {
-  ...{ log: {}, maxMessageBytes: 1024 * 1024, timestampType: 'CreateTime' as const, minInsyncReplicas: 1 },
-  ...{ timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER, timestampAfterMaxMs: Number.MAX_SAFE_INTEGER },
-  ...{ compacted: false, deleted: true, retentionMs: undefined, retentionBytes: undefined },
+  log: {},
+  maxMessageBytes: 1024 * 1024,
+  timestampType: 'CreateTime' as const,
+  minInsyncReplicas: 1,
+  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
+  timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
+  compacted: false,
+  deleted: true,
+  retentionMs: undefined,
+  retentionBytes: undefined,
   producerExpirationMs: 86_400_000,
 };
 
@@ -55,12 +62,10 @@ async function start(disk: MemoryDisk, machine: MetadataStateMachine, journalByt
   const partitions = new PartitionManager(
     { nodeId: 1, folder: topicsFolder, lagTimeMaxMs: 30_000, settingsOf: () => settings },
     {
-      ...{
-        ...dependencies,
-        memory,
-        compression: createCompression(),
-        resources: createLogResources({ disk, journal }),
-      },
+      ...dependencies,
+      memory,
+      compression: createCompression(),
+      resources: createLogResources({ disk, journal }),
       onLoss: ({ name, partition }) => lost.push(`${name}-${partition}`),
     },
   );

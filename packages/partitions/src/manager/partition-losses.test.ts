@@ -63,7 +63,12 @@ async function open(disk: MemoryDisk, machine: MetadataStateMachine) {
   const partitions = new PartitionManager(
     { nodeId: 1, folder: '/data/topics', lagTimeMaxMs: 30_000, settingsOf },
     {
-      ...{ disk, clock, logger, memory, compression, resources: createLogResources({ disk }) },
+      disk,
+      clock,
+      logger,
+      memory,
+      compression,
+      resources: createLogResources({ disk }),
       followers: { follow: (partition) => followed.add(partition), release: (partition) => followed.delete(partition) },
       onLoss: (replica) => lost.push(replica),
       observer: { onDamage: (partition) => partitions.failures.checkDamage(partition) },
@@ -74,7 +79,9 @@ async function open(disk: MemoryDisk, machine: MetadataStateMachine) {
   partitions.follow(diffStates(emptyState(), machine.state), machine.state);
   await clock.until(partitions.allSettled());
   return {
-    ...{ partitions, lost, logger },
+    partitions,
+    lost,
+    logger,
     kind: () => partitions.lookup('orders', 0).kind,
     ends: () => [...followed].map((partition) => partition.nextFetch()?.fetchOffset),
     async close() {

@@ -52,7 +52,10 @@ function createBench(msPerLook = 0): Bench {
       settingsOf: (_state, topic) => ({ ...settings, minInsyncReplicas: topic.configs.size + 1 }),
     },
     {
-      ...{ disk, clock, logger: silentLogger, compression: createCompression() },
+      disk,
+      clock,
+      logger: silentLogger,
+      compression: createCompression(),
       resources: createLogResources({ disk }),
     },
   );
@@ -226,7 +229,9 @@ describe('a start', () => {
     expect(partitions.lookup('alone', 0).kind).toBe('leading');
 
     machine.apply({
-      ...{ kind: 'registerBroker', brokerId: 2, incarnation },
+      kind: 'registerBroker',
+      brokerId: 2,
+      incarnation,
       endpoints: [{ listener: 'k', host: 'h', port: 1 }],
     });
     machine.apply({ kind: 'unfenceBroker', brokerId: 2, incarnation });
@@ -318,7 +323,10 @@ describe('settled', () => {
     if (fetch === undefined) throw new Error(`it is ${partition.role}`);
     hold('/orders/');
     const truncated = partition.takeAnswer(fetch, {
-      ...{ errorCode: 0, records: null, logStartOffset: 0, highWatermark: 0 },
+      errorCode: 0,
+      records: null,
+      logStartOffset: 0,
+      highWatermark: 0,
       divergingEpoch: { epoch: 0, endOffset: 0 },
     });
     await clock.settle();

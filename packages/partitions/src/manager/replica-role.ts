@@ -55,7 +55,12 @@ export function roleOf(topic: Topic, index: number, state: MetadataState, nodeId
     );
     const mayBeOutdated = isBeingAdded || isEmpty === true;
     return {
-      ...{ kind: 'follower', leader, leaderEpoch, isInSync: isr.includes(nodeId), isBeingAdded, mayBeOutdated },
+      kind: 'follower',
+      leader,
+      leaderEpoch,
+      isInSync: isr.includes(nodeId),
+      isBeingAdded,
+      mayBeOutdated,
       ...unclean,
     };
   }

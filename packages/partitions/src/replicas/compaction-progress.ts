@@ -28,7 +28,8 @@ export interface CompactionProgressDependencies {
 export function createCompactionProgress({ nodeId, store, peers, clock }: CompactionProgressDependencies) {
   const ask = async (broker: number, { topic, partition }: Partition, signal: AbortSignal): Promise<number> => {
     const request: ListOffsetsRequestInput = {
-      ...{ replicaId: nodeId, isolationLevel: 0 },
+      replicaId: nodeId,
+      isolationLevel: 0,
       topics: [{ name: topic, partitions: [{ partitionIndex: partition, timestamp: compactedTimestamp }] }],
     };
     const answer = await callPeer(peers, broker, listOffsets, request, signal);

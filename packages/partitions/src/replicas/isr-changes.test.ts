@@ -32,8 +32,13 @@ it('changes of many partitions share one entry, and a rejected one does not affe
   const answers = new Map<number, IsrAnswer>();
   for (let partition = 0; partition < partitionCount; partition++) {
     const proposal: IsrProposal = {
-      ...{ topic: 'orders', partition, leaderEpoch: 0, partitionEpoch: partition === 7 ? 3 : 0 },
-      ...{ isr: [{ brokerId: 1 }], entering: [], leaving: [2] },
+      topic: 'orders',
+      partition,
+      leaderEpoch: 0,
+      partitionEpoch: partition === 7 ? 3 : 0,
+      isr: [{ brokerId: 1 }],
+      entering: [],
+      leaving: [2],
     };
     proposals.propose({ isrAnswered: (_proposal, answer) => answers.set(partition, answer) }, proposal);
   }

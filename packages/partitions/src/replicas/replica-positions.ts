@@ -139,7 +139,9 @@ function describe(state: MetadataState, topics: WantedPartitions): readonly Repl
     partitions.flatMap((index) => {
       const partition = state.topics.get(topic)?.partitions[index];
       return (partition?.replicas ?? []).map((brokerId) => ({
-        ...{ topic, partition: index, brokerId },
+        topic,
+        partition: index,
+        brokerId,
         status: state.brokers.get(brokerId)?.status ?? 'fenced',
         records: recordsOf(partition, brokerId),
         ...unknown,

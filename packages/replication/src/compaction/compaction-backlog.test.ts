@@ -4,8 +4,12 @@ import { type CompactionLog, compactionBacklog, groupSegments } from './compacti
 
 /** Five segments of ten offsets and 100 bytes, one begun each second. */
 const segments: SegmentSummary[] = [0, 1, 2, 3, 4].map((index) => ({
-  ...{ baseOffset: index * 10, endOffset: index * 10 + 10, sizeBytes: 100 },
-  ...{ maxTimestampMs: index * 1000 + 900, createdMs: index * 1000, lastAppendMs: index * 1000 + 900 },
+  baseOffset: index * 10,
+  endOffset: index * 10 + 10,
+  sizeBytes: 100,
+  maxTimestampMs: index * 1000 + 900,
+  createdMs: index * 1000,
+  lastAppendMs: index * 1000 + 900,
 }));
 const log: CompactionLog = { segments, compactedOffset: 20, lastStableOffset: 50, nowMs: 10_000 };
 
@@ -60,8 +64,12 @@ describe('segments that become one', () => {
 
   it('span no more offsets than an index can say', () => {
     const wide = [0, 2 ** 31 - 10, 2 ** 31 + 10].map((baseOffset, index) => ({
-      ...{ baseOffset, endOffset: [2 ** 31 - 10, 2 ** 31 + 10, 2 ** 31 + 20][index] ?? 0, sizeBytes: 1 },
-      ...{ maxTimestampMs: 0, createdMs: 0, lastAppendMs: 0 },
+      baseOffset,
+      endOffset: [2 ** 31 - 10, 2 ** 31 + 10, 2 ** 31 + 20][index] ?? 0,
+      sizeBytes: 1,
+      maxTimestampMs: 0,
+      createdMs: 0,
+      lastAppendMs: 0,
     }));
     expect(groupSegments(wide, 2 ** 32, 1000)).toHaveLength(2);
   });

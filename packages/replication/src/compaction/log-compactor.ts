@@ -95,7 +95,10 @@ export class LogCompactor {
     const ranges = new AbortedRanges(aborted.between(log.startOffset, backlog.endOffset));
     const endOffset = await this.#collect(backlog, keys, ranges);
     const rules: CompactionRules = {
-      ...{ keys, endOffset, nowMs: clock.wallTimeMs(), deleteRetentionMs },
+      keys,
+      endOffset,
+      nowMs: clock.wallTimeMs(),
+      deleteRetentionMs,
       compactedEverywhereOffset: Math.min(compactedOffset, this.#options.othersCompactedOffset ?? compactedOffset),
       aborted: ranges,
       isRemembered: (producerId, firstOffset) => partitionState.producers.remembers(producerId, firstOffset),

@@ -79,7 +79,9 @@ export class PartitionCompactor {
       const { log, compaction } = settings();
       const compactor = new LogCompactor(
         {
-          ...{ ...parts, closing, segmentBytes: log.segmentBytes ?? usualSegmentBytes },
+          ...parts,
+          closing,
+          segmentBytes: log.segmentBytes ?? usualSegmentBytes,
           deleteRetentionMs: compaction?.deleteRetentionMs ?? dayMs,
         },
         options,

@@ -11,16 +11,16 @@ const epochs = new LeaderEpochs([
 
 function replica(changes: Partial<FetchedReplica> = {}): FetchedReplica {
   return {
-    ...{
-      name: 'orders-0',
-      role: 'leader',
-      leaderEpoch: 7,
-      logStartOffset: 10,
-      readableEndOffset: 100,
-      highWatermark: 90,
-      lastStableOffset: 85,
-    },
-    ...{ lastEpoch: 7, isReplica: (id) => id <= 3, epochEndOffset: (epoch) => epochs.endOffsetFor(epoch, 100) },
+    name: 'orders-0',
+    role: 'leader',
+    leaderEpoch: 7,
+    logStartOffset: 10,
+    readableEndOffset: 100,
+    highWatermark: 90,
+    lastStableOffset: 85,
+    lastEpoch: 7,
+    isReplica: (id) => id <= 3,
+    epochEndOffset: (epoch) => epochs.endOffsetFor(epoch, 100),
     ...changes,
   };
 }

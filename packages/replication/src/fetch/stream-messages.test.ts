@@ -23,7 +23,9 @@ const hex = (chunks: readonly Uint8Array[]): string => Buffer.concat(chunks).toS
 const topicId = '00000000-0000-4000-8000-000000000001';
 
 const followerMessage: FollowerMessage = {
-  ...{ stream: 7, brokerEpoch: 12, completedBytes: 70 },
+  stream: 7,
+  brokerEpoch: 12,
+  completedBytes: 70,
   started: [
     { handle: 3, topicId, partition: 2, leaderEpoch: 5, fetchOffset: 100, lastFetchedEpoch: 4, logStartOffset: 0 },
   ],
@@ -32,7 +34,8 @@ const followerMessage: FollowerMessage = {
 };
 
 const leaderMessage: LeaderMessage = {
-  ...{ stream: 7, ended: [1] },
+  stream: 7,
+  ended: [1],
   records: [{ handle: 3, highWatermark: 99, logStartOffset: 0, sizeBytes: 3, chunks: [Buffer.from('abc')] }],
 };
 

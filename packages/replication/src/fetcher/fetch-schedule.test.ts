@@ -5,7 +5,8 @@ import { FetchSchedule, type FollowedPartition, type FollowedSlot } from './fetc
 function followed(partition: number, isReady = true): FollowedPartition {
   const fetch = { currentLeaderEpoch: 1, fetchOffset: 0, lastFetchedEpoch: -1, logStartOffset: 0 };
   return {
-    ...{ topic: 'orders', partition },
+    topic: 'orders',
+    partition,
     nextFetch: () => (isReady ? fetch : undefined),
     whenFetchable: () => Promise.resolve(),
     takeAnswer: () => Promise.resolve({ kind: 'unchanged' }),

@@ -124,14 +124,19 @@ export class FetchSchedule {
       return known;
     }
     const slot: FollowedSlot = {
-      ...{ partition, topicId, isThrottled },
+      partition,
+      topicId,
+      isThrottled,
       newRecords: undefined,
       isBusy: false,
       isCatchingUp: false,
       isStreamed: false,
       failureCount: 0,
       notBeforeMs: Number.NEGATIVE_INFINITY,
-      ...{ asked: undefined, leaderHas: undefined, leaderMayHave: false, standing: 'changed' },
+      asked: undefined,
+      leaderHas: undefined,
+      leaderMayHave: false,
+      standing: 'changed',
     };
     const before = this.#slots.get(keyOf(slot));
     if (before !== undefined) this.remove(before.partition);

@@ -38,7 +38,8 @@ export class FetchSessionHandler {
     if (isFull) for (const { slot } of plan.fetches) unknownToLeader(slot, false);
     if (isFull) for (const slot of plan.omitted) unknownToLeader(slot, false);
     const request = {
-      ...{ sessionId: this.#id, sessionEpoch: this.#epoch },
+      sessionId: this.#id,
+      sessionEpoch: this.#epoch,
       fetches: plan.fetches.filter(({ slot, fetch }) => !isSame(slot.leaderHas, fetch)),
       forgotten: plan.omitted.filter(isKnownToLeader),
     };

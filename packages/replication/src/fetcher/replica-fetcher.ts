@@ -205,7 +205,9 @@ class Fetcher implements ReplicaFetcher {
     this.#stream =
       link.stream &&
       new LeaderStream({
-        ...{ link: link.stream, clock, checkEveryMs: this.#options.waitMs },
+        link: link.stream,
+        clock,
+        checkEveryMs: this.#options.waitMs,
         brokerEpoch: typeof brokerEpoch === 'number' ? () => brokerEpoch : brokerEpoch,
         onBytes: (bytes) => {
           this.#counters.bytes += bytes;
@@ -510,7 +512,9 @@ function fetchRequest(
     replicaState: { replicaId: brokerId, replicaEpoch: typeof brokerEpoch === 'number' ? brokerEpoch : brokerEpoch() },
     // A request that only removes partitions, or that another one must follow, is answered at once.
     ...(isWaiting ? { maxWaitMs: waitMs, minBytes: 1 } : { maxWaitMs: 0, minBytes: 0 }),
-    ...{ maxBytes: maxResponseBytes, sessionId, sessionEpoch },
+    maxBytes: maxResponseBytes,
+    sessionId,
+    sessionEpoch,
     topics: byTopic(fetches, ({ slot, fetch }) => {
       const partitionMaxBytes = slot.isThrottled
         ? Math.min(maxPartitionBytes, plan.throttledMaxBytes)

@@ -320,7 +320,9 @@ export class FetchSession {
     const { currentLeaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset, partitionMaxBytes } = asked;
     const read = found.fetch({
       reader: { kind: 'follower', ...this.follower, logStartOffset },
-      ...{ currentLeaderEpoch, fetchOffset, lastFetchedEpoch },
+      currentLeaderEpoch,
+      fetchOffset,
+      lastFetchedEpoch,
       maxBytes: Math.max(0, Math.min(partitionMaxBytes, maxBytes)),
       minOneBatch: isFirst,
     });
@@ -351,7 +353,7 @@ export class FetchSession {
       entry = undefined;
     }
     if (entry === undefined) {
-      entry = { ...{ topicId, topic, asked, found }, isAgreed: false, toldLogStartOffset: -1, stops: [] };
+      entry = { topicId, topic, asked, found, isAgreed: false, toldLogStartOffset: -1, stops: [] };
       this.#entries.set(key, entry);
       this.#listen(entry);
     }

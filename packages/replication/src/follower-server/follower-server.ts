@@ -160,7 +160,10 @@ class Server implements FollowerServer {
     const send = this.#stream;
     if (known !== undefined || send === undefined) return known;
     const stream = new RecordStream({
-      ...{ brokerId, clock: this.#clock, find: this.#find, maxStreamedBytes: this.#maxStreamedBytes },
+      brokerId,
+      clock: this.#clock,
+      find: this.#find,
+      maxStreamedBytes: this.#maxStreamedBytes,
       tellsHighWatermarkAtOnce: this.#tellsHighWatermarkAtOnce,
       send: (message, recordBytes) => {
         this.#count(brokerId, recordBytes);

@@ -6,7 +6,10 @@ it('tells the follower again which partitions have left, if the message that sai
   const clock = createManualClock();
   const ended: (readonly number[])[] = [];
   const stream = new RecordStream({
-    ...{ brokerId: 2, clock, tellsHighWatermarkAtOnce: false, maxStreamedBytes: 1000 },
+    brokerId: 2,
+    clock,
+    tellsHighWatermarkAtOnce: false,
+    maxStreamedBytes: 1000,
     find: () => 'UNKNOWN_TOPIC_ID',
     send: (message) => ended.push(message.ended) > 1,
   });

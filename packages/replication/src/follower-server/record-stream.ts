@@ -134,9 +134,15 @@ export class RecordStream {
       return;
     }
     const entry: Entry = {
-      ...{ handle, partition, leaderEpoch, nextOffset: fetchOffset, isAgreed: false },
-      ...{ logStartOffset: rest.logStartOffset, lastFetchedEpoch: rest.lastFetchedEpoch },
-      ...{ toldLogStartOffset: -1, read: undefined },
+      handle,
+      partition,
+      leaderEpoch,
+      nextOffset: fetchOffset,
+      isAgreed: false,
+      logStartOffset: rest.logStartOffset,
+      lastFetchedEpoch: rest.lastFetchedEpoch,
+      toldLogStartOffset: -1,
+      read: undefined,
       stops: [
         partition.onLogEnd(() => this.#noteNews(entry)),
         partition.onHighWatermark(() => this.#noteHighWatermark(entry)),
@@ -237,8 +243,11 @@ export class RecordStream {
       entry.read ??
       partition.fetch({
         reader: { kind: 'follower', ...this.#follower, logStartOffset, reportsProgress: !isAgreed },
-        ...{ currentLeaderEpoch: leaderEpoch, fetchOffset: nextOffset, lastFetchedEpoch },
-        ...{ maxBytes, minOneBatch: isFirst },
+        currentLeaderEpoch: leaderEpoch,
+        fetchOffset: nextOffset,
+        lastFetchedEpoch,
+        maxBytes,
+        minOneBatch: isFirst,
       });
     entry.read = undefined;
     if (answer instanceof Promise) {

@@ -9,7 +9,8 @@ function endsOf(epochs: readonly number[], logStartOffset = 0): FollowerEnds {
   const starts = new LeaderEpochs();
   for (const [offset, epoch] of epochs.entries()) starts.assign(epoch, offset);
   return {
-    ...{ logStartOffset, logEndOffset: epochs.length },
+    logStartOffset,
+    logEndOffset: epochs.length,
     epochEndOffset: (epoch) => starts.endOffsetFor(epoch, epochs.length),
   };
 }

@@ -12,8 +12,15 @@ function registration(changes: Partial<PartitionRegistration> = {}): PartitionRe
 
 function leader(changes: Partial<PartitionRegistration> = {}, seed: Partial<LeaderStateSeed> = {}): LeaderState {
   return new LeaderState({
-    ...{ topic: 'orders', partition: 0, brokerId: 1, brokers: { find: (id) => brokers.get(id) } },
-    ...{ registration: registration(changes), epochStartOffset: 100, highWatermark: 90, lagTimeMaxMs: 1000, nowMs: 0 },
+    topic: 'orders',
+    partition: 0,
+    brokerId: 1,
+    brokers: { find: (id) => brokers.get(id) },
+    registration: registration(changes),
+    epochStartOffset: 100,
+    highWatermark: 90,
+    lagTimeMaxMs: 1000,
+    nowMs: 0,
     ...seed,
   });
 }

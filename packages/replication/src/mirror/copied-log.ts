@@ -174,8 +174,13 @@ export class CopiedLog {
       return thrown.code === 'LOG_FRAME_TOO_LARGE' ? invalid(message) : unavailable(message);
     }
     partitionState.record({
-      ...{ batch, marker: batch.marker, firstOffset, endOffset: batchLastOffset(bytes) + 1 },
-      ...{ leaderEpoch: this.#parts.leaderEpoch(), timestampMs: maxTimestampMs, sizeBytes: bytes.length },
+      batch,
+      marker: batch.marker,
+      firstOffset,
+      endOffset: batchLastOffset(bytes) + 1,
+      leaderEpoch: this.#parts.leaderEpoch(),
+      timestampMs: maxTimestampMs,
+      sizeBytes: bytes.length,
     });
     return undefined;
   }

@@ -336,7 +336,12 @@ export class ReplicaRoleDriver {
     let state = this.#lastState;
     if (state?.leaderEpoch !== leaderEpoch) {
       state = new LeaderState({
-        ...{ topic, partition, brokerId, brokers, lagTimeMaxMs, registration },
+        topic,
+        partition,
+        brokerId,
+        brokers,
+        lagTimeMaxMs,
+        registration,
         epochStartOffset: this.#log.endOffset,
         highWatermark: this.highWatermark,
         nowMs: this.#nowMs,

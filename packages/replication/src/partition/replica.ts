@@ -103,11 +103,20 @@ export class Replica implements Partition {
     this.#gate = new WriteGate(parts);
     this.#appender = new Appender({ ...parts, gate: this.#gate, processor }, settings);
     this.#reader = new PartitionReader(this.#name, log, {
-      ...{ logger, compression: processor },
+      logger,
+      compression: processor,
       onDamage: () => dependencies.observer?.onDamage?.(this),
     });
     this.#role = new ReplicaRoleDriver({
-      ...{ ...parts, gate: this.#gate, topic, partition, folder, brokerId, brokers, lagTimeMaxMs, memory },
+      ...parts,
+      gate: this.#gate,
+      topic,
+      partition,
+      folder,
+      brokerId,
+      brokers,
+      lagTimeMaxMs,
+      memory,
       waitsForSync: () => (this.#settings.log.sync?.kind ?? 'acked') === 'acked',
       events: {
         onHighWatermark: () => this.#onHighWatermark(),
@@ -119,7 +128,8 @@ export class Replica implements Partition {
       },
     });
     this.#remote = new RemoteLog({
-      ...{ ...parts, open },
+      ...parts,
+      open,
       settings: () => this.#settings,
       leaderEpoch: () => this.leaderEpoch,
       lastStableOffset: () => this.lastStableOffset,
@@ -128,12 +138,17 @@ export class Replica implements Partition {
     const readers = { reader: this.#reader, remote: this.#remote };
     this.#fetches = new FetchAnswers({ name: this.#name, log, partitionState, role: this.#role, ...readers });
     this.copies = new CopiedLog({
-      ...{ ...parts, gate: this.#gate },
+      ...parts,
+      gate: this.#gate,
       leaderEpoch: () => this.leaderEpoch,
       mirroredBy: () => this.#settings.mirroredBy,
     });
     this.#compactor = new PartitionCompactor({
-      ...{ name: this.#name, log, partitionState, clock, processor },
+      name: this.#name,
+      log,
+      partitionState,
+      clock,
+      processor,
       settings: () => this.#settings,
       lastStableOffset: () => this.lastStableOffset,
     });

@@ -172,7 +172,9 @@ export class RemoteLog {
     const { startOffset: from } = this;
     if (!deleted || from >= log.startOffset || (retentionMs === undefined && retentionBytes === undefined)) return;
     const start = await records.firstRetained({
-      ...{ nowMs, retentionMs, endOffset: log.startOffset },
+      nowMs,
+      retentionMs,
+      endOffset: log.startOffset,
       retentionBytes: retentionBytes === undefined ? undefined : Math.max(0, retentionBytes - log.sizeBytes),
     });
     if (start <= from) return;

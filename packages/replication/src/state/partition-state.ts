@@ -241,7 +241,9 @@ export class PartitionState {
     const { endOffset } = this.#log;
     const highWatermark = Math.min(this.#highWatermark(), endOffset);
     return {
-      ...{ endOffset, highWatermark, compactedOffset: this.#compactedOffset },
+      endOffset,
+      highWatermark,
+      compactedOffset: this.#compactedOffset,
       epochs: [...this.#epochs.starts],
       ...this.#transactions.stored(highWatermark),
     };

@@ -326,7 +326,9 @@ export function toStored(producer: DescribedProducer): StoredProducer {
   const { producerId, epoch, lastTimestampMs, coordinatorEpoch, openSinceOffset } = producer;
   const batches = [...producer.batches];
   return {
-    ...{ producerId, epoch, batches },
+    producerId,
+    epoch,
+    batches,
     ...(lastTimestampMs !== batches.at(-1)?.timestampMs && { lastTimestampMs }),
     ...(coordinatorEpoch >= 0 && { coordinatorEpoch }),
     ...(openSinceOffset !== undefined && { openSinceOffset }),

@@ -28,8 +28,13 @@ describe('what a partition knows beside its records', () => {
       const sequences = { firstSequence: sequence, lastSequence: sequence };
       const batch = { producerId: 9, producerEpoch: 0, ...sequences, isTransactional: false };
       partitionState.record({
-        ...{ batch, marker: undefined, firstOffset: sequence, endOffset: sequence + 1, leaderEpoch: 0 },
-        ...{ timestampMs: 0, sizeBytes: bytes.length },
+        batch,
+        marker: undefined,
+        firstOffset: sequence,
+        endOffset: sequence + 1,
+        leaderEpoch: 0,
+        timestampMs: 0,
+        sizeBytes: bytes.length,
       });
     }
     await clock.until(log.whenDurable(2));

@@ -114,8 +114,14 @@ export class SimulatedBroker {
       },
     );
     const life: Life = {
-      ...{ disk, brokerEpoch, server, isOver: false },
-      ...{ partition: undefined, fetcher: undefined, listener: undefined, view: undefined },
+      disk,
+      brokerEpoch,
+      server,
+      isOver: false,
+      partition: undefined,
+      fetcher: undefined,
+      listener: undefined,
+      view: undefined,
     };
     this.#life = life;
     const { partition } = await openPartition(
@@ -283,8 +289,11 @@ export class SimulatedBroker {
       const brokerEpoch = life.view?.brokers.get(brokerId)?.brokerEpoch ?? -1;
       void partition.fetch({
         reader: { kind: 'follower', brokerId, brokerEpoch, logStartOffset: 0 },
-        ...{ currentLeaderEpoch: partition.leaderEpoch, fetchOffset: partition.logEndOffset, lastFetchedEpoch: -1 },
-        ...{ maxBytes: 0, minOneBatch: false },
+        currentLeaderEpoch: partition.leaderEpoch,
+        fetchOffset: partition.logEndOffset,
+        lastFetchedEpoch: -1,
+        maxBytes: 0,
+        minOneBatch: false,
       });
     }
   }

@@ -230,7 +230,11 @@ export class SimulatedCluster {
         Promise.resolve(
           partition.fetch({
             reader: { kind: 'consumer', readsFromFollowers: true },
-            ...{ currentLeaderEpoch: -1, fetchOffset, lastFetchedEpoch: -1, maxBytes: 10_000, minOneBatch: true },
+            currentLeaderEpoch: -1,
+            fetchOffset,
+            lastFetchedEpoch: -1,
+            maxBytes: 10_000,
+            minOneBatch: true,
           }),
         ),
       );

@@ -111,7 +111,10 @@ function connectToOne(
       return;
     }
     const socket = loadNet().connect({
-      ...{ host: address.host, port: address.port, noDelay: true, allowHalfOpen: true },
+      host: address.host,
+      port: address.port,
+      noDelay: true,
+      allowHalfOpen: true,
       lookup: (_host, _options, callback) => {
         callback(
           null,

@@ -17,7 +17,13 @@ export function createAvroExample(type: AvroType): unknown {
 }
 
 const primitives: Readonly<Record<string, unknown>> = {
-  ...{ null: null, boolean: false, int: 0, long: 0, float: 0, double: 0, string: '' },
+  null: null,
+  boolean: false,
+  int: 0,
+  long: 0,
+  float: 0,
+  double: 0,
+  string: '',
 };
 
 class ExampleFactory {

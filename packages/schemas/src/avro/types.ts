@@ -4,8 +4,15 @@ import { type AvroType, simpleName, typeName } from './model.ts';
 import { isTagged } from './unions.ts';
 
 const primitives: Readonly<Record<string, string>> = {
-  ...{ null: 'null', boolean: 'boolean', int: 'number', long: 'number | bigint', float: 'number', double: 'number' },
-  ...{ bytes: 'Uint8Array', fixed: 'Uint8Array', string: 'string' },
+  null: 'null',
+  boolean: 'boolean',
+  int: 'number',
+  long: 'number | bigint',
+  float: 'number',
+  double: 'number',
+  bytes: 'Uint8Array',
+  fixed: 'Uint8Array',
+  string: 'string',
 };
 const duration = '{ readonly months: number; readonly days: number; readonly milliseconds: number }';
 

@@ -2,7 +2,11 @@ import { bodyOf, listOf, literal, mapOf, TypeWriter, unionOf } from '../types/ty
 import type { JsonKind, JsonNode } from './model.ts';
 
 const kindTypes: Readonly<Partial<Record<JsonKind, string>>> = {
-  ...{ null: 'null', boolean: 'boolean', integer: 'number | bigint', number: 'number | bigint', string: 'string' },
+  null: 'null',
+  boolean: 'boolean',
+  integer: 'number | bigint',
+  number: 'number | bigint',
+  string: 'string',
 };
 
 /** Generates TypeScript declarations for decoded records. Conditions and patterns are not represented. */

@@ -2,7 +2,8 @@ import { formatRecord, parseRecord, parseSchema, type SchemaType } from '@stream
 import { expect, it } from 'vitest';
 
 const node = {
-  ...{ type: 'record', name: 'Node' },
+  type: 'record',
+  name: 'Node',
   fields: [
     { name: 'next', type: ['Node', 'null'] },
     { name: 'price', type: { type: 'bytes', logicalType: 'decimal', precision: 8, scale: 2 } },
@@ -24,7 +25,9 @@ const proto = `syntax = "proto3"; package acme; import "google/protobuf/timestam
   }
   message Line { bytes hash = 1; } enum Kind { NONE = 0; }`;
 const json = {
-  ...{ type: 'object', required: ['id', 'size'], additionalProperties: false },
+  type: 'object',
+  required: ['id', 'size'],
+  additionalProperties: false,
   properties: {
     id: { type: 'string', minLength: 2 },
     size: { enum: ['S', 'M'] },

@@ -12,7 +12,9 @@ import { describe, expect, it } from 'vitest';
 const avro = parseSchema(
   'AVRO',
   JSON.stringify({
-    ...{ type: 'record', name: 'Order', namespace: 'acme' },
+    type: 'record',
+    name: 'Order',
+    namespace: 'acme',
     fields: [
       { name: 'id', type: 'long' },
       { name: 'hash', type: 'bytes' },
@@ -62,7 +64,9 @@ describe('a record with the id of its schema', () => {
       ...([{ line: { count: 3 } }, { message: 'acme.Order' }] as const),
     );
     expect(open(protobuf, message, Buffer.concat([header, Uint8Array.of(2, 2)]))).toMatchObject({
-      ...{ id: guid, typeName: 'acme.Order', value: { line: { count: 3 } } },
+      id: guid,
+      typeName: 'acme.Order',
+      value: { line: { count: 3 } },
     });
   });
 

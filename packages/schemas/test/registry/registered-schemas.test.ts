@@ -10,10 +10,12 @@ it('a schema is read with those that it refers to, also with deleted ones, and a
     '/subjects/a%2Fb/versions/1?deleted=true': { schema: record('Place', 'string') },
     '/schemas/ids/8': { schema: record('Hen', 'Egg'), references: [{ name: 'Egg', subject: 'eggs', version: 1 }] },
     '/subjects/eggs/versions/1?deleted=true': {
-      ...{ schema: record('Egg', 'Hen'), references: [{ name: 'Hen', subject: 'hens', version: 1 }] },
+      schema: record('Egg', 'Hen'),
+      references: [{ name: 'Hen', subject: 'hens', version: 1 }],
     },
     '/subjects/hens/versions/1?deleted=true': {
-      ...{ schema: record('Hen', 'Egg'), references: [{ name: 'Egg', subject: 'eggs', version: 1 }] },
+      schema: record('Hen', 'Egg'),
+      references: [{ name: 'Egg', subject: 'eggs', version: 1 }],
     },
   };
   const ask = (path: string): Promise<unknown> => Promise.resolve(answers[path]);

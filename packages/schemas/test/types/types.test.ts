@@ -2,7 +2,9 @@ import { parseSchema, type SchemaType } from '@streambus/schemas';
 import { expect, it } from 'vitest';
 
 const avro = {
-  ...{ type: 'record', name: 'Order', namespace: 'acme' },
+  type: 'record',
+  name: 'Order',
+  namespace: 'acme',
   fields: [
     { name: 'id', type: 'long' },
     { name: 'at', type: { type: 'long', logicalType: 'timestamp-millis' } },
@@ -24,7 +26,9 @@ const proto = `syntax = "proto3"; package acme; import "google/protobuf/timestam
   message Order { string id = 1; repeated Line lines = 2; Order parent = 3; google.protobuf.Timestamp at = 4; map<string, Kind> kinds = 5; }
   message Line { bytes hash = 1; optional int64 count = 2; } enum Kind { NONE = 0; }`;
 const json = {
-  ...{ title: 'Order', type: 'object', required: ['id'] },
+  title: 'Order',
+  type: 'object',
+  required: ['id'],
   properties: {
     id: { type: ['string', 'integer'] },
     'size "x"': { enum: ['S', 1, null, '*/ }'] },

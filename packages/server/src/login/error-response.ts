@@ -11,7 +11,12 @@ type Values = Readonly<Record<string, unknown>>;
 
 const emptyValues: Readonly<Record<PrimitiveType, unknown>> = {
   boolean: false,
-  ...{ int8: 0, int16: 0, uint16: 0, int32: 0, int64: 0, float64: 0 },
+  int8: 0,
+  int16: 0,
+  uint16: 0,
+  int32: 0,
+  int64: 0,
+  float64: 0,
   uuid: zeroUuid,
   string: '',
   bytes: new Uint8Array(),

@@ -98,10 +98,15 @@ export class LoginSteps {
       await this.#exchange?.step(authBytes),
       (reply, sessionLifetimeMs) =>
         answerWith(apis.saslAuthenticate, header, 0, {
-          ...{ errorCode: 0, errorMessage: '', authBytes: reply, sessionLifetimeMs },
+          errorCode: 0,
+          errorMessage: '',
+          authBytes: reply,
+          sessionLifetimeMs,
         }),
       answerWith(apis.saslAuthenticate, header, failure, {
-        ...{ errorCode: failure, errorMessage: refusedMessage, authBytes: new Uint8Array() },
+        errorCode: failure,
+        errorMessage: refusedMessage,
+        authBytes: new Uint8Array(),
       }),
     );
   }

@@ -20,8 +20,10 @@ describe('listeners', () => {
     expect(listenersOf(map, ...settings)).toEqual([
       { name: 'INSIDE', protocol: 'PLAINTEXT', listen: at('127.0.0.1', 9092), advertise: at('127.0.0.1', 9092) },
       {
-        ...{ name: 'OUTSIDE', protocol: 'SASL_PLAINTEXT' },
-        ...{ listen: at('0.0.0.0', 9094), advertise: at('broker-1.example', 19094) },
+        name: 'OUTSIDE',
+        protocol: 'SASL_PLAINTEXT',
+        listen: at('0.0.0.0', 9094),
+        advertise: at('broker-1.example', 19094),
       },
       { name: 'SASL_PLAINTEXT', protocol: 'SASL_PLAINTEXT', listen: at('::1', 0), advertise: at('::1', 0) },
     ]);

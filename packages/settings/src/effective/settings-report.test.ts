@@ -16,7 +16,12 @@ function report(config: Parameters<typeof reportSettings>[0], ...settings: reado
 }
 
 const entry = (name: string, value: Omit<SourcedValue, 'name'>): BrokerConfigEntry => ({
-  ...{ name, values: [{ name, ...value }], type: 'long', documentation: '', isDynamic: true, isImplied: false },
+  name,
+  values: [{ name, ...value }],
+  type: 'long',
+  documentation: '',
+  isDynamic: true,
+  isImplied: false,
 });
 
 it('logs settings that differ from the default, and changes at runtime with the command that undoes them', () => {

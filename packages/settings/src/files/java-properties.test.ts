@@ -16,7 +16,12 @@ it('parses keys and values as java.util.Properties does', () => {
     'last=',
   ].join('\n');
   expect(parse(text)).toEqual({
-    ...{ one: '1', two: '2 ', three: '3 = 3', 'four words=x': 'a\tbéq', empty: '', last: '' },
+    one: '1',
+    two: '2 ',
+    three: '3 = 3',
+    'four words=x': 'a\tbéq',
+    empty: '',
+    last: '',
   });
 });
 

@@ -66,7 +66,9 @@ advertised.listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093`,
   ])('as it is in version %s, starts a single broker', (_version, lines, id, listeners) => {
     const { values } = settingsOf(lines + common);
     expect(values).toMatchObject({
-      ...{ 'node.id': String(id), 'data.dir': '/tmp/kafka-logs', 'log.retention.ms': '604800000' },
+      'node.id': String(id),
+      'data.dir': '/tmp/kafka-logs',
+      'log.retention.ms': '604800000',
       ...listeners,
     });
     for (const key of ['peers', 'join', 'peer.listen']) expect(values).not.toHaveProperty([key]);
@@ -80,7 +82,8 @@ advertised.listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093`,
           'not needed',
         ]),
       ),
-      ...{ 'socket.send.buffer.bytes': 'not needed', 'socket.receive.buffer.bytes': 'not needed' },
+      'socket.send.buffer.bytes': 'not needed',
+      'socket.receive.buffer.bytes': 'not needed',
       'no.such.setting': 'unknown to Apache Kafka as well',
       'auto.create.topics.enable': expect.stringContaining('true in Apache Kafka'),
     });

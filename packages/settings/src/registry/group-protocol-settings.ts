@@ -175,14 +175,20 @@ function timings<Protocol extends GroupProtocol>(protocol: Protocol, sizes: Size
     const integer = { section, type: 'integer', min: least, max: largestInteger, unit: 'ms' } as const;
     return {
       [`group.${protocol}.${name}`]: {
-        ...{ ...integer, default: String(value), documentation },
+        ...integer,
+        default: String(value),
+        documentation,
         isDynamic: name === 'assignment.interval.ms',
       },
       [`group.${protocol}.min.${name}`]: {
-        ...{ ...integer, default: String(low), documentation: lowest(`${protocol}.${name}`) },
+        ...integer,
+        default: String(low),
+        documentation: lowest(`${protocol}.${name}`),
       },
       [`group.${protocol}.max.${name}`]: {
-        ...{ ...integer, default: String(high), documentation: highest(`${protocol}.${name}`) },
+        ...integer,
+        default: String(high),
+        documentation: highest(`${protocol}.${name}`),
       },
     };
   };

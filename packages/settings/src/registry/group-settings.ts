@@ -47,14 +47,19 @@ const unsorted: readonly Declaration[] = [
       'Whether the dead-letter queue of a share group gets the key, value and headers of a record, or only its position.',
   },
   {
-    ...{ name: 'errors.deadletterqueue.topic.name', type: 'string', defaultValue: '' },
-    ...{ allowed: 'any text', isAllowed: () => true },
+    name: 'errors.deadletterqueue.topic.name',
+    type: 'string',
+    defaultValue: '',
+    allowed: 'any text',
+    isAllowed: () => true,
     documentation:
       'The dead-letter queue of a share group: the topic for records that a member rejects or that were delivered too often. Empty: none.',
   },
   ...timings('share', 'a share group'),
   {
-    ...{ name: 'share.auto.offset.reset', type: 'string', defaultValue: 'latest' },
+    name: 'share.auto.offset.reset',
+    type: 'string',
+    defaultValue: 'latest',
     allowed: 'earliest, latest or by_duration:DURATION, such as by_duration:PT1H',
     isAllowed: (text: string) =>
       /^(earliest|latest|by_duration:P(?=.)(\d+D)?(T(?=\d)(\d+H)?(\d+M)?(\d+(\.\d+)?S)?)?)$/.test(text),
@@ -66,7 +71,9 @@ const unsorted: readonly Declaration[] = [
     'The most times that a share group delivers a record.',
   ),
   {
-    ...{ name: 'share.isolation.level', type: 'string', defaultValue: 'read_uncommitted' },
+    name: 'share.isolation.level',
+    type: 'string',
+    defaultValue: 'read_uncommitted',
     ...oneOf('read_uncommitted', 'read_committed'),
     documentation: 'Whether a share group also reads records of transactions that are not committed.',
   },
@@ -91,7 +98,9 @@ const unsorted: readonly Declaration[] = [
   },
   ...timings('streams', 'a streams group'),
   {
-    ...{ name: 'streams.assignor.name', type: 'string', defaultValue: 'sticky' },
+    name: 'streams.assignor.name',
+    type: 'string',
+    defaultValue: 'sticky',
     ...oneOf('sticky'),
     documentation: 'The assignor for the tasks of a streams group.',
   },
@@ -106,9 +115,12 @@ const unsorted: readonly Declaration[] = [
     'The number of standby replicas of each task of a streams group.',
   ),
   {
-    ...{ name: 'streams.rack.aware.assignment.tags', type: 'list', defaultValue: '' },
+    name: 'streams.rack.aware.assignment.tags',
+    type: 'list',
+    defaultValue: '',
     brokerKey: 'group.streams.rack.aware.assignment.tags',
-    ...{ allowed: tagListAllowed, isAllowed: isTagList },
+    allowed: tagListAllowed,
+    isAllowed: isTagList,
     documentation: 'The client tags by which standby replicas are spread over racks.',
   },
   // Apache Kafka 4.4 accepts the following settings, with these defaults and ranges, but does not list them.
@@ -148,7 +160,11 @@ export function groupSettingsOf(config: BrokerConfig): readonly GroupSetting[] {
     const { name, type, brokerKey, documentation } = declaration;
     const [least, most] = [resolve(declaration.least), resolve(declaration.most)];
     return {
-      ...{ name, type, brokerKey, documentation, range: [least, most] },
+      name,
+      type,
+      brokerKey,
+      documentation,
+      range: [least, most],
       defaultValue: String(resolve(brokerKey)),
       allowed: `an integer from ${least} to ${most}`,
       isAllowed: (text) => isInteger(text) && Number(text) >= least && Number(text) <= most,

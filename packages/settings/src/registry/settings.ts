@@ -77,7 +77,13 @@ function factsOf(setting: Setting): SettingFacts {
   const ofKafka = { kafkaDefault, kafkaNames, kafkaNote };
   return {
     ...valueType(setting),
-    ...{ section, description, defaultText, unit, isDynamic, ...ofKafka, atLimit },
+    section,
+    description,
+    defaultText,
+    unit,
+    isDynamic,
+    ...ofKafka,
+    atLimit,
     isForListeners: setting.isForListeners === true,
     isSecret: setting.type === 'secret',
   };

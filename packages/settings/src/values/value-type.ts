@@ -179,7 +179,10 @@ function presentType(rule: ValueRule): ValueType {
       return integerType(rule);
     case 'boolean':
       return {
-        ...{ type: 'boolean', allowed: 'true or false', placeholder: 'true|false', format: String },
+        type: 'boolean',
+        allowed: 'true or false',
+        placeholder: 'true|false',
+        format: String,
         parse: (input) =>
           input === true || input === 'true'
             ? { value: true }
@@ -190,7 +193,8 @@ function presentType(rule: ValueRule): ValueType {
     case 'choice': {
       const { values } = rule;
       return {
-        ...{ type: 'string', format: String },
+        type: 'string',
+        format: String,
         // Kafka's names with a Java package are accepted too, and would not fit into a line.
         placeholder: values.filter((value) => !value.includes('.')).join('|'),
         allowed: `${values.slice(0, -1).join(', ')} or ${values.at(-1)}`,
@@ -207,7 +211,10 @@ function presentType(rule: ValueRule): ValueType {
     case 'text': {
       const { pattern, allowed, placeholder } = textFormats[rule.format];
       return {
-        ...{ type: 'string', allowed, placeholder, format: String },
+        type: 'string',
+        allowed,
+        placeholder,
+        format: String,
         parse: (input) => (typeof input === 'string' && pattern.test(input) ? { value: input } : undefined),
         ...(rule.format === 'mappingRules' && {
           problemOf: (input: unknown) => (typeof input === 'string' ? principalMappingProblem(input) : undefined),
@@ -230,7 +237,9 @@ function presentType(rule: ValueRule): ValueType {
 }
 
 const secretType: ValueType = {
-  ...{ type: 'string', allowed: 'a text that is not empty', placeholder: 'TEXT' },
+  type: 'string',
+  allowed: 'a text that is not empty',
+  placeholder: 'TEXT',
   format: (value) => (value instanceof Secret ? value.reveal() : String(value)),
   parse: (input) => (typeof input === 'string' && input !== '' ? { value: new Secret(input) } : undefined),
 };
@@ -269,7 +278,9 @@ function integerOf(input: unknown): number | undefined {
 }
 
 const nodeIdType: ValueType = {
-  ...{ type: 'int', allowed: 'an integer from 0 to 2147483647', placeholder: 'N' },
+  type: 'int',
+  allowed: 'an integer from 0 to 2147483647',
+  placeholder: 'N',
   format: (value) => textForOutside(String(value)),
   parse(input) {
     const id = integerOf(input);

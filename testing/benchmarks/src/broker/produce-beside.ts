@@ -10,8 +10,13 @@ export type ProducerLatency = Pick<LatencySummary, 'p50Ms' | 'p99Ms'>;
 export async function produceBeside(broker: BrokerProcess, windowMs: number, depth = 1): Promise<ProducerLatency> {
   const shape = { name: 'beside', recordBytes: 1024, recordsPerBatch: 1, depth };
   const { p50Ms, p99Ms } = await runProduceLoad({
-    ...{ port: broker.port, pid: broker.pid, connections: 1, depth, frame: produceFrame('beside', shape) },
-    ...{ warmUpMs: 500, windowMs },
+    port: broker.port,
+    pid: broker.pid,
+    connections: 1,
+    depth,
+    frame: produceFrame('beside', shape),
+    warmUpMs: 500,
+    windowMs,
   });
   return { p50Ms, p99Ms };
 }

@@ -101,7 +101,10 @@ async function measureFullSpeed(task: Task, load: Load, plan: Plan, shape: Shape
     ? await readAlong({ ...task, durationMs: warmUpMs + windowMs }, task, load, recordBytes)
     : undefined;
   return {
-    ...{ contender: contender.name, flush, ...shape, usage },
+    contender: contender.name,
+    flush,
+    ...shape,
+    usage,
     recordsPerSecond: perSecond(produced),
     tailRecordsPerSecond: tail === undefined ? Number.NaN : perSecond(tail),
     readRecordsPerSecond: read === undefined ? Number.NaN : perSecond(read),

@@ -99,8 +99,13 @@ export class GroupMember {
       apis.consumerGroupHeartbeat,
       1,
       {
-        ...{ groupId: this.#groupId, memberId: this.#memberId, memberEpoch: this.#epoch, rebalanceTimeoutMs: -1 },
-        ...{ subscribedTopicNames: null, subscribedTopicRegex: null, topicPartitions: null },
+        groupId: this.#groupId,
+        memberId: this.#memberId,
+        memberEpoch: this.#epoch,
+        rebalanceTimeoutMs: -1,
+        subscribedTopicNames: null,
+        subscribedTopicRegex: null,
+        topicPartitions: null,
         ...request,
       },
     );

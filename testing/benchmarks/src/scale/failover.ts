@@ -66,7 +66,10 @@ async function measureFailover(cluster: BrokerProcesses, program: string, partit
   const grown = pids.map((pid, index) => residentBytes(pid) - (residentBefore[index] ?? Number.NaN));
   const { ledByKilled, ...failover } = await killOne(cluster, program, killed, others, partitions);
   return {
-    ...{ partitions, createdMs, ledByKilled, ...failover },
+    partitions,
+    createdMs,
+    ledByKilled,
+    ...failover,
     residentBytesPerPartition: Math.max(...grown) / partitions,
     idleProcessorShare: Math.max(...idleShares),
   };

@@ -103,7 +103,10 @@ const requests = 2000;
 /** The time of a Metadata request for one topic. */
 async function timeRequests({ state }: MetadataStateMachine, topics: number): Promise<number> {
   const services = {
-    ...{ store: { state }, clusterId: 'c', clock: nodeClock, logger: silentLogger },
+    store: { state },
+    clusterId: 'c',
+    clock: nodeClock,
+    logger: silentLogger,
     config: { nodeId: 1, autoCreateTopicsEnable: false },
     authorizer: { isEnabled: false, allows: () => true, allowsAny: () => true },
     elections: { settled: () => Promise.resolve() },
@@ -115,7 +118,8 @@ async function timeRequests({ state }: MetadataStateMachine, topics: number): Pr
   const ask = async (index: number): Promise<void> => {
     const request = {
       topics: [{ name: `topic-${(index * 7919) % topics}`, topicId: '00000000-0000-0000-0000-000000000000' }],
-      ...{ allowAutoTopicCreation: false, includeClusterAuthorizedOperations: false },
+      allowAutoTopicCreation: false,
+      includeClusterAuthorizedOperations: false,
       includeTopicAuthorizedOperations: false,
     };
     const answer = await handler.handle(request, context as never);
@@ -153,7 +157,11 @@ async function takeOver(stateMachine: MetadataStateMachine): Promise<void> {
   const node = { status: () => ({ role: 'leader' }) as never, subscribe: () => () => {} };
   const transport = { nodeId: 1 as never, connectedPeers: () => [], subscribe: () => () => {} };
   const stop = startControllerTasks(makeBrokerConfig({ nodeId: 1 }), {
-    ...{ node, store, transport, clock, logger: silentLogger },
+    node,
+    store,
+    transport,
+    clock,
+    logger: silentLogger,
   });
   await clock.settle();
   stop();
@@ -170,7 +178,10 @@ async function timeBalancing(stateMachine: MetadataStateMachine): Promise<number
   const balancer = new Balancer(
     { ...config, balanceAbsenceSeconds: 900, balanceDiskPercent: 80 },
     {
-      ...{ node, store, clock, logger: silentLogger },
+      node,
+      store,
+      clock,
+      logger: silentLogger,
       askLoad: async () => ({ usedBytes: 0, totalBytes: 1000, measuredMs: 600_000, topics: [] }),
     },
   );

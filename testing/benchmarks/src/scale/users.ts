@@ -29,7 +29,8 @@ function measureUsers(users: number): readonly number[] {
     add(machine, from, Math.min(users - from, maxSecurityChanges));
   const authorizer = createAuthorizer({
     rules: () => machine.state.accessRules,
-    ...{ superUsers: new Set<string>(), allowsWithoutRule: false },
+    superUsers: new Set<string>(),
+    allowsWithoutRule: false,
   });
   const bytes = usedHeap() - before;
   let next = 0;
@@ -72,8 +73,13 @@ function credentialOf(index: number): NamedScramCredential {
 
 function ruleOf(index: number): AccessRule {
   return {
-    ...{ resourceType: 'topic', pattern: 'literal', resourceName: `topic-${index}`, principal: `User:user-${index}` },
-    ...{ host: '*', operation: 'read', permission: 'allow' },
+    resourceType: 'topic',
+    pattern: 'literal',
+    resourceName: `topic-${index}`,
+    principal: `User:user-${index}`,
+    host: '*',
+    operation: 'read',
+    permission: 'allow',
   };
 }
 

@@ -2,14 +2,21 @@ import { expect, it } from 'vitest';
 import { type CpuProfile, explainTurn } from './explain-turn.ts';
 
 const node = (id: number, functionName: string, children: number[] = []) => ({
-  ...{ id, children, hitCount: 0, positionTicks: [], deoptReason: '' },
+  id,
+  children,
+  hitCount: 0,
+  positionTicks: [],
+  deoptReason: '',
   callFrame: { functionName, scriptId: '0', url: `file:///src/${functionName}.ts`, lineNumber: 9, columnNumber: 0 },
 });
 
 /** One sample each 1,000 µs, from 1,000 on. */
 const profileOf = (samples: number[]): CpuProfile => ({
   nodes: [node(1, '(root)', [2, 5]), node(2, 'handle', [3, 4]), node(3, 'check'), node(4, 'write'), node(5, '(idle)')],
-  ...{ startTime: 0, endTime: samples.length * 1000, samples, timeDeltas: samples.map(() => 1000) },
+  startTime: 0,
+  endTime: samples.length * 1000,
+  samples,
+  timeDeltas: samples.map(() => 1000),
 });
 
 it('names the calls that took the time of a turn, with their callers', () => {

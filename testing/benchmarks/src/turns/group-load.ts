@@ -13,7 +13,9 @@ export async function formGroup(port: number, members: number): Promise<void> {
       clients.map((client, index) => {
         const { memberId = '', leader, members: all = [] } = joined[index] ?? {};
         return client.call(apis.syncGroup, 3, {
-          ...{ groupId, generationId: generation, memberId },
+          groupId,
+          generationId: generation,
+          memberId,
           assignments:
             memberId === leader ? all.map((one) => ({ memberId: one.memberId, assignment: Buffer.alloc(100) })) : [],
         });
@@ -29,13 +31,19 @@ async function join(client: KafkaClient) {
   let memberId = '';
   for (;;) {
     const answer = await client.call(apis.joinGroup, 5, {
-      ...{ groupId, sessionTimeoutMs: 30_000, rebalanceTimeoutMs: 60_000, memberId, protocolType: 'consumer' },
+      groupId,
+      sessionTimeoutMs: 30_000,
+      rebalanceTimeoutMs: 60_000,
+      memberId,
+      protocolType: 'consumer',
       protocols: [{ name: 'range', metadata: Buffer.alloc(100) }],
     });
     memberId = answer.memberId;
     if (answer.errorCode === 0) {
       const { errorCode } = await client.call(apis.heartbeat, 3, {
-        ...{ groupId, generationId: answer.generationId, memberId },
+        groupId,
+        generationId: answer.generationId,
+        memberId,
       });
       if (errorCode !== 27) return answer;
     } else if (answer.errorCode !== 79) throw new Error(`a member cannot join: error ${answer.errorCode}`);

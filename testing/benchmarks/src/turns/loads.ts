@@ -15,7 +15,11 @@ const timeoutMs = 60_000;
 const connections = 9000;
 
 const newTopic = (name: string, numPartitions: number) => ({
-  ...{ name, numPartitions, replicationFactor: 1, assignments: [], configs: [] },
+  name,
+  numPartitions,
+  replicationFactor: 1,
+  assignments: [],
+  configs: [],
 });
 const resources = names.map((resourceName) => ({ resourceType: 2, resourceName }));
 
@@ -30,7 +34,9 @@ export const loads: Readonly<Record<string, Load>> = {
   },
   'fetch 10,000 partitions': ({ port }) =>
     callBroker(port, apis.fetch, 11, {
-      ...{ maxWaitMs: 500, minBytes: 1, forgottenTopicsData: [] },
+      maxWaitMs: 500,
+      minBytes: 1,
+      forgottenTopicsData: [],
       topics: [
         {
           topic,
@@ -40,19 +46,23 @@ export const loads: Readonly<Record<string, Load>> = {
     }),
   'list offsets of 10,000 partitions': ({ port }) =>
     callBroker(port, apis.listOffsets, 7, {
-      ...{ replicaId: -1, isolationLevel: 0 },
+      replicaId: -1,
+      isolationLevel: 0,
       topics: [{ name: topic, partitions: indexes.map((partitionIndex) => ({ partitionIndex, timestamp: -1 })) }],
     }),
   'commit 10,000 offsets': async ({ port }) => {
     // The first group creates the offsets topic.
     while ((await callBroker(port, apis.findCoordinator, 3, { key: 'wide', keyType: 0 })).errorCode !== 0);
     return callBroker(port, apis.offsetCommit, 8, {
-      ...{ groupId: 'wide', memberId: '' },
+      groupId: 'wide',
+      memberId: '',
       topics: [
         {
           name: topic,
           partitions: indexes.map((partitionIndex) => ({
-            ...{ partitionIndex, committedOffset: 1, committedMetadata: '' },
+            partitionIndex,
+            committedOffset: 1,
+            committedMetadata: '',
           })),
         },
       ],
@@ -67,7 +77,8 @@ export const loads: Readonly<Record<string, Load>> = {
     callBroker(port, apis.createTopics, 7, { topics: names.map((name) => newTopic(name, 1)), timeoutMs }),
   'create 49,999 topics, which is refused': ({ port }) =>
     callBroker(port, apis.createTopics, 7, {
-      ...{ topics: Array.from({ length: 49_999 }, (_, index) => newTopic(`more-${index}`, 1)), timeoutMs },
+      topics: Array.from({ length: 49_999 }, (_, index) => newTopic(`more-${index}`, 1)),
+      timeoutMs,
     }),
   'describe 10,000 topics': ({ port }) => callBroker(port, apis.metadata, 9, { topics: null }),
   'describe the settings of 10,000 topics': ({ port }) =>

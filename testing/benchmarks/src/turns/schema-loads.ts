@@ -12,7 +12,9 @@ const topic = '_schemas';
 /** An Avro record of about 1.5 KB. Each version has one more field, with a default. */
 function schemaOf(subject: number, version: number, fieldCount = 8 + version): string {
   const fields = Array.from({ length: fieldCount }, (_, index) => ({
-    ...{ name: `field_${index}`, type: ['null', 'string'], default: null },
+    name: `field_${index}`,
+    type: ['null', 'string'],
+    default: null,
     doc: `What field ${index} of subject ${subject} means.`,
   }));
   return JSON.stringify({ type: 'record', name: `Record${subject}`, namespace: 'com.acme', fields });
@@ -31,7 +33,8 @@ function recordOf(subject: number, version: number): RecordInput {
 
 async function ask(port: number, method: string, path: string, body?: object): Promise<string> {
   const response = await globalThis.fetch(`http://127.0.0.1:${port}${path}`, {
-    ...{ method, headers: { 'content-type': 'application/json' } },
+    method,
+    headers: { 'content-type': 'application/json' },
     ...(body !== undefined && { body: JSON.stringify(body) }),
   });
   const text = await response.text();
@@ -78,7 +81,9 @@ export const schemaLoads: Readonly<Record<string, Load>> = {
   'schemas: register one with 1,000 references': ({ port }) => {
     const numbers = Array.from({ length: 1000 }, (_, index) => 1000 + index);
     const references = numbers.map((subject) => ({
-      ...{ name: `com.acme.Record${subject}`, subject: `topic-${subject}-value`, version: 1 },
+      name: `com.acme.Record${subject}`,
+      subject: `topic-${subject}-value`,
+      version: 1,
     }));
     const schema = JSON.stringify(references.map(({ name }) => name));
     return ask(port, 'POST', '/subjects/referring/versions', { schema, references });

@@ -102,7 +102,11 @@ class Application {
     for (let attempt = 0; attempt < 60 && unread() > 0; attempt++) await wait(1000);
     await this.#consumer?.disconnect();
     return {
-      ...{ client: this.name, sent: this.#sent.size, failed: this.#failed, reordered, unread: unread() },
+      client: this.name,
+      sent: this.#sent.size,
+      failed: this.#failed,
+      reordered,
+      unread: unread(),
       missing: [...this.#sent].filter((value) => !seen.has(value)).length,
       doubled: [...seen.values()].filter((count) => count > 1).length,
       longestSendMs: Math.round(this.#longestSendMs),

@@ -73,9 +73,12 @@ beforeAll(async () => {
   folder = await makeTemporaryFolder();
   await writeFile(`${folder.path}/token`, 'jwt');
   environment = {
-    ...{ AWS_WEB_IDENTITY_TOKEN_FILE: `${folder.path}/token`, AWS_ROLE_ARN: 'arn:aws:iam::1:role/backup' },
-    ...{ AWS_ENDPOINT_URL_STS: bucket.endpoint, AWS_ENDPOINT_URL_S3: bucket.endpoint },
-    ...{ AWS_ACCESS_KEY_ID: '', AWS_SECRET_ACCESS_KEY: '' },
+    AWS_WEB_IDENTITY_TOKEN_FILE: `${folder.path}/token`,
+    AWS_ROLE_ARN: 'arn:aws:iam::1:role/backup',
+    AWS_ENDPOINT_URL_STS: bucket.endpoint,
+    AWS_ENDPOINT_URL_S3: bucket.endpoint,
+    AWS_ACCESS_KEY_ID: '',
+    AWS_SECRET_ACCESS_KEY: '',
   };
   answerWith(() => undefined);
   // Looked at when a broker starts.

@@ -43,7 +43,9 @@ it.skipIf(!mayMount)(
       ...['balance.max.bytes.per.second=3000000', 'journal.max.bytes=0', 'log.segment.bytes=1048576'],
     ];
     await using cluster = await startBrokerProcesses({
-      ...{ dataDir: folder.path, count: ids.length, settings },
+      dataDir: folder.path,
+      count: ids.length,
+      settings,
       onStderr: (id, text) => logs.set(id, `${logs.get(id) ?? ''}${text}`),
     });
     const run = (...args: readonly string[]): Promise<string> => streambus(cluster.bootstrap, ...args);

@@ -33,12 +33,15 @@ it('a fourth broker gets its share, gives it to others when it is away, and gets
   const random = createSeededRandom(seedOfThisRun());
   const lines: string[] = [];
   await using cluster = await startCluster({
-    ...{ brokers: 3, onLine: (id, line) => lines.push(`${id} ${line}`) },
+    brokers: 3,
+    onLine: (id, line) => lines.push(`${id} ${line}`),
     config: { balanceEnable: true, balanceCheckIntervalSeconds: 1, balanceAbsenceSeconds: 10, balanceDiskPercent: 100 },
   });
   const port = portOf(cluster, 1);
   const place = {
-    ...{ port, topic, partitionCount },
+    port,
+    topic,
+    partitionCount,
     portOf: async (partition: number) => portOf(cluster, await leaderOf(port, topic, partition)),
   };
   try {

@@ -36,7 +36,9 @@ it(`${rounds} brokers are killed while they compact: every key has its latest va
   stack.defer(() => broker.kill());
   await createTopic(port, topic, 1, {
     configs: {
-      ...{ 'cleanup.policy': 'compact', 'segment.bytes': '30000', 'min.cleanable.dirty.ratio': '0' },
+      'cleanup.policy': 'compact',
+      'segment.bytes': '30000',
+      'min.cleanable.dirty.ratio': '0',
       'delete.retention.ms': '5000',
     },
   });

@@ -133,6 +133,8 @@ it('delayed records arrive once and not early while three brokers are killed aga
     `${count} records sent in ${sentMs} ms; half and 99 % of them were late by at most ${late} ms; a broker used ${arrivals.memory} MiB`,
   );
   expect({ total: arrivals.total, repeated: arrivals.repeated, early: arrivals.early }).toEqual({
-    ...{ total: count, repeated: 0, early: 0 },
+    total: count,
+    repeated: 0,
+    early: 0,
   });
 }, 3_600_000);

@@ -40,7 +40,8 @@ describe('records that are due later', () => {
     const startedMs = Date.now();
     const later = String(startedMs + 1500);
     await producer.send({
-      ...{ topic, compression },
+      topic,
+      compression,
       messages: [
         job('second', { 'streambus.delay-ms': '1800', kind: 'mail' }),
         job('now'),
@@ -86,7 +87,8 @@ describe('records that are due later', () => {
       });
     };
     const refused = (message: string) => ({
-      ...{ errorCode: errorCode('INVALID_RECORD'), errorMessage: expect.stringContaining(message) },
+      errorCode: errorCode('INVALID_RECORD'),
+      errorMessage: expect.stringContaining(message),
       recordErrors: [{ batchIndex: 1, batchIndexErrorMessage: expect.stringContaining(message) }],
     });
     expect(await produce({ 'streambus.delay-ms': 'soon' })).toMatchObject(

@@ -67,7 +67,9 @@ describe.for<[name: string, library: Kafkajs]>([
     await sender.disconnect();
 
     const shipper = kafka.producer({
-      ...{ transactionalId: `${prefix}-shipper`, maxInFlightRequests: 1, idempotent: true },
+      transactionalId: `${prefix}-shipper`,
+      maxInFlightRequests: 1,
+      idempotent: true,
       createPartitioner: Partitioners.DefaultPartitioner,
     });
     await shipper.connect();
@@ -159,7 +161,8 @@ describe.for<[name: string, library: Kafkajs]>([
     const kafka = connect();
     const topic = `${prefix}-assigned`;
     const firstTakesAll: PartitionAssigner = ({ cluster }) => ({
-      ...{ name: 'FirstTakesAll', version: 1 },
+      name: 'FirstTakesAll',
+      version: 1,
       async assign({ members, topics }) {
         const all = Object.fromEntries(
           topics.map((each) => [each, cluster.findTopicPartitionMetadata(each).map(({ partitionId }) => partitionId)]),
@@ -234,7 +237,11 @@ describe.for<[name: string, library: Kafkajs]>([
 
 it('both choose the same partitions', () => {
   const partitionMetadata = Array.from({ length: 7 }, (_, partitionId) => ({
-    ...{ partitionId, partitionErrorCode: 0, leader: 1, replicas: [1], isr: [1] },
+    partitionId,
+    partitionErrorCode: 0,
+    leader: 1,
+    replicas: [1],
+    isr: [1],
   }));
   for (const kind of ['DefaultPartitioner', 'LegacyPartitioner', 'JavaCompatiblePartitioner'] as const) {
     const [one, other] = [original.Partitioners[kind](), alias.Partitioners[kind]()];

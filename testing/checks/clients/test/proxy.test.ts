@@ -36,7 +36,9 @@ it('the proxy of the README serves an unmodified client', async () => {
   await using _proxy = await startProxy(port, brokerPort);
 
   const kafka = new kafkajs.Kafka({
-    ...{ clientId: 'shop', brokers: [`127.0.0.1:${port}`], logLevel: kafkajs.logLevel.NOTHING },
+    clientId: 'shop',
+    brokers: [`127.0.0.1:${port}`],
+    logLevel: kafkajs.logLevel.NOTHING,
   });
   const producer = kafka.producer();
   await producer.connect();
@@ -87,7 +89,9 @@ it('the proxy of the README passes on APIs and versions that this package does n
   while (answer.length < 12) answer = Buffer.concat([answer, ...((await once(client, 'data')) as Buffer[])]);
   expect(answer.toString('hex')).toBe(`${'00000008'}${'00000007'}${Buffer.from('done').toString('hex')}`);
   expect(readCommonRequestHeader(received[0] ?? expect.unreachable())).toMatchObject({
-    ...{ apiKey: 999, apiVersion: 99, clientId: 'proxy/me' },
+    apiKey: 999,
+    apiVersion: 99,
+    clientId: 'proxy/me',
   });
   expect(received[0]?.subarray(-4).toString('hex')).toBe('00abcdef');
   client.destroy();

@@ -43,8 +43,11 @@ it.each(places)(
     await using brokers = await startBrokerProcesses({ dataDir: folder.path, settings, environment });
     const cluster = connect(brokers.bootstrap);
     const config = {
-      ...{ 'remote.storage.enable': 'true', 'segment.bytes': '50000', 'retention.ms': '-1' },
-      ...{ 'local.retention.bytes': '100000', 'min.insync.replicas': '2' },
+      'remote.storage.enable': 'true',
+      'segment.bytes': '50000',
+      'retention.ms': '-1',
+      'local.retention.bytes': '100000',
+      'min.insync.replicas': '2',
     };
     for (const name of ['first', 'second']) {
       await cluster.admin.createTopic('events', { partitions: 1, replicas: 3, config });

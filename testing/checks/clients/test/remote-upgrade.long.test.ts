@@ -7,8 +7,11 @@ import { openPreviousBuild, previousBuild } from './support/previous-build.ts';
 const patience = { timeout: 120_000, interval: 200 };
 const reason = previousBuild === undefined ? ' (TEST_PREVIOUS_BUILD does not name a build of an earlier version)' : '';
 const config = {
-  ...{ 'remote.storage.enable': 'true', 'segment.bytes': '50000', 'retention.ms': '-1' },
-  ...{ 'local.retention.bytes': '100000', 'min.insync.replicas': '2' },
+  'remote.storage.enable': 'true',
+  'segment.bytes': '50000',
+  'retention.ms': '-1',
+  'local.retention.bytes': '100000',
+  'min.insync.replicas': '2',
 };
 
 /** What a broker says to a topic with remote storage. */

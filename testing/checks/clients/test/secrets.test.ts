@@ -73,7 +73,10 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
   secrets.bytes('server-key', createHmac('sha256', saltedPassword).update('Server Key').digest());
   const credential = { name: 'alice', mechanism: 1, iterations: 4096, salt, saltedPassword };
   const token = await wire.call(apis.createDelegationToken, 3, {
-    ...{ ownerPrincipalType: '', ownerPrincipalName: '', renewers: [], maxLifetimeMs: 60_000 },
+    ownerPrincipalType: '',
+    ownerPrincipalName: '',
+    renewers: [],
+    maxLifetimeMs: 60_000,
   });
   expect(token.errorCode).toBe(0);
   secrets.bytes('token', Buffer.from(token.hmac));

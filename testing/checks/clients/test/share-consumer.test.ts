@@ -44,7 +44,11 @@ function makeWorker(
 ): { readonly worker: ShareConsumer; readonly errors: ShareError[] } {
   const errors: ShareError[] = [];
   const worker = new ShareConsumer({
-    ...{ brokers: [address], groupId: topic, topics: [topic], fromBeginning: true, retryDelayMs: 10 },
+    brokers: [address],
+    groupId: topic,
+    topics: [topic],
+    fromBeginning: true,
+    retryDelayMs: 10,
     onError: (error) => errors.push(error),
     ...options,
   });

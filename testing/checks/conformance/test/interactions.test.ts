@@ -22,7 +22,11 @@ describe('recordings', () => {
   it('have commands with words behind the version', () => {
     const command = parseCommand('a Fetch 12 let id=topics[0].id any host until errorCode=0 as me &');
     expect(command).toMatchObject({
-      ...{ kind: 'send', api: 'Fetch', version: 12, clientId: 'me', isLater: true },
+      kind: 'send',
+      api: 'Fetch',
+      version: 12,
+      clientId: 'me',
+      isLater: true,
       names: [{ name: 'id', path: 'topics[0].id' }],
       until: { path: 'errorCode', value: '0' },
     });
@@ -40,7 +44,11 @@ describe('recordings', () => {
     ]);
     expect(await batchesToJson(bytes)).toEqual([
       {
-        ...{ baseOffset: 0, producerId: 7, producerEpoch: 0, baseSequence: 3, compression: 'gzip' },
+        baseOffset: 0,
+        producerId: 7,
+        producerEpoch: 0,
+        baseSequence: 3,
+        compression: 'gzip',
         records: [{ offset: 0, key: 'k', value: 'v', headers: { h: '1' } }],
       },
     ]);

@@ -36,12 +36,14 @@ async function fillTopics(): Promise<void> {
   using client = await connectKafka(broker.bootstrap);
   const common = { numPartitions: 3, replicationFactor: 1, assignments: [], configs: [] };
   await client.call(apis.createTopics, 7, {
-    ...{ timeoutMs: 10_000, topics: Object.keys(topics).map((name) => ({ name, ...common })) },
+    timeoutMs: 10_000,
+    topics: Object.keys(topics).map((name) => ({ name, ...common })),
   });
   for (const [name, count] of Object.entries(topics)) {
     for (let index = 0; index < count; index++) {
       const order = {
-        ...{ order: 4000 + index, customer: { id: index % 37, name: ['Ada', 'Björn', 'Chloé', 'Eun-ji'][index % 4] } },
+        order: 4000 + index,
+        customer: { id: index % 37, name: ['Ada', 'Björn', 'Chloé', 'Eun-ji'][index % 4] },
         items: [drinks[index % drinks.length], cakes[index % cakes.length]],
         total: 4 + ((index * 7) % 60) / 10,
       };
@@ -68,7 +70,9 @@ async function commitOffsets(client: KafkaClient): Promise<void> {
   for (const { groupId, name, committedOffset } of groups) {
     await client.call(apis.findCoordinator, 4, { keyType: 0, coordinatorKeys: [groupId] });
     const partitions = [0, 1, 2].map((partitionIndex) => ({
-      ...{ partitionIndex, committedOffset, committedMetadata: null },
+      partitionIndex,
+      committedOffset,
+      committedMetadata: null,
     }));
     const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics: [{ name, partitions }] };
     const { topics: answers } = await client.call(apis.offsetCommit, 8, request);

@@ -58,7 +58,9 @@ export function testInBrowser(name: string, look: Look, run: (test: BrowserTest)
     await using opened = await openPage(browser, url, look);
     const { page, problems } = opened;
     await run({
-      ...{ page, url, client },
+      page,
+      url,
+      client,
       createTopic: async (topic, numPartitions = 1) => {
         const topics = [{ name: topic, numPartitions, replicationFactor: 1, assignments: [], configs: [] }];
         const answer = await client.call(apis.createTopics, 7, { topics, timeoutMs: 10_000 });
@@ -67,7 +69,8 @@ export function testInBrowser(name: string, look: Look, run: (test: BrowserTest)
       produce: async (topic, ...records) => {
         for (const record of records) {
           const response = await fetch(`${url}/api/v1/topics/${topic}/records`, {
-            ...{ method: 'POST', headers: { 'content-type': 'application/json' } },
+            method: 'POST',
+            headers: { 'content-type': 'application/json' },
             body: JSON.stringify(record),
           });
           expect(response.status, await response.text()).toBe(200);
@@ -75,7 +78,8 @@ export function testInBrowser(name: string, look: Look, run: (test: BrowserTest)
       },
       register: async (subject, schema) => {
         const response = await fetch(`${registryUrl}/subjects/${subject}/versions`, {
-          ...{ method: 'POST', headers: { 'content-type': 'application/json' } },
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
           body: JSON.stringify({ schema }),
         });
         expect(response.status, await response.text()).toBe(200);

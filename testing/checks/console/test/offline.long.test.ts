@@ -16,7 +16,8 @@ test('records of all brokers are shown, and the partitions without a leader are 
   for (const partition of [0, 1, 2]) {
     const send = async (): Promise<number> => {
       const response = await fetch(`${broker.adminUrl}/api/v1/topics/orders/records`, {
-        ...{ method: 'POST', headers: { 'content-type': 'application/json' } },
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ value: `order ${partition}`, partition }),
       });
       return response.status;

@@ -60,13 +60,17 @@ test('a group is moved to other offsets after a preview, by keyboard', async (co
   const url = `http://127.0.0.1:${broker.adminAddress?.port}`;
   const post = (path: string, body: object): Promise<Response> =>
     fetch(`${url}/api/v1${path}`, {
-      ...{ method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) },
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
     });
   await post('/topics', { name: 'orders', partitions: 1 });
   for (const value of ['one', 'two', 'three']) await post('/topics/orders/records', { value });
   const partitions = [{ partitionIndex: 0, committedOffset: 3, committedMetadata: null }];
   const commit = {
-    ...{ groupId: 'kitchen <b>', generationIdOrMemberEpoch: -1, memberId: '' },
+    groupId: 'kitchen <b>',
+    generationIdOrMemberEpoch: -1,
+    memberId: '',
     topics: [{ name: 'orders', partitions }],
   };
   await client.call(apis.findCoordinator, 2, { key: commit.groupId });

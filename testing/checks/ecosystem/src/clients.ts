@@ -24,7 +24,8 @@ const nodeCommand = async (program: string, ...options: readonly string[]): Prom
 });
 
 const nodeClient = (name: string, program: string, ...options: readonly string[]): Client => ({
-  ...{ name, hasTokens: true },
+  name,
+  hasTokens: true,
   prepare: () => nodeCommand(program, ...options),
   prepareTransactions: () => nodeCommand(`${program}-transactions`, ...options),
 });
@@ -33,13 +34,15 @@ const nodeClient = (name: string, program: string, ...options: readonly string[]
 const withAlias = ['--conditions=@streambus/source', '--import', nodeProgram('as-kafkajs')];
 
 const pythonClient = (name: string, program: string, requirements = 'newest.txt'): Client => ({
-  ...{ name, hasTokens: true },
+  name,
+  hasTokens: true,
   prepare: () => pythonCommand(`${program}_program.py`, requirements),
   prepareTransactions: () => pythonCommand(`${program}_transactions.py`, requirements),
 });
 
 const goClient = (name: string, program: string): Client => ({
-  ...{ name, hasTokens: true },
+  name,
+  hasTokens: true,
   prepare: () => goCommand(program),
   prepareTransactions: () => goCommand(`${program}-transactions`),
 });

@@ -18,7 +18,8 @@ export interface RegistryClient {
 const programs = fileURLToPath(new URL('../programs/node', import.meta.url));
 
 const nodeClient = (name: string, client: string, ...more: readonly string[]): RegistryClient => ({
-  ...{ name, formats: ['avro', 'json', ...more] },
+  name,
+  formats: ['avro', 'json', ...more],
   async prepare() {
     packages ??= fetchPackages();
     return {
@@ -46,9 +47,10 @@ export const registryClients: readonly RegistryClient[] = [
   nodeClient('@kafkajs/confluent-schema-registry', 'kafkajs'),
   nodeClient('@platformatic/kafka', 'platformatic'),
   {
-    ...{ name: 'confluent-kafka for Python', formats: ['avro', 'json', 'protobuf'] },
+    name: 'confluent-kafka for Python',
+    formats: ['avro', 'json', 'protobuf'],
     prepare: () => pythonCommand('registry_program.py', 'registry.txt'),
   },
-  { ...{ name: 'franz-go', formats: ['avro', 'json'] }, prepare: () => goCommand('franz-go-registry') },
-  { ...{ name: 'Apache Avro for Java', formats: ['avro'] }, prepare: () => javaCommand('AvroRecords', 'avro.xml') },
+  { name: 'franz-go', formats: ['avro', 'json'], prepare: () => goCommand('franz-go-registry') },
+  { name: 'Apache Avro for Java', formats: ['avro'], prepare: () => javaCommand('AvroRecords', 'avro.xml') },
 ];

@@ -39,7 +39,8 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
     skipMissing(context, thrown),
   );
   await using target = await startBrokerProcesses({
-    ...{ dataDir: folder.path, settings: ['default.replication.factor=3'] },
+    dataDir: folder.path,
+    settings: ['default.replication.factor=3'],
   });
   const run = async (bootstrap: string, ...args: readonly string[]): Promise<string> => {
     const { stdout, stderr } = await runProgram(process.execPath, [binary, ...args, '--bootstrap', bootstrap]);

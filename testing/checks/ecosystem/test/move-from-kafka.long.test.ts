@@ -49,7 +49,8 @@ it('an application moves from Apache Kafka and back at each step of docs/move-fr
     skipMissing(context, thrown),
   );
   await using target = await startBrokerProcesses({
-    ...{ dataDir: folder.path, settings: ['default.replication.factor=3'] },
+    dataDir: folder.path,
+    settings: ['default.replication.factor=3'],
   });
   const programs = `${folder.path}/bin`;
   await mkdir(programs);

@@ -31,7 +31,8 @@ afterAll(() => broker?.[Symbol.asyncDispose]());
 function logIn(command: ClientCommand, mechanism: string, topic: string): ClientProgram {
   const environment = {
     ...command.environment,
-    ...{ CLIENT_MECHANISM: mechanism, CLIENT_USER: 'alice' },
+    CLIENT_MECHANISM: mechanism,
+    CLIENT_USER: 'alice',
     CLIENT_PASSWORD: mechanism === 'OAUTHBEARER' ? broker.tokenOf('alice') : 'alice-secret',
     CLIENT_CA: broker.authority,
   };

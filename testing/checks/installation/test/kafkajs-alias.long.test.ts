@@ -84,9 +84,15 @@ const { Kafka, logLevel } = require('kafkajs');
 `;
 
 const compilerOptions = {
-  ...{ module: 'nodenext', target: 'es2022', lib: ['esnext'], strict: true, skipLibCheck: true },
-  ...{ experimentalDecorators: true, emitDecoratorMetadata: true },
-  ...{ types: ['node'], typeRoots: [join(root, 'node_modules', '@types')] },
+  module: 'nodenext',
+  target: 'es2022',
+  lib: ['esnext'],
+  strict: true,
+  skipLibCheck: true,
+  experimentalDecorators: true,
+  emitDecoratorMetadata: true,
+  types: ['node'],
+  typeRoots: [join(root, 'node_modules', '@types')],
 };
 
 let temporary: TemporaryFolder;

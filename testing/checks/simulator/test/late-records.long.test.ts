@@ -31,9 +31,14 @@ it('99 % of the delayed records are at most a second late while each broker is k
   const drawn = configurationOf(1, 'brokers', 'delays');
   const clients = { ...drawn.brokers.clients, producers: 0, plainProducers: 0, readers: 0, thinkMs: 50, maxRecords: 3 };
   const configuration = {
-    ...{ ...drawn, size: 3, clockDriftPpm: 0 },
+    ...drawn,
+    size: 3,
+    clockDriftPpm: 0,
     brokers: {
-      ...{ ...drawn.brokers, clients, topics: [topic], delays: { producers: 2, maxDelayMs: 5000 } },
+      ...drawn.brokers,
+      clients,
+      topics: [topic],
+      delays: { producers: 2, maxDelayMs: 5000 },
       config: { logMessageTimestampType: 'LogAppendTime' as const },
     },
   };

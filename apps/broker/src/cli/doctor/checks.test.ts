@@ -60,7 +60,8 @@ it('compares limits with what the settings allow', () => {
 it('resolves the names that clients and other brokers are given', async () => {
   const peer = (id: number, host: string) => ({ id, address: { host, port: 9093 } });
   const config = makeBrokerConfig({
-    ...{ nodeId: 1, listenInsecure: true },
+    nodeId: 1,
+    listenInsecure: true,
     kafkaAdvertise: { host: 'localhost', port: 9092 },
     peers: [peer(1, 'one.example'), peer(2, 'two.example')],
   });

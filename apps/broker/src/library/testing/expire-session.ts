@@ -32,10 +32,13 @@ async function membersOf(calls: BrokerCalls, groupId: string): Promise<readonly 
   const heartbeat = { groupId, memberEpoch: left };
   return [
     ...(old.groups[0]?.members ?? []).map(({ memberId, clientId, groupInstanceId }) => ({
-      ...{ memberId, clientId, remove: () => leave(memberId, groupInstanceId) },
+      memberId,
+      clientId,
+      remove: () => leave(memberId, groupInstanceId),
     })),
     ...(consumer.groups[0]?.members ?? []).map(({ memberId, clientId, instanceId, memberType }) => ({
-      ...{ memberId, clientId },
+      memberId,
+      clientId,
       async remove() {
         if (memberType === classic) return leave(memberId, instanceId);
         const request = { ...heartbeat, memberId, instanceId };
@@ -43,12 +46,14 @@ async function membersOf(calls: BrokerCalls, groupId: string): Promise<readonly 
       },
     })),
     ...(share.groups[0]?.members ?? []).map(({ memberId, clientId }) => ({
-      ...{ memberId, clientId },
+      memberId,
+      clientId,
       remove: async () =>
         (await calls.callCoordinator(groupId, apis.shareGroupHeartbeat, 1, { ...heartbeat, memberId }))?.errorCode,
     })),
     ...(streams.groups[0]?.members ?? []).map(({ memberId, clientId }) => ({
-      ...{ memberId, clientId },
+      memberId,
+      clientId,
       remove: async () =>
         (
           await calls.callCoordinator(groupId, apis.streamsGroupHeartbeat, 0, {

@@ -96,7 +96,9 @@ const faultRules = {
     allowed: 'an integer from 1, or Infinity',
     isAllowed: (value: unknown) => (Number.isInteger(value) || value === Number.POSITIVE_INFINITY) && Number(value) > 0,
   },
-  ...{ clientId: nameRule, topic: nameRule, groupId: nameRule },
+  clientId: nameRule,
+  topic: nameRule,
+  groupId: nameRule,
 };
 
 const failRules = {

@@ -267,7 +267,9 @@ function newestLeaders(topic: string, views: readonly (TopicMetadata | undefined
   }
   if (newest.size === 0) return undefined;
   return Array.from(newest.values(), ({ partitionIndex: partition, leaderId: leader }) => ({
-    ...{ topic, partition, leader },
+    topic,
+    partition,
+    leader,
   })).toSorted((one, other) => one.partition - other.partition);
 }
 
@@ -277,7 +279,8 @@ function partitionOf({ key }: TestRecordInput, partitionCount: number): number {
 
 function toRecord({ key = null, value = null, headers = {}, timestamp }: TestRecordInput): RecordInput {
   return {
-    ...{ key, value },
+    key,
+    value,
     headers: Object.entries(headers).map(([name, content]) => ({ key: name, value: content })),
     ...(timestamp !== undefined && { timestamp }),
   };
@@ -285,11 +288,14 @@ function toRecord({ key = null, value = null, headers = {}, timestamp }: TestRec
 
 function show({ offset, timestamp, key, value, headers }: KafkaRecord, partition: number): TestRecord {
   return {
-    ...{ partition, offset, timestamp },
+    partition,
+    offset,
+    timestamp,
     key: key && text.decode(key),
     value: value && text.decode(value),
     headers: Object.fromEntries(headers.map((header) => [header.key, text.decode(header.value ?? new Uint8Array())])),
-    ...{ keyBytes: key && asBuffer(key), valueBytes: value && asBuffer(value) },
+    keyBytes: key && asBuffer(key),
+    valueBytes: value && asBuffer(value),
   };
 }
 

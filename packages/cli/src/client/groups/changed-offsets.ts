@@ -57,7 +57,9 @@ async function commitSome(
   const topics = byTopic(offsets).map(([name, of]) => ({
     name,
     partitions: of.map(({ partition, to }) => ({
-      ...{ partitionIndex: partition, committedOffset: to, committedMetadata: '' },
+      partitionIndex: partition,
+      committedOffset: to,
+      committedMetadata: '',
     })),
   }));
   const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };

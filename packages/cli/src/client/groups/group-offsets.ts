@@ -100,7 +100,9 @@ async function fetchStarts(call: CallCommonVersion, coordinator: number, groups:
         partitions
           .filter(({ errorCode, startOffset }) => errorCode === 0 && startOffset >= 0)
           .map(({ partitionIndex: partition, startOffset: committedOffset, lag }) => ({
-            ...{ topic, partition, committedOffset },
+            topic,
+            partition,
+            committedOffset,
             ...(lag >= 0 && { lag }),
           })),
       ),

@@ -39,7 +39,9 @@ export async function selectPartitions(
   }
   return partitions
     .map(({ topic, partition }) => ({
-      ...{ topic, partition, committedOffset: offsets.get(nameOf({ topic, partition })) ?? null },
+      topic,
+      partition,
+      committedOffset: offsets.get(nameOf({ topic, partition })) ?? null,
     }))
     .sort(comparePartitions);
 }

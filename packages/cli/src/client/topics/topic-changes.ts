@@ -40,7 +40,8 @@ export async function listTopics(call: CallBroker, includeInternal: boolean): Pr
   return topics
     .filter(({ isInternal }) => includeInternal || !isInternal)
     .map(({ name, partitions }) => ({
-      ...{ topic: name ?? '', partitions: partitions.length },
+      topic: name ?? '',
+      partitions: partitions.length,
       replicas: partitions[0]?.replicaNodes.length ?? 0,
     }))
     .sort((one, other) => (one.topic < other.topic ? -1 : 1));
@@ -56,7 +57,11 @@ export async function createTopics(
   if (names.length === 0) return [];
   const configs = config.map(([name, value]) => ({ name, value }));
   const topics = names.map((name) => ({
-    ...{ name, numPartitions: partitions, replicationFactor: replicas, assignments: [], configs },
+    name,
+    numPartitions: partitions,
+    replicationFactor: replicas,
+    assignments: [],
+    configs,
   }));
   const answer = await call(apis.createTopics, { topics, timeoutMs, validateOnly }, versions.createTopics);
   return refusedOf(answer.topics, 'create', call.user);

@@ -66,7 +66,10 @@ export async function describeTopic(connection: ClientConnection, topic: string)
     [beginning, end].map((time) => findOffsets(cluster, callCommonVersions(cluster), named, time)),
   );
   const described = partitions.map(({ partitionIndex: partition, leaderId: leader, replicaNodes, isrNodes }) => ({
-    ...{ partition, leader, replicas: replicaNodes, inSyncReplicas: isrNodes },
+    partition,
+    leader,
+    replicas: replicaNodes,
+    inSyncReplicas: isrNodes,
     startOffset: startOf?.({ topic, partition }) ?? -1,
     endOffset: endOf?.({ topic, partition }) ?? -1,
   }));

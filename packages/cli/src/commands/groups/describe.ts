@@ -71,7 +71,10 @@ async function report(
       const partitions: readonly ReadPartition[] = [
         ...committed.map((each) => ({ ...each, members: readers.get(nameOf(each))?.members ?? [] })),
         ...unread.map((partition) => ({
-          ...{ ...partition, committedOffset: null, endOffset: endOf(partition) ?? null, lag: null },
+          ...partition,
+          committedOffset: null,
+          endOffset: endOf(partition) ?? null,
+          lag: null,
           members: readers.get(nameOf(partition))?.members ?? [],
         })),
       ];

@@ -52,7 +52,9 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
     throw new CliError('CLI_USAGE', `${file} does not tell its format; say it with --type avro, json or protobuf`);
   const { id, version } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, (registry) =>
     registry.ask<{ readonly id: number; readonly version?: number }>('POST', `${subjectPath(subject)}/versions`, {
-      ...{ schema, schemaType, references },
+      schema,
+      schemaType,
+      references,
     }),
   );
   const shown = version === undefined ? subject : `version ${version} of ${subject}`;

@@ -73,6 +73,9 @@ async function alter(topics: readonly string[], options: AlterOptions, context: 
 
 function planPartitions(counts: ReadonlyMap<string, number>, partitions: number): readonly PlannedChange[] {
   return Array.from(counts, ([name, count]) => ({
-    ...{ name, setting: 'partitions', from: String(count), to: String(partitions) },
+    name,
+    setting: 'partitions',
+    from: String(count),
+    to: String(partitions),
   }));
 }

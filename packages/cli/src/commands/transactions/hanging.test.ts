@@ -15,8 +15,13 @@ function found(state: string): FoundTransaction {
 /** Brokers 1 and 2, with these leaders of the partitions of the transaction log. */
 function cluster(...leaderIds: number[]): Pick<ClusterBrokers, 'topics' | 'brokerIds'> {
   const partitions = leaderIds.map((leaderId, partitionIndex) => ({
-    ...{ errorCode: 0, partitionIndex, leaderId, leaderEpoch: 0 },
-    ...{ replicaNodes: [], isrNodes: [], offlineReplicas: [] },
+    errorCode: 0,
+    partitionIndex,
+    leaderId,
+    leaderEpoch: 0,
+    replicaNodes: [],
+    isrNodes: [],
+    offlineReplicas: [],
   }));
   const name = '__transaction_state';
   const topic = { errorCode: 0, name, topicId: '', isInternal: true, partitions, topicAuthorizedOperations: 0 };

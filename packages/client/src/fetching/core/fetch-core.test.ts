@@ -8,14 +8,27 @@ import { PartitionFetch } from './partition-fetch.ts';
 
 function describeTopic(view: ClusterView, leaderEpoch: number, topicId: string): void {
   view.apply({
-    ...{ throttleTimeMs: 0, errorCode: 0, clusterId: 'test', controllerId: 1, clusterAuthorizedOperations: 0 },
+    throttleTimeMs: 0,
+    errorCode: 0,
+    clusterId: 'test',
+    controllerId: 1,
+    clusterAuthorizedOperations: 0,
     brokers: [1, 2].map((nodeId) => ({ nodeId, host: `b${nodeId}`, port: 9092, rack: null })),
     topics: [
       {
-        ...{ errorCode: 0, name: 'orders', topicId, isInternal: false, topicAuthorizedOperations: 0 },
+        errorCode: 0,
+        name: 'orders',
+        topicId,
+        isInternal: false,
+        topicAuthorizedOperations: 0,
         partitions: [0, 1].map((partitionIndex) => ({
-          ...{ errorCode: 0, partitionIndex, leaderId: 1, leaderEpoch },
-          ...{ replicaNodes: [1, 2], isrNodes: [1, 2], offlineReplicas: [] },
+          errorCode: 0,
+          partitionIndex,
+          leaderId: 1,
+          leaderEpoch,
+          replicaNodes: [1, 2],
+          isrNodes: [1, 2],
+          offlineReplicas: [],
         })),
       },
     ],
@@ -29,8 +42,14 @@ function batchAt(offset: number, bytes = 10): Uint8Array {
 }
 
 const answer = (changes: Partial<FetchAnswer> = {}): FetchAnswer => ({
-  ...{ errorCode: 0, highWatermark: 100, lastStableOffset: 100, abortedTransactions: null, preferredReadReplica: -1 },
-  ...{ currentLeader: { leaderId: -1, leaderEpoch: -1 }, records: null, ...changes },
+  errorCode: 0,
+  highWatermark: 100,
+  lastStableOffset: 100,
+  abortedTransactions: null,
+  preferredReadReplica: -1,
+  currentLeader: { leaderId: -1, leaderEpoch: -1 },
+  records: null,
+  ...changes,
 });
 
 function start() {
@@ -127,12 +146,19 @@ it('reads from the replica that the leader names, and from the leader again when
 it('tells a broker only what has changed, and begins again after an error of the session', () => {
   const session = new FetchSession();
   const item = (partition: number, fetchOffset: number) => ({
-    ...{ topic: 'orders', partition, fetchOffset, currentLeaderEpoch: 1, partitionMaxBytes: 1000 },
+    topic: 'orders',
+    partition,
+    fetchOffset,
+    currentLeaderEpoch: 1,
+    partitionMaxBytes: 1000,
   });
   expect(session.request([item(0, 0), item(1, 0)])).toMatchObject({ sessionId: 0, sessionEpoch: 0, forgotten: [] });
   session.accept(0, 17);
   expect(session.request([item(0, 5)])).toEqual({
-    ...{ sessionId: 17, sessionEpoch: 1, changed: [item(0, 5)], forgotten: [item(1, 0)] },
+    sessionId: 17,
+    sessionEpoch: 1,
+    changed: [item(0, 5)],
+    forgotten: [item(1, 0)],
   });
   session.accept(0, 17);
   expect(session.request([item(0, 5)])).toEqual({ sessionId: 17, sessionEpoch: 2, changed: [], forgotten: [] });

@@ -362,8 +362,13 @@ export class FetchCore {
   #skip(partition: PartitionFetch, missing: MissingRecords, nextOffset: number, leaderEpoch: number): void {
     const { topicId } = partition;
     this.#add({
-      ...{ source: partition, bytes: undefined, fromOffset: missing.from, nextOffset },
-      ...{ leaderEpoch, topicId, missing },
+      source: partition,
+      bytes: undefined,
+      fromOffset: missing.from,
+      nextOffset,
+      leaderEpoch,
+      topicId,
+      missing,
     });
     partition.offset = nextOffset;
     partition.offsetEpoch = leaderEpoch;

@@ -42,7 +42,9 @@ export function readMembers(
   });
   const newest = Math.max(...read.map(({ generationId }) => generationId));
   return read.map(({ id, instanceId, topics, ownedPartitions, generationId }) => ({
-    ...{ id, instanceId, topics },
+    id,
+    instanceId,
+    topics,
     owned: generationId === newest ? fromTopics(ownedPartitions) : [],
   }));
 }

@@ -15,7 +15,10 @@ import { PartitionProgress } from './partition-progress.ts';
 const partitionsOf = (topic: string, count: number) =>
   Array.from({ length: count }, (_, partition) => ({ topic, partition }));
 const member = (id: string, owned: AssignableMember['owned'] = []): AssignableMember => ({
-  ...{ id, instanceId: null, topics: ['orders'], owned },
+  id,
+  instanceId: null,
+  topics: ['orders'],
+  owned,
 });
 
 it('moves as few partitions as it can, and never gives one to two members', () => {
@@ -54,7 +57,8 @@ it('assigns ranges as Kafka does, to the members that read the topic', () => {
 it('reads what members say, and believes those of the newest generation only', () => {
   const owned = partitionsOf('orders', 2);
   const join = (memberId: string, generation: number) => ({
-    ...{ memberId, groupInstanceId: null },
+    memberId,
+    groupInstanceId: null,
     metadata: encodeSubscription({ topics: ['orders'], owned, generation, rack: '' }),
   });
   expect(readMembers([join('new', 5), join('old', 4)])).toEqual([member('new', owned), member('old', [])]);

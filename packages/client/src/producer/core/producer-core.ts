@@ -256,7 +256,9 @@ export class ProducerCore<Receipt> {
     const needsMetadata = this.#needsMetadata;
     this.#needsMetadata = false;
     return {
-      ...{ requests, settled, needsMetadata },
+      requests,
+      settled,
+      needsMetadata,
       needsProducerId: this.#unidentified.size > 0,
       unregistered: [...this.#unregistered],
       wakeAtMs: this.#ready.size > 0 ? nowMs : Math.min(this.#expiryMs, this.#retryAtMs),
@@ -516,7 +518,9 @@ function asUnknown(error: ClientError): ClientError {
   if (error.outcome === 'unknown') return error;
   const { code, message, retriable, kafkaError } = error;
   return new ClientError(code, `${message}; an earlier attempt may have written the record`, {
-    ...{ cause: error, outcome: 'unknown', retriable },
+    cause: error,
+    outcome: 'unknown',
+    retriable,
     kafkaCode: kafkaError && errorCodes[kafkaError],
   });
 }

@@ -24,7 +24,8 @@ export function AccessHeader({
       <Tabs
         label="Access"
         tabs={pages.map(([title, path]) => ({
-          ...{ title, href: linkTo(['access', ...path]) },
+          title,
+          href: linkTo(['access', ...path]),
           isCurrent: title === current,
         }))}
       />

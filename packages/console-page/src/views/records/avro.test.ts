@@ -21,7 +21,9 @@ describe('Avro', () => {
 
   it('decodes maps, enums, fixed bytes, references and numbers of 64 bits', () => {
     const schema = {
-      ...{ type: 'record', name: 'Node', namespace: 'shop' },
+      type: 'record',
+      name: 'Node',
+      namespace: 'shop',
       fields: [
         { name: 'kind', type: { type: 'enum', name: 'Kind', symbols: ['LEAF', 'BRANCH'] } },
         { name: 'also', type: 'shop.Kind' },
@@ -32,7 +34,10 @@ describe('Avro', () => {
     };
     const last = '00 00 41 ff 00 00';
     expect(decode(schema, `02 00 41 42 01 06 02 78 01 00 02 ${last}`)).toEqual({
-      ...{ kind: 'BRANCH', also: 'LEAF', code: 'AB', counts: { x: -1 } },
+      kind: 'BRANCH',
+      also: 'LEAF',
+      code: 'AB',
+      counts: { x: -1 },
       next: { kind: 'LEAF', also: 'LEAF', code: 'A\u00ff', counts: {}, next: null },
     });
     expect(compileAvro('"long"')(bytes('fe ff ff ff ff ff ff ff ff 01'))).toBe('9223372036854775807');

@@ -181,7 +181,10 @@ export class RecordFeed {
   #search(search: RecordSearch, stop: AbortSignal): Promise<RecordPage> {
     const { topic, partition, filter } = this.#query;
     const body: RecordSearch = {
-      ...{ limit: 100, previewBytes, filter, timeZone },
+      limit: 100,
+      previewBytes,
+      filter,
+      timeZone,
       ...(partition !== undefined && { partitions: [partition] }),
       ...search,
     };

@@ -132,7 +132,12 @@ function continueMember(
   }));
   const hasNewSubscription = consumers.subscribe(member, topicNames, '');
   consumers.setDetails(member, {
-    ...{ instanceId, rackId, clientId, clientHost, rebalanceTimeoutMs, serverAssignor: null },
+    instanceId,
+    rackId,
+    clientId,
+    clientHost,
+    rebalanceTimeoutMs,
+    serverAssignor: null,
     classic: { sessionTimeoutMs, supportedProtocols },
   });
   records.push(memberRecord(consumers, member));

@@ -42,7 +42,11 @@ function describeMember(
   const owned = mergePartitions(current.assigned, current.revoking);
   const targets = Array.from(target, ([topicId, partitions]) => ({ topicId, partitions }));
   return {
-    ...{ memberId, instanceId, rackId, clientId, clientHost },
+    memberId,
+    instanceId,
+    rackId,
+    clientId,
+    clientHost,
     memberEpoch: current.memberEpoch,
     subscribedTopicNames: subscription.topicNames,
     subscribedTopicRegex: subscription.topicRegex,

@@ -50,7 +50,10 @@ export function handleHeartbeat(
   const isWaiting =
     awaitsTarget &&
     waitForAssignment(turn, change.group, {
-      ...{ token, memberEpoch, hasNews: assignment !== null, refusal: failed('NOT_COORDINATOR') },
+      token,
+      memberEpoch,
+      hasNews: assignment !== null,
+      refusal: failed('NOT_COORDINATOR'),
       request: { ...request, memberId: memberId ?? request.memberId },
     });
   const onStored = (nowMs: number): void => {

@@ -68,7 +68,9 @@ export function currentRecord({ groupId }: ConsumerState, { memberId, current }:
   return lateRecord(encodeMessage(consumerGroupCurrentMemberAssignmentKey, 0, { groupId, memberId }), () => {
     const { memberEpoch, previousMemberEpoch } = current;
     const value = {
-      ...{ memberEpoch, previousMemberEpoch, state: storedStates.indexOf(current.state) },
+      memberEpoch,
+      previousMemberEpoch,
+      state: storedStates.indexOf(current.state),
       assignedPartitions: storedPartitions(current.assigned),
       partitionsPendingRevocation: storedPartitions(current.revoking),
     };

@@ -27,7 +27,10 @@ export function describeGroup(state: PartitionState, groupId: string): Described
     assignmentEpoch: group.assignmentEpoch,
     assignorName,
     members: Array.from(group.members.values(), ({ memberId, details, subscription, memberEpoch, assigned }) => ({
-      ...{ memberId, ...details, memberEpoch, subscribedTopicNames: subscription.topicNames },
+      memberId,
+      ...details,
+      memberEpoch,
+      subscribedTopicNames: subscription.topicNames,
       assignment: { topicPartitions: withNames(group, assigned) },
     })),
   };
@@ -56,7 +59,8 @@ export function topicsOf(
 /** Topics as responses have them. */
 export function listTopics(topics: PartitionsOfTopics): ShareGroupTopic[] {
   return Array.from(topics, ([topicId, { topicName, partitions }]) => ({
-    ...{ topicId, topicName },
+    topicId,
+    topicName,
     partitions: [...partitions].sort((left, right) => left - right),
   }));
 }

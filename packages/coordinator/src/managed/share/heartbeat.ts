@@ -126,7 +126,11 @@ function continueMember(change: Change, member: ShareMember, request: ShareGroup
   const hasMissed = request.memberEpoch === previousMemberEpoch && request.memberEpoch !== memberEpoch;
   const isShown = request.subscribedTopicNames !== null || hasMissed || assigned !== before;
   const response: ShareGroupHeartbeatResponse = {
-    ...{ error: 'NONE', errorMessage: null, memberId, memberEpoch, heartbeatIntervalMs },
+    error: 'NONE',
+    errorMessage: null,
+    memberId,
+    memberEpoch,
+    heartbeatIntervalMs,
     assignment: isShown ? { topicPartitions: listPartitions(assigned) } : null,
   };
   return { change, outcome: { response, toStart } };

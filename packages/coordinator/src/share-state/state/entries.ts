@@ -36,8 +36,14 @@ export class Entries {
   create(key: SharePartitionKey): Entry {
     this.delete(key);
     const entry = {
-      ...{ key, state: undefined, createdMs: 0, snapshotEpoch: 0, changed: [], updates: 0 },
-      ...{ lastAppendId: undefined, isDurable: true },
+      key,
+      state: undefined,
+      createdMs: 0,
+      snapshotEpoch: 0,
+      changed: [],
+      updates: 0,
+      lastAppendId: undefined,
+      isDurable: true,
     };
     const ofTopic = this.#topics.get(key.topicId) ?? new Map<string, Entry>();
     this.#topics.set(key.topicId, ofTopic);

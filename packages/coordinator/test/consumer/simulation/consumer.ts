@@ -121,7 +121,9 @@ export class Consumer {
         memberEpoch: this.memberEpoch,
         topicPartitions: isNews ? partitionsOf(owned) : null,
         ...(this.#isComplete && {
-          ...{ rebalanceTimeoutMs, subscribedTopicRegex: topicRegex, rackId: `rack-${this.#world.random.below(3)}` },
+          rebalanceTimeoutMs,
+          subscribedTopicRegex: topicRegex,
+          rackId: `rack-${this.#world.random.below(3)}`,
           subscribedTopicNames: topicRegex === null ? topicNames : null,
         }),
       },
@@ -147,9 +149,19 @@ export class Consumer {
     onResponse: (response: ConsumerGroupHeartbeatResponse) => void,
   ): void {
     const complete: ConsumerGroupHeartbeatRequest = {
-      ...{ apiVersion: 1, clientId: this.traits.name, clientHost: '/127.0.0.1', groupId, memberId: '', memberEpoch: 0 },
-      ...{ instanceId: this.traits.instanceId, rackId: null, serverAssignor: null, rebalanceTimeoutMs: -1 },
-      ...{ subscribedTopicNames: null, subscribedTopicRegex: null, topicPartitions: null },
+      apiVersion: 1,
+      clientId: this.traits.name,
+      clientHost: '/127.0.0.1',
+      groupId,
+      memberId: '',
+      memberEpoch: 0,
+      instanceId: this.traits.instanceId,
+      rackId: null,
+      serverAssignor: null,
+      rebalanceTimeoutMs: -1,
+      subscribedTopicNames: null,
+      subscribedTopicRegex: null,
+      topicPartitions: null,
       ...request,
     };
     const isLost = this.#world.random.below(30) === 0;

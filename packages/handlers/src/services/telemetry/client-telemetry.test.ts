@@ -13,7 +13,9 @@ function setUp(subscriptions: Readonly<Record<string, Settings>>) {
   const warnings: LogFields[] = [];
   let wanted = subscriptionsOf(subscriptions);
   const telemetry = new ClientTelemetry({
-    ...{ clock, compression: createCompression(), subscriptions: () => wanted },
+    clock,
+    compression: createCompression(),
+    subscriptions: () => wanted,
     logger: { ...silentLogger, warn: (fields) => void warnings.push(fields) },
   });
   const change = (to: Readonly<Record<string, Settings>>): void => {
@@ -28,8 +30,12 @@ function subscriptionsOf(subscriptions: Readonly<Record<string, Settings>>): Map
 
 function client(id: string, more: Partial<ClientFacts> = {}): ClientFacts {
   return {
-    ...{ client_instance_id: `instance of ${id}`, client_id: id, client_source_address: '10.0.0.1' },
-    ...{ client_software_name: 'apache-kafka-java', client_software_version: '4.4.0', client_source_port: '1234' },
+    client_instance_id: `instance of ${id}`,
+    client_id: id,
+    client_source_address: '10.0.0.1',
+    client_software_name: 'apache-kafka-java',
+    client_software_version: '4.4.0',
+    client_source_port: '1234',
     ...more,
   };
 }
@@ -83,7 +89,10 @@ async function pushed(
   const subscription = telemetry.ask(from);
   if (typeof subscription === 'string') return subscription;
   return telemetry.push(from, {
-    ...{ subscriptionId: subscription.id, terminating: false, compressionType: 0, metrics },
+    subscriptionId: subscription.id,
+    terminating: false,
+    compressionType: 0,
+    metrics,
     ...more,
   });
 }

@@ -13,9 +13,16 @@ const signal = new AbortController().signal;
 
 const settings: PartitionSettings = {
   log: { segmentBytes: 1_000_000, indexIntervalBytes: 4096 },
-  ...{ maxMessageBytes: 1000, minInsyncReplicas: 1, compacted: false, deleted: true },
-  ...{ timestampType: 'CreateTime', timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER, timestampAfterMaxMs: 3_600_000 },
-  ...{ retentionMs: undefined, retentionBytes: undefined, producerExpirationMs: 86_400_000 },
+  maxMessageBytes: 1000,
+  minInsyncReplicas: 1,
+  compacted: false,
+  deleted: true,
+  timestampType: 'CreateTime',
+  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
+  timestampAfterMaxMs: 3_600_000,
+  retentionMs: undefined,
+  retentionBytes: undefined,
+  producerExpirationMs: 86_400_000,
 };
 
 it('writes to a dead-letter queue that another broker leads, and learns of its refusals', async () => {

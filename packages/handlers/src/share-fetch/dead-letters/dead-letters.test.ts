@@ -71,12 +71,22 @@ class Fixture {
   async #partition(topic: string, settings: Partial<PartitionSettings>): Promise<Partition> {
     const { partition } = await openPartition(
       {
-        ...{ topic, partition: 0, brokerId: 1, folder: `/data/${topic}` },
+        topic,
+        partition: 0,
+        brokerId: 1,
+        folder: `/data/${topic}`,
         settings: {
           log: { segmentBytes: 10_000_000, indexIntervalBytes: 4096 },
-          ...{ maxMessageBytes: 1_000_000, minInsyncReplicas: 1, compacted: false, deleted: true },
-          ...{ timestampType: 'CreateTime', timestampBeforeMaxMs: 1000, timestampAfterMaxMs: 1000 },
-          ...{ retentionMs: undefined, retentionBytes: undefined, producerExpirationMs: 86_400_000 },
+          maxMessageBytes: 1_000_000,
+          minInsyncReplicas: 1,
+          compacted: false,
+          deleted: true,
+          timestampType: 'CreateTime',
+          timestampBeforeMaxMs: 1000,
+          timestampAfterMaxMs: 1000,
+          retentionMs: undefined,
+          retentionBytes: undefined,
+          producerExpirationMs: 86_400_000,
           ...settings,
         },
       },
@@ -90,7 +100,10 @@ class Fixture {
     const { clock, logger, topics, configs, letters } = this;
     const share = { ...defaultGroupSettings.share, deadLetterTopic: queue, deadLetterCopies: true };
     return {
-      ...{ clock, logger, random: createSeededRandom(1), store: { state: { topics } } },
+      clock,
+      logger,
+      random: createSeededRandom(1),
+      store: { state: { topics } },
       config: { errorsDeadletterqueueTopicNamePrefix: 'dlq.', errorsDeadletterqueueAutoCreateTopicsEnable: false },
       groupSettings: () => ({ ...defaultGroupSettings, share }),
       partitions: { lookup: () => ({ kind: 'leading', partition: letters }) },

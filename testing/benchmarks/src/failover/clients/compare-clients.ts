@@ -125,7 +125,9 @@ async function judge(
   }
   const read = new Set(report.read);
   return {
-    ...{ report, doubled, disordered },
+    report,
+    doubled,
+    disordered,
     missing: report.acknowledged.filter((number) => !there.has(number)).length,
     unread: report.acknowledged.filter((number) => there.has(number) && !read.has(number)).length,
     reread: report.read.length - read.size,

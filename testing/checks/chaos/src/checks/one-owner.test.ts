@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { findSharedPartitions, type OwnershipEvent } from './one-owner.ts';
 
 const event = (atNs: number, consumer: string, type: OwnershipEvent['type'], ...partitions: string[]) => ({
-  ...{ atNs, consumer, type, partitions },
+  atNs,
+  consumer,
+  type,
+  partitions,
 });
 
 it('finds a partition that a member got before the other had given it back', () => {

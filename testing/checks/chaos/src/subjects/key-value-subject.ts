@@ -100,8 +100,13 @@ export class KeyValueSubject implements Subject {
     const checkMs = machineMs() - checkedMs;
     const figures = { keys: keys.length, processes: this.victims.lives, ...this.#diaryFigures() };
     return {
-      ...{ findings, promise, tally: tallyOf(history), acknowledgedMs: acknowledgedMs(history) },
-      ...{ recoveryMs, checkMs, figures },
+      findings,
+      promise,
+      tally: tallyOf(history),
+      acknowledgedMs: acknowledgedMs(history),
+      recoveryMs,
+      checkMs,
+      figures,
     };
   }
 

@@ -56,7 +56,8 @@ export async function readContents(ports: ReadonlyMap<number, number>): Promise<
     const security = await readSecurity(port);
     const shareGroups = await readShareGroups(ports);
     return {
-      ...{ topics: found, groups: await readGroups(ports) },
+      topics: found,
+      groups: await readGroups(ports),
       ...(security !== undefined && { security }),
       ...(shareGroups !== undefined && { shareGroups }),
     };

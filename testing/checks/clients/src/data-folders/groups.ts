@@ -12,7 +12,9 @@ export async function fillGroups(ports: Ports): Promise<void> {
     const memberEpoch = await joinConsumerGroup(connection, 'assigned', 'plain');
     const partitions = [{ partitionIndex: 0, committedOffset: 77, committedMetadata: 'assigned' }];
     const { topics } = await connection.call(apis.offsetCommit, 9, {
-      ...{ groupId: 'assigned', memberId: 'member', generationIdOrMemberEpoch: memberEpoch },
+      groupId: 'assigned',
+      memberId: 'member',
+      generationIdOrMemberEpoch: memberEpoch,
       topics: [{ name: 'plain', partitions }],
     });
     requireNone('the member cannot commit', topics[0]?.partitions[0]?.errorCode);

@@ -10,8 +10,13 @@ export interface SecurityContents {
 
 const anyCode = 1;
 const anyRule = {
-  ...{ resourceTypeFilter: anyCode, resourceNameFilter: null, patternTypeFilter: anyCode },
-  ...{ principalFilter: null, hostFilter: null, operation: anyCode, permissionType: anyCode },
+  resourceTypeFilter: anyCode,
+  resourceNameFilter: null,
+  patternTypeFilter: anyCode,
+  principalFilter: null,
+  hostFilter: null,
+  operation: anyCode,
+  permissionType: anyCode,
 };
 
 /** Whether the broker has quotas, which came with access rules and users. */
@@ -56,8 +61,11 @@ export async function fillSecurity(port: number): Promise<void> {
     const altered = await connection.call(apis.alterUserScramCredentials, 0, {
       deletions: [],
       upsertions: ['alice', 'bob'].map((name, index) => ({
-        ...{ name, mechanism: 1 + index, iterations: 4096 },
-        ...{ salt: Buffer.from('salt'), saltedPassword: Buffer.from(`the salted password of ${name}`) },
+        name,
+        mechanism: 1 + index,
+        iterations: 4096,
+        salt: Buffer.from('salt'),
+        saltedPassword: Buffer.from(`the salted password of ${name}`),
       })),
     });
     const limited = await connection.call(apis.alterClientQuotas, 1, {

@@ -20,8 +20,10 @@ const maxDeliveries = 5;
 
 /** Workers that were killed leave the group after this time, and not after 45 s: until then nobody reads their partitions. */
 const soon = {
-  ...{ groupShareMinHeartbeatIntervalMs: 1000, groupShareHeartbeatIntervalMs: 1000 },
-  ...{ groupShareMinSessionTimeoutMs: 6000, groupShareSessionTimeoutMs: 6000 },
+  groupShareMinHeartbeatIntervalMs: 1000,
+  groupShareHeartbeatIntervalMs: 1000,
+  groupShareMinSessionTimeoutMs: 6000,
+  groupShareSessionTimeoutMs: 6000,
 };
 
 /** Sends numbers, with increasing values, until it is stopped. */

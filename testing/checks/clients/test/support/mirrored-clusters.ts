@@ -42,7 +42,9 @@ export async function startMirroredClusters(): Promise<MirroredClusters> {
   );
   const owned = resources.move();
   return {
-    ...{ folder, source, target },
+    folder,
+    source,
+    target,
     there: (...args) => streambus(source.bootstrap, ...args),
     here: (...args) => streambus(target.bootstrap, ...args),
     async withoutBroker(id, work) {

@@ -89,7 +89,11 @@ export async function startSecuredBroker(): Promise<SecuredBroker> {
     at('admin.txt'),
   ];
   return {
-    ...{ bootstrap, adminUrl, authority, folder: folder.path, tokenOf: provider.tokenOf },
+    bootstrap,
+    adminUrl,
+    authority,
+    folder: folder.path,
+    tokenOf: provider.tokenOf,
     administrate: (args, input) => run([...args, ...login], input),
     [Symbol.asyncDispose]: close,
   };

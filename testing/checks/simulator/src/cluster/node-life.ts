@@ -31,7 +31,12 @@ export function beginNodeLife(parts: LifeParts): Life {
   const node = createNode(parts, channels, subject.stateMachine, observed(parts, transport, channels), logger);
   beginSubject(subject, node);
   const life: Life = {
-    ...{ process, watch, node, transport, subject, channels },
+    process,
+    watch,
+    node,
+    transport,
+    subject,
+    channels,
     started: false,
     hasMetadata: false,
     failed: false,

@@ -108,7 +108,10 @@ export class ConsumerMember {
       : { subscribedTopicNames: names };
     const isNew = !this.#isKnown || (!this.#usesPattern && names.length !== this.#subscribed);
     const request = {
-      ...{ groupId, memberId: this.#memberId, memberEpoch: this.#epoch, instanceId },
+      groupId,
+      memberId: this.#memberId,
+      memberEpoch: this.#epoch,
+      instanceId,
       ...(isNew && { rebalanceTimeoutMs, ...subscription }),
       topicPartitions: this.#topics.group([...this.#owned.values()]),
     };
@@ -215,7 +218,9 @@ export class ConsumerMember {
     if (next === undefined || next === position || !this.#owned.has(name)) return;
     const partitions = [{ partitionIndex: partition, committedOffset: next, committedMetadata: null }];
     const request = {
-      ...{ groupId, memberId: this.#memberId, generationIdOrMemberEpoch: this.#epoch },
+      groupId,
+      memberId: this.#memberId,
+      generationIdOrMemberEpoch: this.#epoch,
       topics: [{ name: topic, partitions }],
     };
     observer.onHandled(groupId, name, position, next);

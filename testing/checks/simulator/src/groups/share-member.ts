@@ -77,11 +77,20 @@ export class ShareMember {
   async #take(leader: number, owned: readonly KnownPartition[]): Promise<void> {
     const { client, observer, note, nowMs } = this.#parts;
     const topics = this.#topics.group(owned).map(({ topicId, partitions }) => ({
-      ...{ topicId, partitions: partitions.map((partitionIndex) => ({ partitionIndex, acknowledgementBatches: [] })) },
+      topicId,
+      partitions: partitions.map((partitionIndex) => ({ partitionIndex, acknowledgementBatches: [] })),
     }));
     const request = {
-      ...{ groupId: shareGroupId, memberId: this.#memberId, shareSessionEpoch: 0, topics, forgottenTopicsData: [] },
-      ...{ maxWaitMs: 50, minBytes: 1, maxBytes: 100_000, maxRecords: 20, batchSize: 5 },
+      groupId: shareGroupId,
+      memberId: this.#memberId,
+      shareSessionEpoch: 0,
+      topics,
+      forgottenTopicsData: [],
+      maxWaitMs: 50,
+      minBytes: 1,
+      maxBytes: 100_000,
+      maxRecords: 20,
+      batchSize: 5,
     };
     const answer = await client.attempt(() => client.call(leader, apis.shareFetch, fetchVersion, request));
     note(() => `takes records from broker ${leader}: ${describeAnswer(answer)}`);

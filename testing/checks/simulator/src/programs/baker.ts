@@ -37,7 +37,13 @@ export class Baker {
     const concurrency = 1 + random.below(4);
     note(() => `works on ${topic}, on ${concurrency} records at a time`);
     const options = {
-      ...{ group, concurrency, signal, retryDelayMs: 20, uncommitted: true, maxAheadBytes: 4096, onError() {} },
+      group,
+      concurrency,
+      signal,
+      retryDelayMs: 20,
+      uncommitted: true,
+      maxAheadBytes: 4096,
+      onError() {},
       onMissing: ({ partition, reason, from, to }: { partition: number; reason: string; from: number; to: number }) => {
         if (isGivenUp(`${topic}-${partition}`)) return;
         throw new Error(`${this.#parts.name} misses ${from} to ${to} of ${topic}-${partition}, which were ${reason}`);

@@ -91,14 +91,26 @@ export class Customer {
 
   #see({ topic, partition, offset, key, value }: ReceivedRecord, next: Map<number, number>): void {
     const record = {
-      ...{ offset, key: String(key ?? ''), value: String(value ?? ''), leaderEpoch: -1 },
-      ...{ transactionalProducer: undefined, marker: undefined },
+      offset,
+      key: String(key ?? ''),
+      value: String(value ?? ''),
+      leaderEpoch: -1,
+      transactionalProducer: undefined,
+      marker: undefined,
     };
     this.#parts.observer.onRead({
-      ...{ reader: this.#parts.name, partition: `${topic}-${partition}`, broker: 0, leaderEpoch: -1 },
+      reader: this.#parts.name,
+      partition: `${topic}-${partition}`,
+      broker: 0,
+      leaderEpoch: -1,
       // The client tells neither which replica it has asked nor how far that one was.
-      ...{ isOfFollower: true, highWatermark: offset + 1, lastStableOffset: offset + 1, isolation: 'uncommitted' },
-      ...{ fromOffset: next.get(partition) ?? offset, records: [record], hidden: new Set() },
+      isOfFollower: true,
+      highWatermark: offset + 1,
+      lastStableOffset: offset + 1,
+      isolation: 'uncommitted',
+      fromOffset: next.get(partition) ?? offset,
+      records: [record],
+      hidden: new Set(),
     });
     next.set(partition, offset + 1);
   }

@@ -120,10 +120,18 @@ export class Shipper {
     const transactionalProducer = transactionNamed(value) === '' ? undefined : 0;
     const seen = { offset, key: String(key ?? ''), value, leaderEpoch: -1, transactionalProducer, marker: undefined };
     this.#parts.observer.onRead({
-      ...{ reader: this.#parts.name, partition: labelOf(record), broker: 0, leaderEpoch: -1 },
+      reader: this.#parts.name,
+      partition: labelOf(record),
+      broker: 0,
+      leaderEpoch: -1,
       // The client tells neither which replica it has asked nor how far that one was.
-      ...{ isOfFollower: true, highWatermark: offset + 1, lastStableOffset: offset + 1, isolation: 'committed' },
-      ...{ fromOffset: offset, records: [seen], hidden: new Set() },
+      isOfFollower: true,
+      highWatermark: offset + 1,
+      lastStableOffset: offset + 1,
+      isolation: 'committed',
+      fromOffset: offset,
+      records: [seen],
+      hidden: new Set(),
     });
   }
 }

@@ -20,8 +20,11 @@ export function drawDelayRun(random: SeededRandom): ShortRunTraits {
       ...others,
       topics: [
         {
-          ...{ partitions: 1 + random.below(3), replicationFactor: 3, minInsyncReplicas: pick(random, [1, 2]) },
-          ...{ isCompacted: false, isDelaying: true },
+          partitions: 1 + random.below(3),
+          replicationFactor: 3,
+          minInsyncReplicas: pick(random, [1, 2]),
+          isCompacted: false,
+          isDelaying: true,
         },
       ],
       clients: { ...brokers.clients, producers: random.below(2), plainProducers: 0, readers: 1 },
