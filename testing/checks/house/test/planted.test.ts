@@ -9,7 +9,7 @@ import { checkLimits } from '../src/limit-rules.ts';
 import { checkLinks } from '../src/link-rules.ts';
 import { checkPackages } from '../src/package-rules.ts';
 import { describeViolations } from '../src/repository.ts';
-import { checkSizes, maxFileLines, maxFunctionLines } from '../src/size-rules.ts';
+import { checkSizes, maxFileLines } from '../src/size-rules.ts';
 import { checkStrayFiles } from '../src/stray-rules.ts';
 import { smallRepository, smallRooms } from './fixture.ts';
 
@@ -220,9 +220,8 @@ describe('the ban list, planted', () => {
 
 describe('sizes, planted', () => {
   const path = 'packages/right/src/long.ts';
-  const sizesOf = (text: string, ratchet: Parameters<typeof checkSizes>[1] = []): string[] =>
-    describeViolations(checkSizes(smallRepository({ right: { files: { 'src/long.ts': text } } }), ratchet));
-  const functionOf = (lines: number): string => `export function long() {\n${'  void 0;\n'.repeat(lines - 2)}}\n`;
+  const sizesOf = (text: string): string[] =>
+    describeViolations(checkSizes(smallRepository({ right: { files: { 'src/long.ts': text } } })));
 
   it('a file of one line too many', () => {
     expect(sizesOf('void 0;\n'.repeat(maxFileLines))).toEqual([]);
@@ -231,26 +230,10 @@ describe('sizes, planted', () => {
     ]);
   });
 
-  it('a function of one line too many, in each way to write one', () => {
-    expect(sizesOf(functionOf(maxFunctionLines))).toEqual([]);
-    const body = `{\n${'  void 0;\n'.repeat(maxFunctionLines)}}`;
-    for (const text of [
-      `export function long() ${body}`,
-      `export const long = () => ${body};`,
-      `export class C { long() ${body} }`,
-      `export class C { #long() ${body} }`,
-      `export const o = { long() ${body} };`,
-    ]) {
-      expect(sizesOf(text)).toEqual([expect.stringMatching(/: long has \d+ lines/)]);
-    }
-  });
-
-  it('the ratchet: holds its length, may not grow, must be lowered, must be needed', () => {
-    const entry = { path, name: 'long', lines: 80 };
-    expect(sizesOf(functionOf(80), [entry])).toEqual([]);
-    expect(sizesOf(functionOf(81), [entry])).toEqual([expect.stringContaining('grown from 80 to 81')]);
-    expect(sizesOf(functionOf(79), [entry])).toEqual([expect.stringContaining('write that number on the ratchet')]);
-    expect(sizesOf(functionOf(10), [entry])).toEqual([expect.stringContaining('take it off the ratchet')]);
+  it('a spread of an object literal, but no conditional one', () => {
+    const spread = (value: string): string => `export const a = { ...${value} };`;
+    expect(sizesOf(spread('{ b: 1 }'))).toEqual([expect.stringContaining(`${path}:1: spreads an object literal`)]);
+    expect(sizesOf(spread('(c && { b: 1 })'))).toEqual([]);
   });
 });
 

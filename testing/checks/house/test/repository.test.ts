@@ -11,7 +11,6 @@ import { checkLimits } from '../src/limit-rules.ts';
 import { checkLinks } from '../src/link-rules.ts';
 import { checkMessages } from '../src/message-rules.ts';
 import { checkPackages } from '../src/package-rules.ts';
-import { ratchet } from '../src/ratchet.ts';
 import { readRepository } from '../src/read-repository.ts';
 import { describeViolations } from '../src/repository.ts';
 import { checkSizes } from '../src/size-rules.ts';
@@ -46,8 +45,8 @@ describe('this repository', () => {
     expect(describeViolations(checkBans(repository, bans, allowances))).toEqual([]);
   });
 
-  it('keeps files and functions short', () => {
-    expect(describeViolations(checkSizes(repository, ratchet))).toEqual([]);
+  it('keeps files short, and spreads no object literals', () => {
+    expect(describeViolations(checkSizes(repository))).toEqual([]);
   });
 
   it('switches no test off and promises no work in comments', () => {
