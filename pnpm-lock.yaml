@@ -47,34 +47,34 @@ importers:
         version: 2.12.1(supports-color@8.1.1)
       '@streambus/backup':
         specifier: workspace:^
-        version: link:../../packages/backup
+        version: link:../../internal/services/backup
       '@streambus/broker-api':
         specifier: workspace:^
-        version: link:../../packages/broker-api
+        version: link:../../internal/kernel/broker-api
       '@streambus/certificates':
         specifier: workspace:^
-        version: link:../../packages/certificates
+        version: link:../../internal/kernel/certificates
       '@streambus/cli':
         specifier: workspace:^
-        version: link:../../packages/cli
+        version: link:../../internal/tools/cli
       '@streambus/client':
         specifier: workspace:^
         version: link:../../packages/client
       '@streambus/cluster':
         specifier: workspace:^
-        version: link:../../packages/cluster
+        version: link:../../internal/kernel/cluster
       '@streambus/console':
         specifier: workspace:^
-        version: link:../../packages/console
+        version: link:../../internal/tools/console
       '@streambus/console-page':
         specifier: workspace:^
-        version: link:../../packages/console-page
+        version: link:../../internal/tools/console-page
       '@streambus/coordinator':
         specifier: workspace:^
         version: link:../../packages/coordinator
       '@streambus/handlers':
         specifier: workspace:^
-        version: link:../../packages/handlers
+        version: link:../../internal/kernel/handlers
       '@streambus/kafka':
         specifier: workspace:^
         version: link:../../packages/kafka
@@ -89,13 +89,13 @@ importers:
         version: link:../../packages/object-store
       '@streambus/partitions':
         specifier: workspace:^
-        version: link:../../packages/partitions
+        version: link:../../internal/kernel/partitions
       '@streambus/raft-node':
         specifier: workspace:^
         version: link:../../packages/raft-node
       '@streambus/registry':
         specifier: workspace:^
-        version: link:../../packages/registry
+        version: link:../../internal/services/registry
       '@streambus/replication':
         specifier: workspace:^
         version: link:../../packages/replication
@@ -113,7 +113,7 @@ importers:
         version: link:../../packages/server
       '@streambus/settings':
         specifier: workspace:^
-        version: link:../../packages/settings
+        version: link:../../internal/kernel/settings
       '@streambus/transport':
         specifier: workspace:^
         version: link:../../packages/transport
@@ -198,49 +198,49 @@ importers:
         specifier: ^5.12.8
         version: 5.12.8
 
-  packages/backup:
+  internal/services/backup:
     dependencies:
       '@streambus/codec':
         specifier: ^0.0.0
-        version: link:../codec
+        version: link:../../../packages/codec
       '@streambus/coordinator':
         specifier: ^0.0.0
-        version: link:../coordinator
+        version: link:../../../packages/coordinator
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/log':
         specifier: ^0.0.0
-        version: link:../log
+        version: link:../../../packages/log
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/object-store':
         specifier: ^0.0.0
-        version: link:../object-store
+        version: link:../../../packages/object-store
       '@streambus/raft-node':
         specifier: ^0.0.0
-        version: link:../raft-node
+        version: link:../../../packages/raft-node
       '@streambus/replication':
         specifier: ^0.0.0
-        version: link:../replication
+        version: link:../../../packages/replication
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
 
-  packages/broker-api:
+  internal/kernel/broker-api:
     dependencies:
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/transport':
         specifier: ^0.0.0
-        version: link:../transport
+        version: link:../../../packages/transport
 
-  packages/certificates:
+  internal/kernel/certificates:
     dependencies:
       '@peculiar/asn1-schema':
         specifier: 2.11.0
@@ -249,38 +249,38 @@ importers:
         specifier: 2.11.0
         version: 2.11.0
 
-  packages/cli:
+  internal/tools/cli:
     dependencies:
       '@streambus/broker-api':
         specifier: ^0.0.0
-        version: link:../broker-api
+        version: link:../../kernel/broker-api
       '@streambus/certificates':
         specifier: ^0.0.0
-        version: link:../certificates
+        version: link:../../kernel/certificates
       '@streambus/client':
         specifier: ^0.0.0
-        version: link:../client
+        version: link:../../../packages/client
       '@streambus/filter':
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/schemas':
         specifier: ^0.0.0
-        version: link:../schemas
+        version: link:../../../packages/schemas
       '@streambus/security':
         specifier: ^0.0.0
-        version: link:../security
+        version: link:../../../packages/security
       '@streambus/settings':
         specifier: ^0.0.0
-        version: link:../settings
+        version: link:../../kernel/settings
       commander:
         specifier: ^15.1.0
         version: 15.1.0
@@ -310,38 +310,38 @@ importers:
         specifier: ^0.31.0
         version: 0.31.0(rolldown@1.5.1)(typescript@7.0.2)
 
-  packages/cluster:
+  internal/kernel/cluster:
     dependencies:
       '@streambus/broker-api':
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/codec':
         specifier: ^0.0.0
-        version: link:../codec
+        version: link:../../../packages/codec
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/raft-node':
         specifier: ^0.0.0
-        version: link:../raft-node
+        version: link:../../../packages/raft-node
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/security':
         specifier: ^0.0.0
-        version: link:../security
+        version: link:../../../packages/security
       '@streambus/server':
         specifier: ^0.0.0
-        version: link:../server
+        version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
         specifier: ^0.0.0
-        version: link:../transport
+        version: link:../../../packages/transport
 
   packages/codec:
     dependencies:
@@ -362,29 +362,29 @@ importers:
         specifier: 2.7.1
         version: 2.7.1(protobufjs@8.8.1)
 
-  packages/console:
+  internal/tools/console:
     dependencies:
       '@hono/node-server':
         specifier: ^2.1.13
         version: 2.1.13(hono@5.0.3)
       '@streambus/broker-api':
         specifier: ^0.0.0
-        version: link:../broker-api
+        version: link:../../kernel/broker-api
       '@streambus/filter':
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/schemas':
         specifier: ^0.0.0
-        version: link:../schemas
+        version: link:../../../packages/schemas
       '@streambus/security':
         specifier: ^0.0.0
-        version: link:../security
+        version: link:../../../packages/security
       diff:
         specifier: ^9.0.0
         version: 9.0.0
@@ -395,7 +395,7 @@ importers:
         specifier: ^4.6.7
         version: 4.6.7
 
-  packages/console-page:
+  internal/tools/console-page:
     dependencies:
       '@preact/signals':
         specifier: ^2.11.4
@@ -427,31 +427,31 @@ importers:
         specifier: workspace:^
         version: link:../runtime
 
-  packages/delays:
+  internal/services/delays:
     dependencies:
       '@streambus/broker-api':
         specifier: ^0.0.0
-        version: link:../broker-api
+        version: link:../../kernel/broker-api
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/replication':
         specifier: ^0.0.0
-        version: link:../replication
+        version: link:../../../packages/replication
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
 
-  packages/filter:
+  internal/tools/filter:
     dependencies:
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
 
-  packages/handlers:
+  internal/kernel/handlers:
     dependencies:
       '@streambus/broker-api':
         specifier: ^0.0.0
@@ -461,40 +461,40 @@ importers:
         version: link:../cluster
       '@streambus/coordinator':
         specifier: ^0.0.0
-        version: link:../coordinator
+        version: link:../../../packages/coordinator
       '@streambus/delays':
         specifier: ^0.0.0
-        version: link:../delays
+        version: link:../../services/delays
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/mirror':
         specifier: ^0.0.0
-        version: link:../mirror
+        version: link:../../services/mirror
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
         specifier: ^0.0.0
-        version: link:../raft-node
+        version: link:../../../packages/raft-node
       '@streambus/replication':
         specifier: ^0.0.0
-        version: link:../replication
+        version: link:../../../packages/replication
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/schemas':
         specifier: ^0.0.0
-        version: link:../schemas
+        version: link:../../../packages/schemas
       '@streambus/security':
         specifier: ^0.0.0
-        version: link:../security
+        version: link:../../../packages/security
       '@streambus/server':
         specifier: ^0.0.0
-        version: link:../server
+        version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../settings
@@ -556,26 +556,26 @@ importers:
         specifier: workspace:^
         version: link:../runtime
 
-  packages/mirror:
+  internal/services/mirror:
     dependencies:
       '@streambus/broker-api':
         specifier: ^0.0.0
-        version: link:../broker-api
+        version: link:../../kernel/broker-api
       '@streambus/client':
         specifier: ^0.0.0
-        version: link:../client
+        version: link:../../../packages/client
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/replication':
         specifier: ^0.0.0
-        version: link:../replication
+        version: link:../../../packages/replication
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
 
   packages/object-store:
     dependencies:
@@ -596,26 +596,26 @@ importers:
         specifier: workspace:^
         version: link:../runtime
 
-  packages/partitions:
+  internal/kernel/partitions:
     dependencies:
       '@streambus/broker-api':
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/log':
         specifier: ^0.0.0
-        version: link:../log
+        version: link:../../../packages/log
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/replication':
         specifier: ^0.0.0
-        version: link:../replication
+        version: link:../../../packages/replication
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../settings
@@ -651,14 +651,14 @@ importers:
         specifier: workspace:^
         version: link:../runtime
 
-  packages/registry:
+  internal/services/registry:
     dependencies:
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/schemas':
         specifier: ^0.0.0
-        version: link:../schemas
+        version: link:../../../packages/schemas
 
   packages/replication:
     dependencies:
@@ -721,20 +721,20 @@ importers:
         specifier: workspace:^
         version: link:../runtime
 
-  packages/settings:
+  internal/kernel/settings:
     dependencies:
       '@streambus/kafka':
         specifier: ^0.0.0
-        version: link:../kafka
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.0.0
-        version: link:../metadata
+        version: link:../../../packages/metadata
       '@streambus/runtime':
         specifier: ^0.0.0
-        version: link:../runtime
+        version: link:../../../packages/runtime
       '@streambus/security':
         specifier: ^0.0.0
-        version: link:../security
+        version: link:../../../packages/security
 
   packages/transport:
     devDependencies:
@@ -933,7 +933,7 @@ importers:
         version: link:../../../packages/kafka
       '@streambus/registry':
         specifier: workspace:^
-        version: link:../../../packages/registry
+        version: link:../../../internal/services/registry
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../../packages/runtime
@@ -963,7 +963,7 @@ importers:
         version: link:../../libraries/harness
       '@streambus/settings':
         specifier: workspace:*
-        version: link:../../../packages/settings
+        version: link:../../../internal/kernel/settings
       streambus:
         specifier: workspace:*
         version: link:../../../apps/broker
@@ -1095,7 +1095,7 @@ importers:
     dependencies:
       '@streambus/certificates':
         specifier: workspace:*
-        version: link:../../../packages/certificates
+        version: link:../../../internal/kernel/certificates
 
   testing/libraries/compliance:
     dependencies:

@@ -1,5 +1,8 @@
 packages:
   - packages/*
+  - internal/kernel/*
+  - internal/services/*
+  - internal/tools/*
   - apps/*
   - testing/libraries/*
   - testing/checks/*

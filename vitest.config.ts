@@ -53,7 +53,7 @@ const projectsOfPackages = folders.map((folder) => ({
     root: join(repositoryRoot, folder),
     include: only === undefined ? set.include : filesOf(folder, only),
     // Tests of packages share workers: they change nothing outside of themselves, and a new worker for each file takes half a second.
-    isolate: !folder.startsWith('packages/'),
+    isolate: !/^(packages|internal)\//.test(folder),
   },
 }));
 

@@ -87,7 +87,7 @@ function sourcesIn(folder) {
 }
 
 function packageFolders() {
-  return ['packages', 'apps'].flatMap((group) =>
+  return ['packages', 'internal/kernel', 'internal/services', 'internal/tools', 'apps'].flatMap((group) =>
     readdirSync(join(repositoryRoot, group)).map((name) => join(repositoryRoot, group, name)),
   );
 }

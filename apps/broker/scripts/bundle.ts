@@ -49,7 +49,7 @@ removeLeftovers(new Set([noticesName, pageName, ...chunks.map((chunk) => chunk.f
 /** Files of the console's page have a hash in their names, so that those of an earlier bundle can stay. */
 async function buildPage(): Promise<void> {
   await build({
-    root: join(packageFolder, '../../packages/console-page'),
+    root: join(packageFolder, '../../internal/tools/console-page'),
     logLevel: 'warn',
     build: { outDir: join(bundleFolder, pageName), emptyOutDir: true },
   });
@@ -65,9 +65,9 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
       'tested-broker': join(packageFolder, 'src/faults/tested-broker.ts'),
       // Threads begin with a file of their own, which is looked for by this name beside the code that starts them.
       'record-worker': join(packageFolder, '../../packages/kafka/src/processing/record-worker.ts'),
-      'record-checker': join(packageFolder, '../../packages/handlers/src/schema-checks/record-checker.ts'),
-      'record-decoder': join(packageFolder, '../../packages/console/src/records/record-decoder.ts'),
-      'schema-worker': join(packageFolder, '../../packages/registry/src/schemas/schema-worker.ts'),
+      'record-checker': join(packageFolder, '../../internal/kernel/handlers/src/schema-checks/record-checker.ts'),
+      'record-decoder': join(packageFolder, '../../internal/tools/console/src/records/record-decoder.ts'),
+      'schema-worker': join(packageFolder, '../../internal/services/registry/src/schemas/schema-worker.ts'),
       'small-file-worker': join(packageFolder, '../../packages/runtime/src/node/small-file-worker.ts'),
       'write-worker': join(packageFolder, '../../packages/runtime/src/node/write-worker.ts'),
     },

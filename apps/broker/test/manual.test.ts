@@ -72,7 +72,7 @@ describe('the manual', () => {
 
 /** All source text of the product. */
 function sources(): string {
-  const folders = ['apps', 'packages'].flatMap((group) =>
+  const folders = ['packages', 'internal/kernel', 'internal/services', 'internal/tools', 'apps'].flatMap((group) =>
     readdirSync(join(root, group)).map((name) => `${group}/${name}/src`),
   );
   return folders

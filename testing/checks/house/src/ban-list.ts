@@ -85,7 +85,7 @@ export const allowances: readonly Allowance[] = [
     why: 'the client itself',
   },
   {
-    path: 'packages/cli/src/client/exchange.ts',
+    path: 'internal/tools/cli/src/client/exchange.ts',
     what: '@streambus/kafka#createProtocolClient',
     why: 'a command with a single request ends before the client would be loaded',
   },

@@ -10,7 +10,7 @@ const notOfBrokers: readonly string[] = ['cannot connect with the members'];
 const ofTheSystem: readonly string[] = ['address already in use'];
 
 /** The packages that operators know as the broker. The warnings of others are about single files and messages. */
-const broker = /^(apps\/broker|packages\/(cluster|handlers|partitions|server))\//;
+const broker = /^(apps\/broker|packages\/server|internal\/kernel\/(cluster|handlers|partitions))\//;
 
 const explainsItself = /; |retrying/;
 

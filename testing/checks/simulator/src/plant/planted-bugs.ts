@@ -106,7 +106,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   },
   'missing-files-go-unnoticed': {
     what: 'a replica whose files are missing counts as whole',
-    file: 'packages/partitions/src/manager/replica-losses.ts',
+    file: 'internal/kernel/partitions/src/manager/replica-losses.ts',
     right: '} else if (memory !== undefined && opened.missing !== undefined) {',
     wrong: '} else if (false) {',
     subject: 'brokers',
@@ -114,7 +114,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   },
   'damaged-replica-stays': {
     what: 'a replica with damaged records is not copied again',
-    file: 'packages/partitions/src/manager/replica-failures.ts',
+    file: 'internal/kernel/partitions/src/manager/replica-failures.ts',
     right: 'if (damage === undefined || !hasOtherInSync(replica)) return;',
     wrong: 'return;',
     subject: 'brokers',
@@ -146,7 +146,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   },
   'marker-lost': {
     what: 'a marker counts as written when the broker that was to write it has not answered',
-    file: 'packages/handlers/src/services/transaction-markers.ts',
+    file: 'internal/kernel/handlers/src/services/transaction-markers.ts',
     right: "return error === 'NONE' ||",
     wrong: "return error === 'NETWORK_EXCEPTION' || error === 'NONE' ||",
     subject: 'brokers',
@@ -178,7 +178,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   },
   'refusal-ignored': {
     what: 'a partition takes the batch of a producer whose transaction the coordinator does not know',
-    file: 'packages/handlers/src/services/transaction-verifier.ts',
+    file: 'internal/kernel/handlers/src/services/transaction-verifier.ts',
     right: "const refused = partitions.filter(({ error }) => error !== 'NONE');",
     wrong: 'const refused = partitions.filter(() => false);',
     subject: 'brokers',

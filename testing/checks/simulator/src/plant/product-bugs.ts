@@ -9,8 +9,8 @@ export interface ProductBug {
   readonly needs: readonly Counted[];
 }
 
-const remotePartition = 'packages/backup/src/reading/remote-partition.ts';
-const cleanBackup = 'packages/backup/src/cleaning/clean-backup.ts';
+const remotePartition = 'internal/services/backup/src/reading/remote-partition.ts';
+const cleanBackup = 'internal/services/backup/src/cleaning/clean-backup.ts';
 
 /** Bugs that the simulation of the whole product must find, by name. */
 export const productBugs: Readonly<Record<string, ProductBug>> = {
@@ -41,7 +41,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
     needs: ['mirrors', 'transactions', 'stop a mirror'],
     edits: [
       {
-        file: 'packages/mirror/src/comparison/read-source.ts',
+        file: 'internal/services/mirror/src/comparison/read-source.ts',
         right: 'readEnds(source, topics, 0)',
         wrong: 'readEnds(source, topics, 1)',
       },
@@ -73,7 +73,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
     needs: ['transactions', 'several brokers', 'slow network'],
     edits: [
       {
-        file: 'packages/handlers/src/services/partition-markers.ts',
+        file: 'internal/kernel/handlers/src/services/partition-markers.ts',
         right: 'isRetry ? leader.reuseMarker(marker, marker) : undefined',
         wrong: 'undefined',
       },
@@ -95,7 +95,7 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
     needs: ['mirrors', 'transactions', 'stop a mirror'],
     edits: [
       {
-        file: 'packages/mirror/src/requests/end-partition.ts',
+        file: 'internal/services/mirror/src/requests/end-partition.ts',
         right: "notes.outcomeOf(firstOffset) === 'committed'",
         wrong: 'false',
       },

@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { matchesName, settingsWithoutCounterpart } from '../registry/kafka-differences.ts';
+import { configKeys, factsOfKey, isConfigKey, replacementOf } from '../registry/settings.ts';
+import { documentConfiguration } from './configuration.ts';
+import { documentKafkaSettings } from './kafka-settings.ts';
+import { documentLimits } from './limits.ts';
+import { withTable } from './markdown.ts';
+import { documentTopicSettings } from './topic-settings.ts';
+
+const root = '../../../../..';
+const read = (path: string): string => readFileSync(new URL(`${root}/${path}`, import.meta.url), 'utf8');
+
+describe('generated documentation (npx vitest run --project @streambus/settings -u updates it)', () => {
+  it.each([
+    ['docs/broker-settings.md', documentConfiguration],
+    ['docs/topic-settings.md', documentTopicSettings],
+    ['docs/from-kafka.md', (page: string) => withTable(page, 'Settings', documentKafkaSettings())],
+    ['docs/limits.md', (page: string) => withTable(page, 'streambus', documentLimits())],
+  ] as const)('%s is up to date', async (path, document) => {
+    await expect(document(read(path))).toMatchFileSnapshot(`${root}/${path}`);
+  });
+});
+
+describe('the settings of Apache Kafka 4.4', () => {
+  const recording = read('testing/checks/conformance/recordings/kafka/data/describe-configs-broker-all.txt');
+  const found = recording.matchAll(
+    /"name": "([^"]+)",\s*"value": "?([^",]*)"?,\s*"readOnly": \w+,\s*"configSource": (\d)/g,
+  );
+  const settings = Array.from(found, ([, name = '', value = '', source]) => ({
+    name,
+    value,
+    isDefault: source === '5',
+  }));
+
+  it('are settings of StreamBus, or the documentation says why not', () => {
+    expect(settings.length).toBeGreaterThan(300);
+    const isExplained = (name: string): boolean =>
+      settingsWithoutCounterpart.some(({ names }) => names.some((pattern) => matchesName(pattern, name)));
+    const unexplained = settings.filter(
+      ({ name }) => !isConfigKey(name) && replacementOf(name) === undefined && !isExplained(name),
+    );
+    // It can only be set at runtime.
+    expect(unexplained.map(({ name }) => name)).toEqual(['unclean.leader.election.enable']);
+    expect(configKeys.filter(isExplained)).toEqual([]);
+  });
+
+  it('have the defaults that the documentation gives them', () => {
+    const compared = settings.flatMap(({ name, value, isDefault }) => {
+      if (!isConfigKey(name) || !isDefault || value === 'null' || value.includes('E')) return [];
+      const { defaultText, kafkaDefault = defaultText } = factsOfKey(name);
+      return [{ name, value, documented: kafkaDefault }];
+    });
+    expect(compared.length).toBeGreaterThan(30);
+    expect(compared.filter(({ value, documented }) => value !== documented)).toEqual([]);
+  });
+});
