@@ -5,7 +5,7 @@ import type { GroupDescription } from '../types/consumer.ts';
 
 /** Describes groups in the kafkajs format. @throws a kafkajs error */
 export function describeGroups(link: ClusterLink, groupIds: readonly string[]): Promise<GroupDescription[]> {
-  const describe = async (groupId: string): Promise<GroupDescription> => {
+  const describe = async (groupId: string): Promise<GroupDescription & { errorCode: number }> => {
     const what = `describe the group ${groupId}`;
     const answer = await link.retry(
       what,

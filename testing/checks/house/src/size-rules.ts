@@ -5,7 +5,9 @@ export const maxFileLines = 800;
 
 /** Checks the lengths of files. Biome limits the cognitive complexity of functions. */
 export function checkSizes(repository: Repository): Violation[] {
-  return repository.packages.flatMap((pkg) => pkg.files).flatMap((file) => [...checkLength(file), ...checkSpreads(file)]);
+  return repository.packages
+    .flatMap((pkg) => pkg.files)
+    .flatMap((file) => [...checkLength(file), ...checkSpreads(file)]);
 }
 
 function checkLength({ path, text }: SourceFile): Violation[] {
@@ -17,8 +19,13 @@ function checkLength({ path, text }: SourceFile): Violation[] {
 function checkSpreads(file: SourceFile): Violation[] {
   const { visits, lineOf } = parse(file);
   return visits
-    .filter(({ node: { type, argument } }) => type === 'SpreadElement' && isNode(argument) && argument.type === 'ObjectExpression')
-    .map(({ node }) => violation(`${file.path}:${lineOf(node.start)}`, 'spreads an object literal; write its properties directly'));
+    .filter(
+      ({ node: { type, argument } }) =>
+        type === 'SpreadElement' && isNode(argument) && argument.type === 'ObjectExpression',
+    )
+    .map(({ node }) =>
+      violation(`${file.path}:${lineOf(node.start)}`, 'spreads an object literal; write its properties directly'),
+    );
 }
 
 function violation(where: string, message: string): Violation {

@@ -18,7 +18,7 @@ describe('the faultless house', () => {
     const repository = smallRepository();
     expect(describeViolations(checkLayers(repository, smallRooms))).toEqual([]);
     expect(describeViolations(checkBans(repository, bans, []))).toEqual([]);
-    expect(describeViolations(checkSizes(repository, []))).toEqual([]);
+    expect(describeViolations(checkSizes(repository))).toEqual([]);
     expect(describeViolations(checkCycles(repository))).toEqual([]);
     expect(describeViolations(checkHonesty(repository))).toEqual([]);
     expect(describeViolations(checkPackages(repository))).toEqual([]);
