@@ -25,7 +25,8 @@ beforeAll(buildBinary);
 
 async function register(subject: string, ...fields: object[]): Promise<void> {
   const response = await fetch(`${test.broker.registryUrl}/subjects/${subject}/versions`, {
-    ...{ method: 'POST', headers: { 'content-type': 'application/json' } },
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ schema: JSON.stringify({ type: 'record', name: 'Order', fields }) }),
   });
   expect(response.status).toBe(200);
@@ -42,7 +43,8 @@ it('a topic of the client has the type of a subject', async () => {
   const old = topic(name, { value: fromSubject<Pick<Order, 'item'>>({ registry }) });
   await cluster.send(old, { value: { item: 'tea' } });
   await expect(cluster.send(old, { value: { item: 7 as unknown as string } })).rejects.toMatchObject({
-    ...{ code: 'CLIENT_SCHEMA', message: expect.stringContaining('item: 7 is not a string') },
+    code: 'CLIENT_SCHEMA',
+    message: expect.stringContaining('item: 7 is not a string'),
   });
 
   await register(`${name}-value`, item, count);

@@ -196,7 +196,9 @@ describe('a node that is added', () => {
     await cluster.clock.until(node.changeMembership([{ type: 'addLearner', id: 2 }]));
     const promote = () => cluster.clock.until(node.changeMembership([{ type: 'promote', id: 2 }]));
     await expect(promote()).rejects.toMatchObject({
-      ...{ code: 'RAFT_NODE_NOT_CAUGHT_UP', outcome: 'rejected', retriable: true },
+      code: 'RAFT_NODE_NOT_CAUGHT_UP',
+      outcome: 'rejected',
+      retriable: true,
       message: expect.stringMatching(/learner 2 has not responded yet: it has 0 of \d+ committed entries/),
     });
     await cluster.clock.until(node.propose(encode('goes on')));
@@ -231,7 +233,9 @@ describe('changes that would end a cluster', () => {
     for (const id of gone) await cluster.kill(id);
     await cluster.clock.advance(2000);
     await expect(cluster.clock.until(node.changeMembership(changes))).rejects.toMatchObject({
-      ...{ code, outcome: 'rejected', retriable: true },
+      code,
+      outcome: 'rejected',
+      retriable: true,
       message: expect.stringContaining(message),
     });
     await cluster.clock.until(node.propose(encode('goes on')));
