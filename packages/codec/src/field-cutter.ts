@@ -5,7 +5,7 @@ export interface WireField {
   readonly number: number;
   /** The whole field, with tag and length. */
   readonly whole: Uint8Array;
-  /** The value of a field that has a length, such as a message or a text. */
+  /** The value of a length-delimited field, such as a message or a string. */
   readonly content: Uint8Array | undefined;
 }
 

@@ -6,7 +6,7 @@ import type { LoginService } from './login/login-service.ts';
 export interface HttpClient {
   /** Begins with the bytes that told the protocol. */
   readonly connection: Connection;
-  /** As its certificate names it; `anonymous` without one. */
+  /** The principal from its TLS certificate; `anonymous` without one. */
   readonly principal: Principal;
   /** Checks who sends a request; undefined if {@link principal} tells. */
   readonly login: LoginService | undefined;

@@ -32,7 +32,6 @@ import type { ShareStateStore } from './share-state.ts';
 import type { CommittedOffset, GroupCoordinatorStatistics } from './statistics.ts';
 import type { StreamsGroups } from './streams-groups.ts';
 
-/** Dependencies of a group coordinator. */
 export interface GroupCoordinatorDependencies {
   readonly clock: Clock;
   readonly random: Random;

@@ -83,7 +83,7 @@ export interface LeaveGroupResponse {
 export interface OffsetCommitPartition {
   readonly partitionIndex: number;
   readonly offset: number;
-  /** Of the last consumed record; -1 if unknown. */
+  /** The leader epoch of the last consumed record; -1 if unknown. */
   readonly leaderEpoch: number;
   /** Text of the client; null is stored as an empty one. */
   readonly metadata: string | null;
@@ -176,7 +176,7 @@ export interface OffsetDeleteRequest {
 
 /** The response to OffsetDelete. */
 export interface OffsetDeleteResponse {
-  /** Of the group; there are no topics then. */
+  /** An error of the whole group. If it is set, there are no topics. */
   readonly error: GroupErrorName;
   readonly topics: readonly TopicErrors[];
 }

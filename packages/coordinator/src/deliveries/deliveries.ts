@@ -33,7 +33,7 @@ export interface RefusedRecords {
 /**
  * The deliveries of one partition in one share group, without I/O and clock.
  *
- * Every change has to be stored before a member learns of it: store what {@link takeChange} returns, then answer. A
+ * Every change has to be stored before a member learns of it: store what {@link takeChange} returns, then respond. A
  * delivery is counted in storage before the member receives the records, so that the limit holds after a failover too.
  *
  * Invariants:
@@ -41,7 +41,8 @@ export interface RefusedRecords {
  * 2. A record is delivered at most `deliveryCountLimit` times.
  * 3. A record stays available until a member has accepted or rejected it, or the limit is reached, or the log has lost
  *    it.
- * 4. In a group with a dead-letter queue, a record that was rejected, or that has reached the limit, is unfinished until
+ * 4. In a group with a dead-letter queue, a record that was rejected, or that has reached the limit, is unfinished
+ *    until
  *    {@link finishRefused}.
  */
 export class Deliveries {
@@ -214,7 +215,10 @@ export class Deliveries {
     this.#advance();
   }
 
-  /** Gives up available records that the log does not have any more. Members may finish those that they have acquired. */
+  /**
+   * Archives available records that are no longer in the log. Members may still finish those that they have
+   * acquired.
+   */
   trimBefore(logStartOffset: number): void {
     if (logStartOffset <= this.#logStartOffset) return;
     this.#logStartOffset = logStartOffset;

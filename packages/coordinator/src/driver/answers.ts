@@ -15,7 +15,7 @@ import { OpenCalls } from './open-calls.ts';
 /** Limits the work per event loop turn: each response is encoded and sent, and a rebalance completes all at once. */
 const deliveredPerTurn = 50;
 
-/** The waiting calls of each API, to which answers are delivered. */
+/** The pending calls of each API, which wait for their responses. */
 export class Answers {
   readonly joins: OpenCalls<JoinGroupResponse>;
   readonly syncs: OpenCalls<SyncGroupResponse>;

@@ -3,7 +3,7 @@ import type { Unserved } from '../managed/calls.ts';
 
 /** The log in which a coordinator keeps its partitions. */
 interface CoordinatorLog {
-  /** Whether this node may still answer for a partition. Default: for those that are loaded. */
+  /** Whether this node may still serve a partition. Default: true for loaded partitions. */
   isLeader?(partition: number): boolean;
 }
 

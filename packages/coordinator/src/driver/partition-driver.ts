@@ -18,7 +18,6 @@ const messages: Readonly<Record<NoticeEffect['event'], string>> = {
   memberExpired: 'group member expired',
 };
 
-/** Dependencies of the driver of a partition. */
 export interface PartitionDriverDependencies {
   readonly partition: number;
   readonly options: ResolvedGroupCoordinatorOptions;

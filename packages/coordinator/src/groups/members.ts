@@ -145,7 +145,7 @@ export function takeJoinToken(state: PartitionState, member: Member): CallToken 
   return token;
 }
 
-/** Ends the member's join and answers its JoinGroup call if that still waits. */
+/** Ends the member's join, and responds to its JoinGroup call if that is still pending. */
 export function answerJoin(turn: Turn, group: Group, member: Member, response: JoinGroupResponse): void {
   if (!member.hasJoined) return;
   member.hasJoined = false;

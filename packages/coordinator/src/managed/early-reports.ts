@@ -39,7 +39,7 @@ export class EarlyReports<Given, Report> {
     this.#latest = undefined;
   }
 
-  /** The member has nothing to give up: its last report says nothing about what it may have to give up later. */
+  /** The member has nothing to revoke, so its last report says nothing about later revocations. */
   forget(): void {
     this.#latest = undefined;
   }

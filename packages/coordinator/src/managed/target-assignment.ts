@@ -77,10 +77,10 @@ export function continueAssignment(turn: Turn, group: Group, records: OffsetsRec
 /** A heartbeat that was handled, and what its response would say. */
 export interface HandledHeartbeat {
   readonly token: CallToken;
-  /** With the id of the member, if it has got one now. */
+  /** Includes the member's id, if it was just assigned one. */
   readonly request: { readonly memberId: string; readonly memberEpoch: number };
   readonly memberEpoch: number;
-  /** Whether the response has a new assignment or anything else that the client must hear. */
+  /** Whether the response has a new assignment or anything else that the client must receive. */
   readonly hasNews: boolean;
   /** The response to send if the partition is unloaded. */
   readonly refusal: AnswerEffect;

@@ -110,7 +110,7 @@ export function onOffsetsDeleted(
   }
 }
 
-/** Deletes all groups' offsets for deleted topics. Answers when the deletion is durable or has failed. */
+/** Deletes all groups' offsets for deleted topics. Responds when the deletion is durable or has failed. */
 export function handleForgetTopics(turn: Turn, topics: readonly string[], token: CallToken): void {
   const names = new Set(topics);
   const call: ForgetTopicsCall = { token, remainingAppends: 0 };

@@ -16,7 +16,7 @@ export interface ProtocolClientOptions {
   readonly clock: Clock;
   /** Until when, on the monotonic clock, the broker reads no requests because of a quota. Timeouts count from then. */
   throttledUntilMs?(): number;
-  /** Takes frames that answer no call, such as responses to bytes of `write`. Default: the connection is closed. */
+  /** Receives frames that match no call, such as responses to raw `write`s. Default: the connection is closed. */
   onUnexpected?(frame: Uint8Array): void;
 }
 

@@ -39,7 +39,7 @@ parentPort?.on('message', async ({ id, task, maxBytes }: TaskRequest) => {
     const error = { code: thrown.code, message: thrown.message };
     answer = () => parentPort?.postMessage({ id, error } satisfies TaskReply);
   }
-  // The next large task is sent after this answer, so memory is freed first.
+  // The next large task is sent after this reply, so memory is freed first.
   if (maxBytes >= collectFromBytes) await collect();
   answer();
 });

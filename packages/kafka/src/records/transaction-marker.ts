@@ -26,7 +26,7 @@ export function encodeTransactionMarker(marker: TransactionMarker, timestampMs: 
   return encodeRecordBatch([{ key, value }], options);
 }
 
-/** Decodes a control batch. @returns undefined for a control batch that is no transaction marker */
+/** Decodes a control batch. @returns undefined for a control batch that is not a transaction marker */
 export function decodeTransactionMarker(batch: Uint8Array): TransactionMarker | undefined {
   const [record] = decodeRecords(batch);
   if (!record?.key || record.key.length < 4 || !record.value || record.value.length < 6) return undefined;

@@ -16,8 +16,8 @@ export interface FrameWalk {
 }
 
 /**
- * The result of {@link FrameWalker.step}: a frame, which is now the current one; the limit; bytes that are no frame;
- * or the need to call {@link FrameWalker.fill} first.
+ * The result of {@link FrameWalker.step}: a frame, which is now the current one; the limit; bytes that are not a
+ * frame; or the need to call {@link FrameWalker.fill} first.
  */
 export type FrameStep = 'frame' | 'end' | 'bad' | 'fill';
 
@@ -79,7 +79,7 @@ export class FrameWalker {
     if (this.#window.length < length) this.#window = new Uint8Array(length);
     const read = await file.read(this.#window.subarray(0, length), this.#next);
     this.#windowAt = this.#next;
-    // The file is shorter than expected. The missing bytes read as zeros, which are no frame.
+    // The file is shorter than expected. The missing bytes read as zeros, which are not a valid frame.
     if (read < length) this.#window.fill(0, read, length);
     this.#windowEnd = this.#next + length;
   }

@@ -16,7 +16,7 @@ export function journalFileName(id: string, file: number): string {
   return `${id}.${file}`;
 }
 
-/** @returns undefined if it is no file of a journal */
+/** @returns undefined if it is not a journal file */
 export function parseJournalFileName(name: string): { readonly id: string } | undefined {
   const [, id] = /^([0-9a-f]{16})\.[01]$/.exec(name) ?? [];
   return id === undefined ? undefined : { id };

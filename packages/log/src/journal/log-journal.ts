@@ -232,7 +232,7 @@ export class LogJournal implements Journal {
     if (place.toRelease.length > 0) this.#releaseInBackground(place.toRelease);
     const memory = takeMemory(groupBytes);
     const { sequence } = place;
-    // A write that fails may be on the disk all the same.
+    // A failed write may still have reached the disk.
     for (const log of logs) this.#logs.set(log.folder, log);
     try {
       const opened = await this.#open(place);

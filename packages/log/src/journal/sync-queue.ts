@@ -1,6 +1,6 @@
 /** With fewer syncs at a time, one for all would gain little. */
 const minSyncs = 8;
-/** A disk that keeps up answers sooner. */
+/** A disk that keeps up completes a sync faster than this. */
 const slowMs = 20;
 /** Afterwards logs sync their own segments again, which shows whether the disk is still behind. */
 const rememberedMs = 30_000;

@@ -71,9 +71,9 @@ export interface Log extends AsyncDisposable {
   /** The error after which the log accepts no more frames. */
   readonly failure: LogError | undefined;
   /**
-   * A text that the owner gets back when it opens the log again, for example state that it would otherwise rebuild
-   * from the frames. {@link close} saves it. Appending or truncating the end of the log clears it, so set it last.
-   * After a crash, or a loss of power shortly after closing, it is undefined.
+   * A string that the owner gets back when it opens the log again, for example state that it would otherwise
+   * rebuild from the frames. {@link close} saves it. Appending or truncating the end of the log clears it, so set
+   * it last. After a crash, or a power failure shortly after closing, it is undefined.
    */
   note: string | undefined;
 

@@ -346,7 +346,7 @@ class Recovery {
     );
   }
 
-  /** Describes what follows the invalid bytes and proves that they are no torn tail. */
+  /** Describes what follows the invalid bytes and proves that they are not a torn tail. */
   async #whatFollows(segment: Segment, file: DiskFile, { found, later, result }: BadTail): Promise<string | undefined> {
     const next = later[0];
     if (next !== undefined) return `${next.path} follows`;

@@ -16,9 +16,9 @@ export interface RecoveryReport {
     readonly position: number;
     readonly bytes: number;
     /**
-     * `torn`: an incomplete frame. `zeros`: only zeros. `garbage`: anything else that is no frame. `unordered`: valid
-     * frames followed. This happens only if writes were not synced one by one (`interval`, `os`), because a loss of
-     * power can then lose an earlier write and keep a later one.
+     * `torn`: an incomplete frame. `zeros`: only zeros. `garbage`: anything else that is not a frame. `unordered`:
+     * valid frames followed. This happens only if writes were not synced one by one (`interval`, `os`), because a
+     * power failure can then lose an earlier write and keep a later one.
      */
     readonly reason: 'torn' | 'zeros' | 'garbage' | 'unordered';
     /** The end of the log after truncation. */

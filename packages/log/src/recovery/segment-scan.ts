@@ -13,7 +13,7 @@ const maxOffsetsAhead = 2 ** 31;
 /** Limit for checksums of byte sequences that only look like frames, so that a search takes linear time. */
 const searchBudgetBytes = 64 * 1024 * 1024;
 
-/** Why bytes are no valid frame. */
+/** Why bytes are not a valid frame. */
 export type BadBytes = Exclude<NonNullable<RecoveryReport['truncated']>['reason'], 'unordered'>;
 
 /** The result of a scan. */

@@ -18,7 +18,7 @@ export function idForOutside(id: number): number {
 const digits = String(nodeZero);
 const wholeNumber = new RegExp(`(?<![\\w.-])${digits}(?![\\w.-])`, 'g');
 
-/** Replaces the id within the cluster in a text by 0. */
+/** Replaces the id within the cluster with 0 in a string. */
 export function textForOutside(text: string): string {
   return text.includes(digits) ? text.replace(wholeNumber, '0') : text;
 }

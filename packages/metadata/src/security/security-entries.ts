@@ -2,10 +2,10 @@ import { MetadataError } from '../errors/errors.ts';
 import { quoted } from '../errors/quoted.ts';
 import type { AccessRule, ClientQuota, DelegationToken, UserCredentials } from '../state/security.ts';
 
-/** Of names, principals and addresses. */
+/** The maximum length of names, principals and addresses. */
 const maxTextLength = 1_000;
 
-/** Of salts and keys. */
+/** The maximum size of salts and keys. */
 const maxSecretBytes = 1_000;
 
 /** @throws MetadataError if there is a problem */

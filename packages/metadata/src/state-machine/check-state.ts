@@ -276,7 +276,7 @@ function firstOf<Member>(
   return undefined;
 }
 
-/** Whether texts are distinct and sorted. */
+/** Whether strings are distinct and sorted. */
 function isSorted(texts: readonly string[]): boolean {
   return texts.every((text, index) => index === 0 || (texts[index - 1] ?? '') < text);
 }

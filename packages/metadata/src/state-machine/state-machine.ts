@@ -49,7 +49,6 @@ export interface MetadataRestore extends StateParts {
   finish(): void;
 }
 
-/** Dependencies of a state machine. */
 export interface MetadataStateMachineDependencies {
   readonly logger?: Logger;
 }

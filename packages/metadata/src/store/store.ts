@@ -60,7 +60,7 @@ export interface MetadataStore extends CommandMethods {
   /** Whether new calls are rejected because nothing has been committed for a while. */
   readonly isBreakerOpen: boolean;
   /**
-   * Proposes a command and resolves with the state machine's answer, which can be a refusal. Invalid settings are
+   * Proposes a command and resolves with the state machine's result, which can be a refusal. Invalid settings are
    * refused without proposing the command.
    *
    * Failed attempts are retried across leader changes until the deadline. The command is applied at most once.

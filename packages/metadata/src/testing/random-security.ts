@@ -58,7 +58,7 @@ function changeScramCredentials(random: Random, state: MetadataState): ChangeScr
       user: random.below(20) === 0 ? '' : pick(random, ['alice', 'bob', 'carol']),
       mechanism: mechanism(random),
       iterations: 4_096 + random.below(10),
-      // As StreamBus makes it, or as others do.
+      // Either StreamBus's own salt size or a random one, as other tools may use.
       salt: random.below(2) === 0 ? new Uint8Array(24) : bytes(random),
       storedKey: bytes(random),
       serverKey: bytes(random),

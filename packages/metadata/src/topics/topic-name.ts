@@ -17,7 +17,7 @@ export function requireTopicName(name: string): void {
   if (problem !== undefined) throw new MetadataError('INVALID_TOPIC_NAME', `topic name ${quoted(name)}: ${problem}`);
 }
 
-/** Whether a text is a UUID of 36 lower-case characters, except the zero UUID that Kafka reserves. */
+/** Whether a string is a UUID of 36 lower-case characters, except the zero UUID that Kafka reserves. */
 export function isTopicId(text: string): boolean {
   return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text) && text !== '00000000-0000-0000-0000-000000000000';
 }

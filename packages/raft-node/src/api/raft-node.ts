@@ -65,11 +65,12 @@ export interface RaftNode extends Startable, AsyncDisposable {
    */
   propose(data: Uint8Array, options?: ProposeOptions): Promise<Uint8Array>;
   /**
-   * Proposes `data` and repeats it, until it is applied or the signal aborts: after the loss of a leader, without a leader, and while a queue or the disk is full. The
+   * Proposes `data` and retries until it is applied or the signal aborts: after the loss of a leader, without a leader,
+   * and while a queue or the disk is full. The
    * proposal is applied once, however many attempts this takes. All such proposals of a node share one session.
    *
    * @param data - must not be changed before the promise has settled
-   * @throws RaftNodeError when the proposal is refused for good, or aborted; its `outcome` covers all attempts
+   * @throws RaftNodeError when the proposal is permanently rejected, or aborted; its `outcome` covers all attempts
    */
   proposeOnce(data: Uint8Array, options?: { readonly signal?: AbortSignal }): Promise<Uint8Array>;
   /**
@@ -103,9 +104,11 @@ export interface RaftNode extends Startable, AsyncDisposable {
     options?: { readonly signal?: AbortSignal },
   ): Promise<ConfState>;
   /**
-   * Transfers leadership to a voter, once it has the whole log (section 3.10). Resolves when this node knows the new leader.
+   * Transfers leadership to a voter, once it has the whole log (section 3.10). Resolves when this node knows the new
+   * leader.
    *
-   * @throws RaftNodeError `RAFT_NODE_TRANSFER_FAILED` after two election timeouts; `RAFT_NODE_CHANGE_INVALID` for a node that is no voter
+   * @throws RaftNodeError `RAFT_NODE_TRANSFER_FAILED` after two election timeouts; `RAFT_NODE_CHANGE_INVALID` for a
+   * node that is not a voter
    */
   transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void>;
   /**

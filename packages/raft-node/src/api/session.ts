@@ -8,7 +8,7 @@ export interface SessionStamp {
   readonly id: SessionId;
   /** Number of the proposal, from 1. A repeat has the same number. */
   readonly sequence: number;
-  /** Lowest number that may still be repeated. Answers below it are deleted, and such proposals are refused. */
+  /** The lowest number that may still be retried. Results below it are deleted, and such proposals are rejected. */
   readonly firstOutstanding: number;
 }
 
@@ -16,8 +16,8 @@ export interface SessionStamp {
 export interface OpenSessionOptions {
   readonly signal?: AbortSignal;
   /**
-   * How far numbers may run ahead of the oldest proposal without a final answer, from 1 to 1024. Each replica keeps as many answers for the session. Default
-   * 64.
+   * How far numbers may run ahead of the oldest proposal without a final result, from 1 to 1024. Each replica keeps
+   * as many results for the session. Default 64.
    */
   readonly maxOutstanding?: number;
 }
@@ -28,7 +28,7 @@ export interface OpenSessionOptions {
  */
 export interface Session {
   readonly id: SessionId;
-  /** Proposals without a final answer. */
+  /** Proposals without a final result. */
   readonly outstanding: number;
   /**
    * Gives `data` the next number. Nothing is sent yet. `data` must not be changed while it may be submitted. Proposals that are submitted without waiting for each

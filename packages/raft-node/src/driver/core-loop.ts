@@ -45,7 +45,7 @@ export interface CoreLoopParts extends AppliedStateParts {
   readonly maxWaitingReads: number;
   /** How long proposals wait while there is no known, reachable leader. */
   readonly maxLeaderWaitMs: number;
-  /** Time to wait for a leader's answer before a request is repeated or fails. */
+  /** Time to wait for a leader's response before a request is retried or fails. */
   readonly answerTicks: number;
   /** An append that takes longer to become durable counts as a disk stall, and a stalled leader steps down. */
   readonly stallAfterTicks: number;

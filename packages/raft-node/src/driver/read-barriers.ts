@@ -87,7 +87,7 @@ export class ReadBarriers {
     this.#parts.ask(context);
   }
 
-  /** Handles answers from the core. */
+  /** Handles read states from the core. */
   onReadStates(states: readonly ReadState[]): void {
     for (const { context, index } of states) {
       const key = keyOf(context);

@@ -4,7 +4,7 @@ import { RaftNodeError } from '../errors/errors.ts';
 /** A condition to wait for. */
 export interface Condition {
   readonly isMet: () => boolean;
-  /** When to give up, and the error for that. Default: never. */
+  /** The timeout, and the error to throw when it expires. Default: none. */
   readonly limit?: { readonly ticks: number; readonly error: () => RaftNodeError };
 }
 

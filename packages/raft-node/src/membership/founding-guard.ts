@@ -17,7 +17,7 @@ export interface FoundingGuardParts {
 const remedy = "a node is added to a cluster by starting it on an empty folder with storage.whenEmpty 'join'";
 const alternative = 'to begin another one, give it members';
 
-/** With these failures a process at the peer's address has answered, and refuses the connection for a reason that does not pass. */
+/** These failures mean that a process at the peer's address responded, and rejects the connection permanently. */
 const lastingRefusals: readonly ConnectFailure[] = [
   'malformed',
   'version',

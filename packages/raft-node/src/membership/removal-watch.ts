@@ -7,9 +7,9 @@ export interface RemovalWatchParts {
   /** The membership as of it. */
   readonly members: () => ConfState;
   readonly isLeader: () => boolean;
-  /** A member hears its leader within an election timeout. */
+  /** A member normally receives a message from its leader within an election timeout. */
   readonly timeoutTicks: number;
-  /** The node is no member any more, as of this entry. */
+  /** The node is no longer a member, as of this entry. */
   readonly onRemoved: (index: LogIndex) => void;
 }
 

@@ -70,7 +70,7 @@ export class SettledMembers {
     else this.#onSettled(index);
   }
 
-  /** Answers if the change is permanent. Otherwise appends an entry for that, and answers when it is asked again. */
+  /** Responds if the change is permanent. Otherwise appends an entry to make it so, and responds to a later retry. */
   #settle(asker: NodeId, index: LogIndex): void {
     const { self, leaderTerm, position, appendEmpty, send } = this.#parts;
     const term = leaderTerm();

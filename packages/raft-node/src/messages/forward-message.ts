@@ -33,7 +33,8 @@ export type ForwardAnswer = Extract<ForwardMessage, { type: 'appended' | 'refuse
 export type ForwardRequest = Exclude<ForwardMessage, ForwardAnswer | SettleMessage>;
 
 /*
- * One byte for the type, then varints; lists and texts are preceded by their lengths. Error codes are sent as text, because their order may change.
+ * One byte for the type, then varints; lists and strings are preceded by their lengths. Error codes are sent as
+ * text, because their order may change.
  */
 const types = { propose: 0, appended: 1, refused: 2, change: 3, settle: 4, settled: 5 } as const;
 

@@ -37,7 +37,7 @@ export function connectMembers(
     const hint = "correct the address with changeMembership([{ type: 'update', id, address }])";
     logger.error({ err: toError(thrown), member }, `cannot connect with the members: ${hint}`);
   };
-  /** A member with an address that cannot be used keeps its last one, and the others are connected all the same. */
+  /** A member with an unusable address keeps its previous one, and the others are still connected. */
   const connect = (members: ConfState): void => {
     const ids = memberIds(members);
     if (ids.length === 0) return;
@@ -72,7 +72,7 @@ function memberIds({ voters, votersOutgoing, learners }: ConfState): readonly No
   return [...voters, ...votersOutgoing, ...learners];
 }
 
-/** @throws Error when it is no `host:port` */
+/** @throws Error when it is not `host:port` */
 function parseAddress(address: string): SocketAddress {
   const match = /^(?:\[([^\]]+)\]|([^:]+)):([0-9]{1,5})$/.exec(address);
   const host = match?.[1] ?? match?.[2];

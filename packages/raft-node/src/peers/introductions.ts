@@ -9,7 +9,7 @@ export interface IntroductionsParts {
   readonly storageId: string;
   /** The voters with which this node's cluster began; empty on a node that was added later, which learns them from its leader. */
   readonly firstVoters: readonly number[];
-  /** A text that changes whenever this node has voted or acknowledged entries. */
+  /** A string that changes whenever this node has voted or acknowledged entries. */
   readonly promised: () => string;
   /** Creates a unique name for a mark. */
   readonly newMark: () => string;

@@ -47,7 +47,7 @@ interface UnclaimedAnswer {
   readonly answer: ApplyAnswer;
 }
 
-/** How many results are kept. The leader's answer arrives long before so many entries are applied. */
+/** How many results are kept. The leader's response arrives long before so many entries are applied. */
 const maxUnclaimed = 65_536;
 
 /**

@@ -93,7 +93,7 @@ export class SnapshotReceiver {
       return;
     }
     if (metadata.index <= commit()) {
-      // This node already has these entries. The core's answer tells the leader.
+      // This node already has these entries. The core's response tells the leader.
       step(message);
       this.#tell({ from }, { type: 'done', transfer: offer.transfer });
       return;

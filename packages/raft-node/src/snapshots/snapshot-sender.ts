@@ -63,7 +63,7 @@ export class SnapshotSender {
 
   constructor(parts: ExchangeParts) {
     this.#parts = parts;
-    // Starts at a random number, so that answers to transfers of an earlier run are not mistaken for this one's.
+    // Starts at a random number, so that responses to transfers of an earlier run are not mistaken for this one's.
     this.#nextNumber = parts.random.below(2 ** 31);
   }
 

@@ -25,7 +25,7 @@ import { openKnownPeers } from './known-peers.ts';
 import { toStorageError } from './storage-errors.ts';
 import { appendRecord, assertComplete, openRecords, readView, wiped } from './stored-log.ts';
 
-/** Which node is to go on alone. */
+/** Identifies the node that continues alone. */
 export interface ForceNewClusterOptions {
   /** As in the node's {@link RaftNodeOptions}. */
   readonly clusterId: string;

@@ -66,8 +66,8 @@ export async function readIdentity(disk: Disk, path: string): Promise<Identity |
 }
 
 /**
- * The list by which nodes recognize their cluster: its first voters. After {@link forceNewCluster} it has an additional number that is no node's id, so that
- * earlier versions distinguish the clusters too.
+ * The list by which nodes recognize their cluster: its first voters. After {@link forceNewCluster} it has an
+ * additional number that is not a node id, so that earlier versions distinguish the clusters too.
  */
 export function clusterVoters({ firstVoters, forcedMark }: Identity): readonly number[] {
   return forcedMark === undefined ? firstVoters : [...firstVoters, forcedMark];

@@ -13,7 +13,6 @@ import { LogExtent } from './log-extent.ts';
 import { MemorySnapshotStore } from './memory-snapshot-store.ts';
 import type { OpenedStorage, ReplicaStorage } from './replica-storage.ts';
 
-/** Options of a memory storage. */
 export interface MemoryStorageOptions {
   /** The first voters. */
   readonly members: readonly number[];

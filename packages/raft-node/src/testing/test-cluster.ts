@@ -34,7 +34,7 @@ export interface TestMember<Machine extends StateMachine> {
   readonly disk: MemoryDisk;
   readonly node: RaftNode;
   readonly machine: Machine;
-  /** Its disk answers nothing from now on, until the function that this gives is called. */
+  /** Stalls its disk until the returned function is called. */
   stallDisk(): () => void;
   /** Its clock goes on by so much while nothing else happens to it, as when its process was suspended. */
   skipTime(durationMs: number): void;

@@ -23,7 +23,10 @@ export interface RaftOptions {
   readonly heartbeatTimeoutTicks: number;
   /** Last index that the state machine has applied. The core returns entries after it. Default 0: after the snapshot. */
   readonly applied?: LogIndex;
-  /** Makes storage writes and applying independent of {@link Raft.ready}: they are messages to local threads, which answer later. Default false. */
+  /**
+   * Makes storage writes and applying independent of {@link Raft.ready}: they are messages to local threads, which
+   * respond later. Default false.
+   */
   readonly asyncStorageWrites?: boolean;
   /** Bytes of entries in one append message. A single larger entry is sent. Default 1 MiB. etcd: MaxSizePerMsg. */
   readonly maxMessageBytes?: number;
@@ -51,8 +54,8 @@ export interface RaftOptions {
   /** Unconfirmed reads of a leader. Further reads are dropped and must be retried. Default 4096. */
   readonly maxPendingReads?: number;
   /**
-   * A leader steps down when it has had no response from a quorum for an election timeout, and nodes do not vote while they hear a leader (sections 6.2 and 4.2.3).
-   * Default true.
+   * A leader steps down when it has had no response from a quorum for an election timeout, and nodes do not vote
+   * while they have an active leader (sections 6.2 and 4.2.3). Default true.
    */
   readonly checkQuorum?: boolean;
   /** Asks the other nodes whether an election can succeed before starting it (section 9.6). Default true. */

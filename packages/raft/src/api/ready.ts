@@ -14,7 +14,7 @@ export interface SoftState {
   readonly role: Role;
 }
 
-/** Answer to {@link Raft.readIndex}: the read may run when `index` is applied. */
+/** The result of {@link Raft.readIndex}: the read may run when `index` is applied. */
 export interface ReadState {
   readonly index: LogIndex;
   /** The context of the request. */
@@ -35,7 +35,7 @@ export interface Ready {
   readonly softState: SoftState | undefined;
   /** To persist; set when it has changed. */
   readonly hardState: HardState | undefined;
-  /** Answers to read requests. */
+  /** The results of read requests. */
   readonly readStates: readonly ReadState[];
   /** To persist. They replace all entries of the storage from the first one's index on. */
   readonly entries: readonly Entry[];

@@ -33,7 +33,7 @@ export class ReadOnlyQueue {
     this.#maxReads = maxReads;
   }
 
-  /** The context for the next heartbeats, whose answers then confirm all reads. */
+  /** The context for the next heartbeats, whose responses then confirm all reads. */
   get newestContext(): Uint8Array | undefined {
     return this.#newestContext;
   }

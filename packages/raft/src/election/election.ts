@@ -13,7 +13,8 @@ import { type Message, MessageType } from '../types/message.ts';
 export type CampaignKind = 'preElection' | 'election' | 'transfer';
 
 /**
- * The context of vote requests for a leadership transfer. Voters answer those even if they have a leader. The bytes are defined by the wire format.
+ * The context of vote requests for a leadership transfer. Voters respond to those even if they have a leader. The
+ * bytes are defined by the wire format.
  */
 const transferContext: Uint8Array = new TextEncoder().encode('CampaignTransfer');
 

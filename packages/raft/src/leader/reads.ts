@@ -15,7 +15,7 @@ export function readContext(message: Message): Uint8Array {
 
 /** Handles a read request on the leader. */
 export function handleReadIndex(core: Core, message: Message): void {
-  // The read is confirmed by answers to heartbeats with this context, so it must not be empty.
+  // The read is confirmed by responses to heartbeats with this context, so it must not be empty.
   if (readContext(message).length === 0) return;
   if (!committedInCurrentTerm(core)) {
     // Before the first commit in its term, a leader does not know the current commit index.

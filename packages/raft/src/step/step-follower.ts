@@ -48,7 +48,7 @@ export function stepFollower(core: Core, message: Message): void {
 
 function forgetLeader(core: Core): void {
   if (core.leader === noNode) return;
-  // The lease requires that followers do not vote while they hear the leader.
+  // The lease requires that followers do not vote while the leader is active.
   if (core.settings.readOnlyMode === 'leaseBased') {
     core.logger.warn({ leader: core.leader }, 'raft keeps its leader: reads depend on the lease of the leader');
     return;

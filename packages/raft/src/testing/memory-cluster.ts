@@ -47,14 +47,14 @@ export interface MemoryCluster {
   processApply(id: number): void;
   /** Delivers one message in flight; it is lost where the link is cut or the receiver does not run. */
   deliver(position?: number): void;
-  /** Loses one message in flight; of a snapshot its sender hears. */
+  /** Drops one message in flight. The sender of a snapshot is notified of the loss. */
   drop(position?: number): void;
   /** Puts a second copy of a message in flight. */
   duplicate(position?: number): void;
 
   /** From now on messages from one node to the other are lost; the other way is another link. */
   cut(from: number, to: number): void;
-  /** Only nodes of the same group hear each other. */
+  /** Only nodes in the same group can reach each other. */
   partition(groups: readonly (readonly number[])[]): void;
   /** Every link works again. */
   heal(): void;

@@ -16,7 +16,7 @@ export interface RandomScheduleOptions {
 
 /** The faults that a schedule injects. */
 export type FaultKind =
-  /** From now on, or no longer, messages to a node wait. */
+  /** Starts or stops delaying the messages to a node. */
   | 'delay'
   | 'drop'
   | 'duplicate'

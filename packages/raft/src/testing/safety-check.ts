@@ -20,7 +20,7 @@ interface KnownEntry {
 
 /** The state of a node seen so far, so that each check examines only what has changed. */
 class Watch {
-  /** By index - 1: the log as it was found right. */
+  /** The log as last verified, indexed by log index - 1. */
   readonly log: (Entry | undefined)[] = [];
   /** Up to here the log was held against what is committed. */
   committed: LogIndex = asIndex(0);

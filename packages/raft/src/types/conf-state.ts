@@ -24,7 +24,7 @@ export interface ConfState {
   readonly addresses?: MemberAddresses;
 }
 
-/** Texts that say how nodes are reached, by node id. */
+/** The addresses of nodes, by node id. */
 export type MemberAddresses = Readonly<Record<number, string>>;
 
 /** The membership of a node that is not in a cluster yet. */

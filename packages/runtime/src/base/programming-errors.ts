@@ -27,7 +27,7 @@ interface Reports {
 
 const reportsKey = Symbol.for('@streambus/runtime/programming-errors');
 
-/** A process may load several copies of this package, and a listener has to hear the reports of all. */
+/** A process may load several copies of this package, and a listener must receive the reports of all of them. */
 function reports(): Reports {
   const shared = globalThis as { [reportsKey]?: Reports };
   shared[reportsKey] ??= { listeners: new Set(), reported: new WeakSet(), ofInput: new WeakSet() };

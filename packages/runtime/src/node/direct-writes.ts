@@ -4,7 +4,7 @@ const maxDirectBytes = 64 * 1024;
 /** Time for direct writes in one turn of the event loop. */
 const maxTurnMs = 2;
 
-/** A write that takes longer was made to wait by the system, or the process had no processor. */
+/** A slower write was blocked by the kernel, or the process was descheduled. */
 const quickMs = 5;
 
 /** Waits of this length in total are forgiven, and that many milliseconds of them are forgotten in each second. */

@@ -191,7 +191,7 @@ function renameNew(from: string, to: string, done: Done<boolean>): void {
     else if (withoutLinks.includes(error.code ?? '')) done(null, false);
     else if (error.code !== 'EEXIST') done(error);
     else {
-      // A network file system may repeat a request whose answer was lost.
+      // A network file system may retry a request whose response was lost.
       fs.stat(from, (_, own) =>
         fs.stat(to, (__, found) => {
           if (own !== undefined && own.ino === found?.ino && own.dev === found.dev) unlink();

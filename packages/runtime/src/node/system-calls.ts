@@ -36,7 +36,7 @@ export function loadedSystemCalls(): SystemCalls | undefined {
   return calls;
 }
 
-/** Resolves when {@link loadedSystemCalls} has its final answer. */
+/** Resolves when {@link loadedSystemCalls} has its final value. */
 export async function whenSystemCallsAreLoaded(): Promise<void> {
   loadedSystemCalls();
   await loading;

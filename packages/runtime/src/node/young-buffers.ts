@@ -25,7 +25,7 @@ const heapGrowingPercent = 400;
 let uncollectedBytes = 0;
 let collectYoung: (() => void) | undefined;
 
-/** Buffers that were counted. Those that are filled again are no new garbage. */
+/** Buffers that were already counted. Refilling one creates no new garbage. */
 const noted = new WeakSet<ArrayBufferLike>();
 
 /** Like {@link noteBuffers}, for a buffer that may have been used before. */

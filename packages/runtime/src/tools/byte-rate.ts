@@ -1,4 +1,7 @@
-/** After a pause, at least this many seconds' worth of bytes must be available before another request is worthwhile. */
+/**
+ * After throttling, at least this many seconds' worth of bytes must be available before another request is
+ * worthwhile.
+ */
 const worthSeconds = 0.05;
 
 /**
@@ -13,7 +16,7 @@ export class ByteRate {
 
   /**
    * @param bytesPerSecond - Infinity for no limit, 0 to block all traffic
-   * @param burstSeconds - how many seconds' worth of bytes may be sent at once after a pause
+   * @param burstSeconds - how many seconds' worth of bytes may be sent at once after an idle period
    */
   constructor(bytesPerSecond: number, nowMs: number, burstSeconds = 1) {
     this.#bytesPerSecond = bytesPerSecond;

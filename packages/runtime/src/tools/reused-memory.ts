@@ -11,7 +11,7 @@ const maxIdleBytes = 16 * 1024 * 1024;
 /** Buffers in use, which {@link returnMemory} accepts. */
 const lent = new WeakSet<ArrayBufferLike>();
 
-/** Buffers that can be taken, the last returned one last: it is most likely in the processor's cache. */
+/** Buffers that can be taken, the last returned one last: it is most likely in the CPU cache. */
 const idle: ArrayBufferLike[] = [];
 let idleBytes = 0;
 let allocatedBytes = 0;

@@ -5,7 +5,7 @@ export class SerialQueue {
   /** Runs the task after all earlier ones, whether they succeed or fail. Settles as the task does. */
   run<T>(task: () => T | Promise<T>): Promise<T> {
     const result = this.#last.then(task);
-    // The caller handles a failure; the next task starts all the same.
+    // The caller handles a failure; the next task starts regardless.
     this.#last = result.catch(() => {});
     return result;
   }

@@ -33,7 +33,7 @@ export interface AccessRule {
   readonly pattern: 'literal' | 'prefixed';
   /** `*` with the pattern `literal`: every resource of the type. `kafka-cluster` is the cluster. */
   readonly resourceName: string;
-  /** As `User:alice`; `User:*` is everybody. */
+  /** Such as `User:alice`; `User:*` matches all users. */
   readonly principal: string;
   /** An IP address, or `*`. */
   readonly host: string;

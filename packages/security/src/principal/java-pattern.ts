@@ -5,9 +5,11 @@ import { PatternReader } from './pattern-reader.ts';
 export type MatchWhole = (text: string) => readonly (string | undefined)[] | undefined;
 
 /**
- * Translates a pattern in the syntax of `java.util.regex`, which Kafka's settings have, to a regular expression of JavaScript.
+ * Translates a pattern in the syntax of `java.util.regex`, which Kafka's settings have, to a regular expression of
+ * JavaScript.
  *
- * @throws SyntaxError if it is no pattern for Java, or has something that cannot be translated: `\G`, `\X`, comments, Unicode blocks
+ * @throws SyntaxError if it is not a valid Java pattern, or has something that cannot be translated: `\G`, `\X`,
+ * comments, Unicode blocks
  */
 export function compileJavaPattern(pattern: string): MatchWhole {
   const translation = new Translation(unquoted(pattern));

@@ -24,14 +24,14 @@ export class PatternReader {
     return character;
   }
 
-  /** @param expected - a text, or a sticky expression */
+  /** @param expected - a string, or a sticky expression */
   sees(expected: string | RegExp): boolean {
     if (typeof expected === 'string') return this.#pattern.startsWith(expected, this.#at);
     expected.lastIndex = this.#at;
     return expected.test(this.#pattern);
   }
 
-  /** Skips a text if it is next. */
+  /** Skips a string if it is next. */
   take(expected: string): boolean {
     const isNext = this.sees(expected);
     if (isNext) this.#at += expected.length;

@@ -39,7 +39,7 @@ interface Level {
 /** Finds the quotas of clients, and counts their use since the broker started. */
 export class QuotaTable {
   #configured: ConfiguredQuotas = { size: 0, get: () => undefined };
-  /** Of quotas that clients have used, by entity and name. */
+  /** The meters of quotas that clients have used, by entity and name. */
   readonly #meters = new Map<string, QuotaMeter>();
 
   get isEmpty(): boolean {

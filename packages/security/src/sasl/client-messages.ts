@@ -7,7 +7,7 @@ export type SaslMechanism = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTH
 /** A user name and password, or a token. */
 export type SaslCredentials = { readonly user: string; readonly password: string } | { readonly token: string };
 
-/** Sends one SASL message, and resolves with the server's answer to it. */
+/** Sends one SASL message, and resolves with the server's response to it. */
 export type SendSaslMessage = (message: Uint8Array) => Promise<Uint8Array>;
 
 /** Apache Kafka accepts 4096 to 16384. More than this would only keep the client busy. */

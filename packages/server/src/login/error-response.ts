@@ -60,7 +60,7 @@ function hasErrorCode(fields: Fields): boolean {
   );
 }
 
-/** Returns the items that a list of results answers: those of the same name, or of the first list. */
+/** Returns the request items that a result list corresponds to: the list of the same name, or else the first list. */
 function listIn(request: Values, name: string): readonly unknown[] {
   const list = request[name] ?? Object.values(request).find(Array.isArray);
   return Array.isArray(list) ? list : [];

@@ -9,7 +9,7 @@ import type { LoginClient, LoginService } from './login-service.ts';
 export interface Session {
   readonly principal: Principal;
   readonly mechanism: string;
-  /** By the monotonic clock, when the client has to log in again; undefined: never. */
+  /** The monotonic time at which the client must reauthenticate; undefined if it never has to. */
   readonly endsMs: number | undefined;
 }
 

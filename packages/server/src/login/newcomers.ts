@@ -74,7 +74,7 @@ export class Newcomers {
       victim = newcomer;
       if (!newcomer.isAnswering()) break;
     }
-    // Of another address the last one is closed: its client has waited least.
+    // If the victim has another address, its newest connection is closed, because that client has waited least.
     if (victim?.isAnswering() === true && victim.host === host) return false;
     if (victim === undefined) return false;
     this.delete(victim);

@@ -54,7 +54,7 @@ export interface PeerMetrics {
   /** Bytes of frames, including headers. Handshakes and TLS are not included. */
   readonly sentBytes: number;
   readonly receivedBytes: number;
-  /** Round trip of the last ping; undefined before the first answer. */
+  /** Round trip of the last ping; undefined before the first response. */
   readonly lastRoundTripMs: number | undefined;
   readonly roundTripMs: HistogramSnapshot;
   /** Gauge: bytes sent and not yet acknowledged by the peer's transport. */

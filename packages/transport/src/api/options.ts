@@ -51,7 +51,7 @@ export interface TransportOptions {
   readonly features?: number;
   /** Largest message in bytes, 1 to 1 GiB. The smaller value of both peers applies. Default 10 MiB. */
   readonly maxMessageBytes?: number;
-  /** Answers questions of processes that are not peers ({@link ask}). Default: questions are refused. */
+  /** Handles one-off requests from processes that are not peers ({@link ask}). Default: they are rejected. */
   readonly answer?: AnswerQuestion;
   /** Timeout for a TCP connection. Default 5,000. */
   readonly connectTimeoutMs?: number;

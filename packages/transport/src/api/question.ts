@@ -1,6 +1,6 @@
 import type { SocketAddress } from '@streambus/runtime';
 
-/** The process that asks a question. */
+/** The process that sent a one-off request. */
 export interface Asker {
   readonly address: SocketAddress;
   /** The names in its certificate, which is verified; empty without TLS. */
@@ -8,6 +8,7 @@ export interface Asker {
 }
 
 /**
- * Answers a question with at most 8,192 bytes, within the time for a handshake. If it throws, the error is logged and the question is refused.
+ * Handles a one-off request within the handshake timeout, and returns at most 8,192 bytes. If it throws, the error
+ * is logged and the request is rejected.
  */
 export type AnswerQuestion = (question: Uint8Array, asker: Asker) => Promise<Uint8Array>;

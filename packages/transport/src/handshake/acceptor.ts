@@ -39,7 +39,7 @@ export interface AcceptorDependencies {
   readonly network: Network;
   readonly security: LinkSecurity | undefined;
   readonly links: OpenLinks;
-  /** Answers a question, or refuses to. */
+  /** Handles or rejects a one-off request. */
   answer(question: Uint8Array, from: SocketAddress, certificate: TlsPeer | undefined): Promise<Uint8Array | Refusal>;
   /** Decides on a hello. */
   admit(hello: Hello, certificate: TlsPeer | undefined): Admission;
@@ -187,7 +187,7 @@ export class Acceptor {
     }
   }
 
-  /** Answers a question. The connection ends afterwards. */
+  /** Handles a one-off request. The connection ends afterwards. */
   async #answer(pending: Pending, { link, peer }: SecureLink, { type, content }: Content): Promise<void> {
     const answer =
       type === 'question'

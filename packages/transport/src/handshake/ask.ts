@@ -23,7 +23,7 @@ export interface AskOptions {
   readonly use?: 'required' | 'preferred';
   /** As in {@link TransportOptions}. */
   readonly plaintext?: 'loopback-only' | 'anywhere-without-encryption';
-  /** Cancels the question. */
+  /** Cancels the request. */
   readonly signal?: AbortSignal;
 }
 
@@ -41,10 +41,11 @@ const defaultTimeoutMs = 5_000;
 const passing: readonly ConnectFailure[] = ['refused', 'unreachable', 'lost', 'timeout', 'too-many', 'stopping'];
 
 /**
- * Asks a node a question, over a separate connection and without being its peer. A new node can learn about its cluster in this way. The node answers with its
- * option {@link TransportOptions.answer}.
+ * Sends a one-off request to a node, over a separate connection and without being its peer. A new node can learn about
+ * its cluster in this way. The node handles it with its option {@link TransportOptions.answer}.
  *
- * @throws TransportError `TRANSPORT_UNANSWERED`, `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; the signal's reason
+ * @throws TransportError `TRANSPORT_UNANSWERED`, `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; the
+ * signal's reason
  */
 export async function ask(options: AskOptions, dependencies: AskDependencies): Promise<Uint8Array> {
   const { address, question, timeoutMs = defaultTimeoutMs, signal = new AbortController().signal } = options;

@@ -211,7 +211,8 @@ export class RemotePeer {
   /** This node has dialled, and the network failed or the peer has refused. */
   #noteFailure(failure: ConnectFailure, detail: string): void {
     this.connectFailures[failure]++;
-    // `other-direction` is the normal answer to a request to be dialled. It does not explain why there is no connection.
+    // `other-direction` is the normal response to a request to be dialled. It does not explain why there is no
+    // connection.
     if (failure === 'other-direction' && !isOfNetwork(this.lastFailure?.failure)) return;
     this.lastFailure = { failure, detail, address: this.address };
     if (failure === 'other-direction') return;

@@ -73,7 +73,7 @@ export class LinkEnd {
     this.#other.#push({ ...this.#due(bytes.length), channelName, bytes });
   }
 
-  /** Ends it from this side; the other hears why after what was sent before, as soon as anything gets through. */
+  /** Closes this side. The other side receives the reason after all earlier messages, once the link delivers again. */
   close(reason: PeerDownReason): void {
     if (!this.#open) return;
     this.#end();

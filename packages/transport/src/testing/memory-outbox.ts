@@ -19,7 +19,7 @@ export class MemoryOutbox {
     return [...this.channels.values()].every((channel) => channel.isEmpty);
   }
 
-  /** Whose message goes next, where only `urgent` goes without room. */
+  /** The channel whose message is sent next. Without room, only `urgent` channels may send. */
   next(hasRoom: boolean): MemoryChannel | undefined {
     const urgent = this.#waiting('urgent');
     if (urgent !== undefined || !hasRoom) return urgent;

@@ -148,7 +148,7 @@ export class MemoryPeer implements LinkOwner {
     this.tryNow();
   }
 
-  /** Ends it for good: `goodbye` is what the peer hears. */
+  /** Stops it permanently. The peer receives `goodbye` as the reason. */
   stop(goodbye: PeerDownReason, localReason: PeerDownReason): void {
     this.#deactivate();
     this.#disconnect(goodbye, localReason);

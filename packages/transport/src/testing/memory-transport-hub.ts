@@ -39,7 +39,7 @@ export interface MemoryTransportHub {
   heal(one: NodeId, other: NodeId): void;
   /** Ends every cut. */
   healAll(): void;
-  /** Breaks the connection of two nodes at once, losing what is under way: both hear `reset`, and connect again. */
+  /** Breaks the connection of two nodes at once, losing messages in flight. Both see `reset` and reconnect. */
   disconnect(one: NodeId, other: NodeId): void;
   /** Kills a node like `kill -9`: it sends nothing, and its machine closes its connections and refuses new ones. */
   kill(id: NodeId): void;

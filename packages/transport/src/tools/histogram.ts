@@ -15,7 +15,7 @@ export function snapshotOf({ bounds, counts, sum, count }: Histogram): Histogram
   return { bounds, counts: [...counts], sum, count };
 }
 
-/** From microseconds, as processor caches take, to what a person notices. */
+/** Bucket bounds from 50 microseconds to 10 seconds. */
 export const durationBoundsMs: readonly number[] = [
   0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000,
 ];

@@ -25,7 +25,7 @@ export interface Hello {
 /** Sent instead of a hello: the reason for a refusal. */
 export interface Refusal {
   readonly reason: RefusalReason;
-  /** A text for the log of the other side, at most 255 bytes. */
+  /** A message for the peer's log, at most 255 bytes. */
   readonly detail: string;
 }
 
@@ -52,7 +52,10 @@ const tlsFirstBytes: readonly number[] = [0x16, 0x15];
 /** Magic, type, and length of the body in two bytes. This part is the same in all protocol versions. */
 export const handshakeHeaderBytes = 7;
 
-/** Largest body: enough for 64 channels with names of the largest length. It also limits questions and answers. */
+/**
+ * Largest body: enough for 64 channels with names of the largest length. It also limits one-off requests and
+ * responses.
+ */
 export const maxBodyBytes = 8192;
 
 const instanceBytes = 8;
@@ -111,7 +114,8 @@ export function decodeHandshake(bytes: Uint8Array): { handshake: Handshake; leng
  * Tells which node dials, for proxies between nodes.
  *
  * @param bytes - the data received so far on a connection
- * @returns undefined while there are too few data; `stranger` for a connection that is not from a node, or only asks a question
+ * @returns undefined while there are too few data; `stranger` for a connection that is not from a node, or only sends a
+ * one-off request
  */
 export function readDialler(bytes: Uint8Array): number | 'stranger' | undefined {
   try {

@@ -26,7 +26,10 @@ export type ClassicDetails = NonNullable<MemberDetails['classic']>;
 export interface ClassicSubscription {
   /** Sorted, without repetitions. */
   readonly topicNames: readonly string[];
-  /** The partitions that it says it has; consumers that give up all of them before they join again have none. */
+  /**
+   * The partitions that it reports as owned. Eager consumers revoke all of them before they rejoin, and report
+   * none.
+   */
   readonly owned: readonly TopicPartitions[];
   readonly rackId: string | null;
 }

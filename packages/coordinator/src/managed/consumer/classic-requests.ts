@@ -61,7 +61,7 @@ function checkSync(
     (protocolType ?? 'consumer') === 'consumer' &&
     (protocolName === null || protocolName === classic.supportedProtocols[0]?.name);
   if (!isMatching) return 'INCONSISTENT_GROUP_PROTOCOL';
-  // A member that has to give up partitions is told to join again after it has heard which it keeps.
+  // A member that must revoke partitions is told to rejoin only after it has learned which ones it keeps.
   if (memberEpoch === consumers.assignmentEpoch || state === 'unrevoked') return 'NONE';
   expectJoin(turn, member);
   return 'REBALANCE_IN_PROGRESS';

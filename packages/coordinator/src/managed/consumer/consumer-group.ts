@@ -21,7 +21,7 @@ export const consumerGroupStates = ['Empty', 'Assigning', 'Reconciling', 'Stable
  */
 export type ConsumerGroupState = (typeof consumerGroupStates)[number];
 
-/** Approximate size of a member without its texts and partitions, and of a partition that it has. */
+/** Approximate size of a member without its strings and partitions, and of a partition that it has. */
 const memberOverheadBytes = 500;
 const partitionBytes = 50;
 

@@ -5,7 +5,7 @@ import type { ConsumerGroup } from './consumer-group.ts';
 import type { ConsumerMember, CurrentAssignment, MemberDetails } from './member.ts';
 import { listsAny, noPartitions } from './owned-partitions.ts';
 
-/** Of a member that has not said anything about itself yet. */
+/** The metadata of a member that has not reported any yet. */
 export const unknownDetails: MemberDetails = {
   instanceId: null,
   rackId: null,

@@ -38,7 +38,7 @@ function describeMember(
   { memberId, details, subscription, current, target }: ConsumerMember,
 ): DescribedConsumerGroup['members'][number] {
   const { instanceId, rackId, clientId, clientHost, classic } = details;
-  // The member has the partitions that it is asked to give up until it says that it has done so.
+  // The member owns the partitions that it is asked to revoke until it confirms the revocation.
   const owned = mergePartitions(current.assigned, current.revoking);
   const targets = Array.from(target, ([topicId, partitions]) => ({ topicId, partitions }));
   return {

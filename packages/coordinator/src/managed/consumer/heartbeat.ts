@@ -28,7 +28,7 @@ import { checkSubscription, updateMember } from './update-member.ts';
 /**
  * Handles ConsumerGroupHeartbeat.
  *
- * @param awaitsTarget - whether to answer when a target assignment that takes several turns is there
+ * @param awaitsTarget - whether to delay the response until a target assignment that takes several turns is ready
  */
 export function handleHeartbeat(
   turn: Turn,
@@ -171,7 +171,7 @@ function hasMissedAssignment({ topicPartitions }: ConsumerGroupHeartbeatRequest,
   return topicPartitions !== null && !areListed(assigned, topicPartitions);
 }
 
-/** A client whose last request failed repeats everything, and needs to hear its assignment again. */
+/** A client whose last request failed resends all fields, and needs its assignment again. */
 function isComplete(request: ConsumerGroupHeartbeatRequest): boolean {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
   const hasSubscription = subscribedTopicNames !== null || subscribedTopicRegex !== null;

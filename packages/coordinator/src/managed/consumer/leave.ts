@@ -8,7 +8,7 @@ import { awayEpoch, type ConsumerMember } from './member.ts';
 import { noPartitions } from './owned-partitions.ts';
 import { currentRecord } from './records.ts';
 
-/** Handles a member that leaves, for good or for a while. */
+/** Handles a member that leaves, permanently or temporarily. */
 export function leaveGroup(change: Change, member: ConsumerMember, memberEpoch: number): AnsweredChange {
   if (memberEpoch === awayEpoch) suspendMember(change, member);
   else dismissMember(change, member);

@@ -23,7 +23,7 @@ export interface CurrentAssignment {
   readonly previousMemberEpoch: number;
   readonly state: MemberState;
   readonly assigned: OwnedPartitions;
-  /** Partitions that it was asked to give up. They are its own until it says that it has. */
+  /** Partitions that it was asked to revoke. It owns them until it confirms the revocation. */
   readonly revoking: OwnedPartitions;
 }
 
@@ -49,6 +49,6 @@ export interface ConsumerMember {
   target: PartitionsByTopic;
   readonly reports: EarlyReports<OwnedPartitions, readonly TopicPartitions[]>;
   readonly session: Deadline<DeadlineEvent>;
-  /** Runs while the member has partitions to give up. */
+  /** Runs while the member has partitions to revoke. */
   readonly revocation: Deadline<DeadlineEvent>;
 }

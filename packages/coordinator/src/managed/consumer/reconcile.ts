@@ -26,8 +26,9 @@ export interface Reconciliation {
 /**
  * Takes the next step towards the target assignment. Returns `current` itself when there is none.
  *
- * The member first gives up what it may not keep, and has its epoch until it says that it has done so. Then it gets the
- * target's epoch, and those of its partitions that no other member has; the others follow when they are free.
+ * The member first revokes the partitions that it may not keep, and stays in its epoch until it confirms that. Then
+ * it gets the target's epoch, and those of its partitions that no other member has; the others follow when they are
+ * free.
  */
 export function reconcile(current: CurrentAssignment, next: Reconciliation): CurrentAssignment {
   switch (current.state) {
@@ -44,7 +45,7 @@ export function reconcile(current: CurrentAssignment, next: Reconciliation): Cur
   }
 }
 
-/** @param epoch - the member's epoch if it has partitions to give up */
+/** @param epoch - the member's epoch if it has partitions to revoke */
 function advance(current: CurrentAssignment, epoch: number, next: Reconciliation): CurrentAssignment {
   const kept = new OwnedPartitionsBuilder();
   const revoking = new OwnedPartitionsBuilder();

@@ -3,7 +3,7 @@ import type { DeadlineEvent, Group } from '../../state/group.ts';
 import type { ShareMember, ShareMemberDetails } from './member.ts';
 import type { ShareGroup } from './share-group.ts';
 
-/** Of a member that has not said anything about itself yet. */
+/** The metadata of a member that has not reported any yet. */
 export const unknownDetails: ShareMemberDetails = { rackId: null, clientId: '', clientHost: '' };
 
 /** Creates a member without partitions, which is not in the group yet. Its epoch is that of a client that joins. */

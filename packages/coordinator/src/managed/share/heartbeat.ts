@@ -32,7 +32,7 @@ const none: ToStart = new Map();
 /**
  * Handles ShareGroupHeartbeat.
  *
- * @param awaitsTarget - whether to answer when a target assignment that takes several turns is there
+ * @param awaitsTarget - whether to delay the response until a target assignment that takes several turns is ready
  */
 export function handleHeartbeat(
   turn: Turn,

@@ -5,7 +5,7 @@ async function unavailable(): Promise<never> {
   throw new CoordinatorError('COORDINATOR_NOT_AVAILABLE', 'the deliveries of share groups are not stored here');
 }
 
-/** In place of a {@link ShareStateStore} where there is none. */
+/** The fallback when no {@link ShareStateStore} is configured. */
 export const noShareState: ShareStateStore = {
   initialize: unavailable,
   read: unavailable,

@@ -9,7 +9,7 @@ import { groupRecords } from './records.ts';
 import type { ShareGroupState } from './share-group-state.ts';
 import { StartedPartitions } from './started-partitions.ts';
 
-/** Approximate size of a member without its texts and partitions. */
+/** Approximate size of a member without its strings and partitions. */
 const memberOverheadBytes = 500;
 const partitionBytes = 16;
 

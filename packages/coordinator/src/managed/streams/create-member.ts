@@ -4,7 +4,7 @@ import { EarlyReports } from '../early-reports.ts';
 import type { CurrentTasks, MemberDetails, StreamsMember } from './member.ts';
 import { haveCommonTasks, noTasksOfAnyRole } from './tasks/tasks.ts';
 
-/** Of a member that has not said anything about itself yet. */
+/** The metadata of a member that has not reported any yet. */
 export const unknownDetails: MemberDetails = {
   instanceId: null,
   rackId: null,

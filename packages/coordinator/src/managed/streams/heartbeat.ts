@@ -29,7 +29,7 @@ import { updateMember } from './update-member.ts';
 /**
  * Handles StreamsGroupHeartbeat.
  *
- * @param awaitsTarget - whether to answer when a target assignment that takes several turns is there
+ * @param awaitsTarget - whether to delay the response until a target assignment that takes several turns is ready
  */
 export function handleHeartbeat(
   turn: Turn,

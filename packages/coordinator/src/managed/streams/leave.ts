@@ -10,7 +10,7 @@ import { type AnsweredChange, leftGroup } from './responses.ts';
 import type { StreamsGroup } from './streams-group.ts';
 import { noTasksOfAnyRole } from './tasks/tasks.ts';
 
-/** Handles a member that leaves, for good or for a while. */
+/** Handles a member that leaves, permanently or temporarily. */
 export function leaveGroup(
   change: Change,
   member: StreamsMember,

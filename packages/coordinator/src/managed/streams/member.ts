@@ -24,7 +24,7 @@ export interface CurrentTasks {
   readonly previousMemberEpoch: number;
   readonly state: (typeof memberStates)[number];
   readonly assigned: TasksByRole;
-  /** Tasks that it was asked to give up. They are its own until it says that it has. */
+  /** Tasks that it was asked to revoke. It owns them until it confirms the revocation. */
   readonly revoking: TasksByRole;
 }
 
@@ -44,6 +44,6 @@ export interface StreamsMember {
   endOffsets: TaskOffsets;
   readonly reports: EarlyReports<TasksByRole, TasksByRole>;
   readonly session: Deadline<DeadlineEvent>;
-  /** Runs while the member has tasks to give up. */
+  /** Runs while the member has tasks to revoke. */
   readonly revocation: Deadline<DeadlineEvent>;
 }

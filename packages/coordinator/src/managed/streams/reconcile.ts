@@ -57,7 +57,7 @@ function advanced(
 }
 
 interface Step {
-  /** The tasks that the member keeps while it gives up others. */
+  /** The tasks that the member keeps while it revokes others. */
   readonly kept: TasksByRole;
   readonly revoking: TasksByRole;
   /** The tasks that the member gets once it has revoked the others. */

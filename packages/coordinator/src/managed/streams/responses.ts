@@ -90,7 +90,7 @@ export function respond(
   return { change, response };
 }
 
-/** A client whose last request failed reports everything, and needs to hear its tasks again. */
+/** A client whose last request failed reports everything, and needs its tasks again. */
 function mayHaveMissedTasks(assigned: TasksByRole, request: StreamsGroupHeartbeatRequest): boolean {
   const reported = reportedTasks(request);
   if (reported === undefined) return false;

@@ -26,7 +26,7 @@ export const streamsGroupStates = ['Empty', 'NotReady', 'Assigning', 'Reconcilin
  */
 export type StreamsGroupState = (typeof streamsGroupStates)[number];
 
-/** Approximate size of a member without its texts and tasks, and of a task that it has. */
+/** Approximate size of a member without its strings and tasks, and of a task that it has. */
 const memberOverheadBytes = 800;
 const taskBytes = 50;
 

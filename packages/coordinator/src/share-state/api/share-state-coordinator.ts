@@ -2,7 +2,6 @@ import type { Clock, Logger } from '@streambus/runtime';
 import type { OffsetsLog } from '../../api/offsets-log.ts';
 import type { SharePartitionKey, ShareStateStore, ShareStateSummary } from '../../api/share-state.ts';
 
-/** Dependencies of a share state coordinator. */
 export interface ShareStateCoordinatorDependencies {
   readonly clock: Clock;
   /** The log of `__share_group_state`. */

@@ -6,7 +6,6 @@ import type { ShareStateCoordinatorDependencies } from '../api/share-state-coord
 import { ShareStateCore } from '../core/share-state-core.ts';
 import type { ShareStateEffect, ShareStateOutcome } from '../state/partition-state.ts';
 
-/** Dependencies of the driver of a partition. */
 export interface ShareStatePartitionDependencies extends ShareStateCoordinatorDependencies {
   readonly partition: number;
   readonly options: ResolvedShareStateOptions;

@@ -33,9 +33,9 @@ export type ShareStateError =
 /** The result of a call. */
 export interface ShareStateOutcome {
   readonly error: 'NONE' | ShareStateError;
-  /** Of `read`. */
+  /** The result of `read`. */
   readonly state?: ShareState;
-  /** Of `summarize`; undefined if there is no state. */
+  /** The result of `summarize`; undefined if there is no state. */
   readonly summary?: ShareStateSummary;
 }
 

@@ -23,7 +23,7 @@ export interface TransactionCoordinatorOptions {
   readonly appendTimeoutMs?: number;
   /**
    * How long a call that begins the next transaction waits for the markers of the last one. Beyond it:
-   * CONCURRENT_TRANSACTIONS, after which clients try again. Default 1000; 0 answers at once.
+   * CONCURRENT_TRANSACTIONS, after which clients try again. Default 1000; 0 responds at once.
    */
   readonly markerWaitMs?: number;
 

@@ -25,7 +25,6 @@ export interface DecisionMarker extends TransactionMarker {
   readonly transactionVersion: number;
 }
 
-/** Dependencies of a transaction coordinator. */
 export interface TransactionCoordinatorDependencies {
   readonly clock: Clock;
   /** The log of `__transaction_state`. */

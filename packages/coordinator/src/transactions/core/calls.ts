@@ -47,7 +47,10 @@ export function answerWhenStored(turn: Turn, call: Call, transaction: Transactio
   wait(turn.state, call, transaction, turn.moment.monotonicMs + turn.state.options.appendTimeoutMs);
 }
 
-/** Handles a call again when the transaction is complete, or answers CONCURRENT_TRANSACTIONS if that takes too long. */
+/**
+ * Handles a call again when the transaction is complete, or responds with CONCURRENT_TRANSACTIONS if that takes too
+ * long.
+ */
 export function waitForMarkers(turn: Turn, call: Call, transaction: Transaction): void {
   const untilMs = call.beganMs + turn.state.options.markerWaitMs;
   if (untilMs > turn.moment.monotonicMs) wait(turn.state, call, transaction, untilMs);

@@ -10,10 +10,9 @@ import { logNotice } from './notices.ts';
 /** Open transactions of the previous coordinator that are continued per turn of the event loop. */
 const resumedPerTurn = 500;
 
-/** Between attempts to write markers, should the dependency give up. */
+/** The backoff between attempts to write markers, in case `writeMarkers` fails. */
 const markerRetry = { minMs: 100, maxMs: 5000 };
 
-/** Dependencies of the driver of a partition. */
 export interface TransactionPartitionDependencies extends TransactionCoordinatorDependencies {
   readonly partition: number;
   readonly coordinatorEpoch: number;

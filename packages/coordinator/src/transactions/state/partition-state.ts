@@ -24,7 +24,7 @@ export interface PartitionState {
   readonly options: ResolvedTransactionCoordinatorOptions;
   readonly coordinatorEpoch: number;
   readonly transactions: Map<string, Transaction>;
-  /** Those that are ongoing, or decided without all markers. */
+  /** The transactions that are ongoing, or decided but still missing markers. */
   readonly open: Set<Transaction>;
   readonly calls: Map<CallToken, Call>;
   /** The calls that wait for a transaction's append or markers. */

@@ -1,6 +1,6 @@
 /** One thing that every implementation of a port does. */
 export interface ComplianceCase<Subject> {
-  /** As in a table of contents: what it is about, and what is shown. */
+  /** The topic of the case, and the behavior that it checks. */
   readonly name: string;
   /** Rejects with what is wrong. */
   run(subject: Subject): Promise<void>;

@@ -8,7 +8,7 @@ const text = textChannel('text');
 const extra = textChannel('extra');
 const never = 600_000;
 
-/** Refuses to encode a text that says so, and to decode one. */
+/** Fails to encode the string "not encodable", and to decode "not decodable". */
 const fussyCodec: Codec<string> = {
   encode(message) {
     if (message === 'not encodable') throw new Error('not encodable');

@@ -1,6 +1,6 @@
 import { bytesCodec, type Channel, type ChannelOptions, defineChannel, jsonCodec } from '../../api/channel.ts';
 
-/** A channel of texts. */
+/** A channel of strings. */
 export function textChannel(
   name: string,
   options: Partial<Omit<ChannelOptions<string>, 'name' | 'codec'>> = {},
@@ -16,7 +16,7 @@ export function bytesChannel(
   return defineChannel({ name, codec: bytesCodec, ...options });
 }
 
-/** The texts `first` to `last`. */
+/** The numbers `first` to `last` as strings. */
 export function numbered(first: number, last: number): string[] {
   return Array.from({ length: last - first + 1 }, (_, at) => String(first + at));
 }

@@ -28,7 +28,7 @@ export interface TransportComplianceContext {
 
 /** One thing that every transport does. */
 export interface TransportComplianceCase {
-  /** As in a table of contents: what it is about, and what is shown. */
+  /** The topic of the case, and the behavior that it checks. */
   readonly name: string;
   /** The hook of {@link TransportComplianceContext} without which it cannot run; leave the case out where there is none. */
   readonly needs?: TransportFault;
