@@ -14,8 +14,8 @@ const maxVarintBytes = 10;
 const maxLength = 2 ** 31 - 1;
 
 /**
- * Splits an encoded message into its fields. The bytes may arrive in pieces of any size. Each field is returned as soon as it is complete, and only an incomplete
- * one is kept.
+ * Splits an encoded message into its fields. The bytes may arrive in pieces of any size. Each field is returned as soon
+ * as it is complete, and only an incomplete one is kept.
  */
 export class FieldCutter {
   readonly #what: string;

@@ -123,7 +123,10 @@ const codecs: { readonly [Kind in SingleKind]: ResultCodec<ResultOf<Kind>, Body<
   expireDelegationToken: plainCodec('expireDelegationToken'),
 };
 
-/** Returns the codec of a kind. The type of the table is correct for each kind separately, but TypeScript cannot see that here. */
+/**
+ * Returns the codec of a kind. The type of the table is correct for each kind separately, but TypeScript cannot see
+ * that here.
+ */
 function codecOf(kind: SingleKind): ResultCodec<SingleResult, unknown> {
   return codecs[kind] as unknown as ResultCodec<SingleResult, unknown>;
 }

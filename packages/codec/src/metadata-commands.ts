@@ -36,7 +36,10 @@ const codecs: CommandCodecs<SingleKind> = {
   ...securityCommands,
 };
 
-/** Returns the codec of a kind. The type of the table is correct for each kind separately, but TypeScript cannot see that here. */
+/**
+ * Returns the codec of a kind. The type of the table is correct for each kind separately, but TypeScript cannot see
+ * that here.
+ */
 function codecOf(kind: SingleKind): CommandCodec<SingleCommand, unknown> {
   return codecs[kind] as CommandCodec<SingleCommand, unknown>;
 }

@@ -4,13 +4,16 @@ import { decodeMetadataCommand } from './metadata-commands.ts';
 import { encodeMetadataStatePieces } from './metadata-state.ts';
 import { MetadataStateDecoder } from './metadata-state-decoder.ts';
 
-/** A metadata state machine with encoded commands, results and snapshots. It can be used as the state machine of `@streambus/raft-node`. */
+/**
+ * A metadata state machine with encoded commands, results and snapshots. It can be used as the state machine of
+ * `@streambus/raft-node`.
+ */
 export interface MetadataLogStateMachine {
   /**
    * Applies a command and returns the result.
    *
-   * @throws CodecError for bytes that this version cannot decode. The replica must stop then, because it would differ from the others if it
-   *   continued
+   * @throws CodecError for bytes that this version cannot decode. The replica must stop then, because it would differ
+   *   from the others if it continued
    */
   apply(entry: { readonly data: Uint8Array }): Uint8Array;
   /** Captures the present state. Its pieces may be read later. */
@@ -18,9 +21,9 @@ export interface MetadataLogStateMachine {
   /** Replaces the state by a snapshot. @throws CodecError; the state is unchanged then */
   restore(snapshot: Uint8Array): void;
   /**
-   * Starts to replace the state by a snapshot that arrives in pieces. They may have any size, as long as they have the bytes of {@link snapshot}
-   * in order. Each piece is decoded and checked at once, so that the work is spread over the calls. The state changes only when the restore is
-   * finished.
+   * Starts to replace the state by a snapshot that arrives in pieces. They may have any size, as long as they have the
+   * bytes of {@link snapshot} in order. Each piece is decoded and checked at once, so that the work is spread over the
+   * calls. The state changes only when the restore is finished.
    */
   beginRestore(): MetadataLogRestore;
 }

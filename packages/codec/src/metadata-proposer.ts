@@ -7,7 +7,8 @@ import { encodeMetadataCommand } from './metadata-commands.ts';
 /** A prepared command. It is applied at most once, however often it is proposed. */
 export interface LogProposal {
   /**
-   * Proposes the command, and resolves with its result. After an error it may be called again; `outcome` covers all attempts so far.
+   * Proposes the command, and resolves with its result. After an error it may be called again; `outcome` covers all
+   * attempts so far.
    */
   submit(options: ProposerCallOptions): Promise<Uint8Array>;
   /** Tells the log that the result is no longer needed. */
@@ -23,8 +24,8 @@ export interface LogSession {
 /** The replicated log, as far as it is used for metadata. A node of `@streambus/raft-node` implements it. */
 export interface ReplicatedLog {
   /**
-   * Prepares a proposal that is applied at most once, however often it is submitted. It is not sent yet. The log manages sessions and their
-   * expiry.
+   * Prepares a proposal that is applied at most once, however often it is submitted. It is not sent yet. The log
+   * manages sessions and their expiry.
    */
   prepare?(data: Uint8Array, options: ProposerCallOptions): Promise<LogProposal>;
   /** Used if {@link prepare} is missing. @deprecated implement `prepare` */
@@ -37,7 +38,10 @@ export interface ReplicatedLog {
   subscribe(listener: () => void): () => void;
 }
 
-/** Proposes metadata commands to a replicated log, each applied at most once. Use it with {@link createMetadataLogStateMachine}. */
+/**
+ * Proposes metadata commands to a replicated log, each applied at most once. Use it with
+ * {@link createMetadataLogStateMachine}.
+ */
 export function createMetadataProposer(log: ReplicatedLog): Proposer {
   const prepare = log.prepare?.bind(log) ?? prepareInSession(log);
   const leaderStatus = (): LeaderStatus => {
@@ -68,7 +72,10 @@ export function createMetadataProposer(log: ReplicatedLog): Proposer {
   };
 }
 
-/** For logs without `prepare`: one session for all proposals, and a new one after an error, because the session may have expired. */
+/**
+ * For logs without `prepare`: one session for all proposals, and a new one after an error, because the session may have
+ * expired.
+ */
 function prepareInSession(log: ReplicatedLog): NonNullable<ReplicatedLog['prepare']> {
   let opening: Promise<LogSession> | undefined;
   return async (data, { signal }) => {

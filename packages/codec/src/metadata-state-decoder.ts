@@ -22,11 +22,17 @@ import { quotaFromWire, ruleFromWire, tokenFromWire, userFromWire } from './secu
 import { fromBytes } from './wire.ts';
 
 const formatWithFencedIsr = 1;
-/** The formats of the metadata levels, from level 0. A new level gets a new format, so that versions that do not support the level refuse the state. */
+/**
+ * The formats of the metadata levels, from level 0. A new level gets a new format, so that versions that do not support
+ * the level refuse the state.
+ */
 const formatsOfLevels = [2, 3, 4, 5, 6, 7, 7, 7, 8, 9, 10, 11, 12] as const;
 const latestFormat = 12;
 
-/** The format to write at a metadata level, which all brokers of the cluster can read. All older formats can be read too. */
+/**
+ * The format to write at a metadata level, which all brokers of the cluster can read. All older formats can be read
+ * too.
+ */
 export function formatOfLevel(level: number): number {
   return formatsOfLevels[level] ?? latestFormat;
 }
@@ -41,8 +47,9 @@ const entriesAtOnce = 500;
 type Stage = 'head' | 'access rules' | 'brokers' | 'topics';
 
 /**
- * Decodes a state from pieces of any size, in the present or an older format. Each broker and each part of a topic is passed on as soon as it is
- * complete, and only incomplete data are kept. So a restore needs little memory beyond the state itself.
+ * Decodes a state from pieces of any size, in the present or an older format. Each broker and each part of a topic is
+ * passed on as soon as it is complete, and only incomplete data are kept. So a restore needs little memory beyond the
+ * state itself.
  */
 export class MetadataStateDecoder {
   readonly #parts: StateParts;
@@ -234,7 +241,10 @@ function lostReplicaFromWire(lost: wire.LostReplica.$Properties): LostReplica {
   };
 }
 
-/** Format 1 kept the ISR of a partition without a leader. Those replicas are dead and have all acknowledged records: they are called eligible now. */
+/**
+ * Format 1 kept the ISR of a partition without a leader. Those replicas are dead and have all acknowledged records:
+ * they are called eligible now.
+ */
 function partitionFromFormat1(wirePartition: wire.Partition.$Properties): Partition {
   const partition = partitionFromWire(wirePartition);
   return partition.leader === undefined ? { ...partition, isr: [], eligibleReplicas: partition.isr } : partition;

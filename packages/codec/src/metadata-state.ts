@@ -39,8 +39,9 @@ export function encodeMetadataState(state: MetadataState): Uint8Array {
 }
 
 /**
- * Encodes a state in pieces, so that it is never in memory as a whole and the event loop is not blocked for long. Together they have the bytes of
- * {@link encodeMetadataState}. The state is immutable, so the pieces may be read while later commands are applied.
+ * Encodes a state in pieces, so that it is never in memory as a whole and the event loop is not blocked for long.
+ * Together they have the bytes of {@link encodeMetadataState}. The state is immutable, so the pieces may be read while
+ * later commands are applied.
  */
 export function* encodeMetadataStatePieces(state: MetadataState): Generator<Uint8Array, undefined, undefined> {
   yield encodeHead(state);

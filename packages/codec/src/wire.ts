@@ -13,8 +13,8 @@ interface ReaderBase {
 const ReaderBase = protobuf.Reader as unknown as new (bytes: Uint8Array) => ReaderBase;
 
 /**
- * Reads 64-bit fields as numbers, and refuses those above 2^53-1. It does not change the global configuration of protobufjs (`util.Long`), because other
- * code in this process may depend on it.
+ * Reads 64-bit fields as numbers, and refuses those above 2^53-1. It does not change the global configuration of
+ * protobufjs (`util.Long`), because other code in this process may depend on it.
  */
 export class NumberReader extends ReaderBase {
   constructor(bytes: Uint8Array) {
@@ -68,8 +68,8 @@ export interface WireDecoder<Shape> {
 }
 
 /**
- * Encodes a message with its generated class. Small results share memory of {@link slabBytes}, as small Buffers of Node do, because allocating separate
- * arrays would take longer than filling them.
+ * Encodes a message with its generated class. Small results share memory of {@link slabBytes}, as small Buffers of Node
+ * do, because allocating separate arrays would take longer than filling them.
  */
 export function toBytes<Properties>(type: WireEncoder<Properties>, message: Properties): Uint8Array {
   const writer = slabWriter ?? freshWriter();

@@ -7,7 +7,9 @@ export const transactionsTopicName = '__transaction_state';
 /** The topic with the deliveries of share groups. */
 export const shareStateTopicName = '__share_group_state';
 
-/** The topic of the schema registry. Clients may write to it: tools copy schemas from one cluster to another with it. */
+/**
+ * The topic of the schema registry. Clients may write to it: tools copy schemas from one cluster to another with it.
+ */
 export const schemasTopicName = '_schemas';
 /** The topic with the records that are due later. */
 export const delaysTopicName = '__streambus_delays';

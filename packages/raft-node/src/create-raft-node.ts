@@ -15,7 +15,10 @@ export function createRaftNode(options: RaftNodeOptions, dependencies: RaftNodeD
   return new Replica(settings, dependencies);
 }
 
-/** `network` is also the name of the runtime's sockets, which the transport needs, and JavaScript does not tell them apart. */
+/**
+ * `network` is also the name of the runtime's sockets, which the transport needs, and JavaScript does not tell them
+ * apart.
+ */
 function checkNetwork({ members }: RaftNodeSettings, network: Partial<RaftNetwork> | undefined): void {
   const isMissing = network === undefined && members.length > 1;
   const isOther = network !== undefined && (network.transport === undefined || network.channels === undefined);

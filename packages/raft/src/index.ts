@@ -1,6 +1,6 @@
 /**
- * The Raft consensus core (Ongaro, "Consensus: Bridging Theory and Practice"). It is synchronous and deterministic, without clock, I/O or promises: its inputs are
- * messages and ticks, and its output is work for the caller.
+ * The Raft consensus core (Ongaro, "Consensus: Bridging Theory and Practice"). It is synchronous and deterministic,
+ * without clock, I/O or promises: its inputs are messages and ticks, and its output is work for the caller.
  *
  * Section numbers in this package's documentation are those of the dissertation.
  *

@@ -17,10 +17,12 @@ export interface AnswerMemory {
 const sharePerAnswer = 4;
 
 /**
- * Limits the bytes that clients make a server buffer: parts of requests, and responses that they do not read. Neither stops when the server stops
- * reading, so above the limit the connections with the most buffered bytes are closed until half of the limit is free.
+ * Limits the bytes that clients make a server buffer: parts of requests, and responses that they do not read. Neither
+ * stops when the server stops reading, so above the limit the connections with the most buffered bytes are closed until
+ * half of the limit is free.
  *
- * The bytes change with every read and write. They are counted again only when the bytes received since the last count could have reached the limit.
+ * The bytes change with every read and write. They are counted again only when the bytes received since the last count
+ * could have reached the limit.
  */
 export class BufferedMemory implements AnswerMemory {
   readonly #limitBytes: number;

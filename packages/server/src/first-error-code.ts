@@ -1,5 +1,6 @@
 /**
- * Returns the first error code in a response that is not 0: its own, or the first one of its topics, partitions, groups or resources.
+ * Returns the first error code in a response that is not 0: its own, or the first one of its topics, partitions, groups
+ * or resources.
  *
  * @returns 0 when there is none
  */

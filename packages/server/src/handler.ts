@@ -34,17 +34,19 @@ export interface RequestContext {
   /** Undefined: the client has no quota. */
   readonly quotas?: RequestQuotas | undefined;
   /**
-   * Calls the listener at most once, when a request of another API is queued behind this one on the connection. A handler that only waits for more
-   * data should then respond: a heartbeat that is stuck behind a long poll costs a group member its session.
+   * Calls the listener at most once, when a request of another API is queued behind this one on the connection. A
+   * handler that only waits for more data should then respond: a heartbeat that is stuck behind a long poll costs a
+   * group member its session.
    */
   onHurry(listener: () => void): void;
   /**
-   * Calls the listener when the response has been sent, and the memory of its records can be used again. Not called if the connection closes before.
+   * Calls the listener when the response has been sent, and the memory of its records can be used again. Not called if
+   * the connection closes before.
    */
   onSent(listener: () => void): void;
   /**
-   * Closes the connection once earlier requests have their responses, and logs the reason. For a failed request without a response in the protocol,
-   * such as Produce with `acks` 0: the closed connection tells its client.
+   * Closes the connection once earlier requests have their responses, and logs the reason. For a failed request without
+   * a response in the protocol, such as Produce with `acks` 0: the closed connection tells its client.
    */
   failUnanswered(error: ErrorName, reason: string): void;
 }
@@ -63,8 +65,8 @@ export interface AnyHandler {
 export interface Handler<A extends Api = Api> {
   readonly api: A;
   /**
-   * Whether the next request of the same connection and API may start before this one has its response. Set it only for handlers that take effect in
-   * the order in which they are called.
+   * Whether the next request of the same connection and API may start before this one has its response. Set it only for
+   * handlers that take effect in the order in which they are called.
    */
   readonly pipelined?: boolean;
   handle(request: RequestOf<A>, context: RequestContext): Answer<ResponseInputOf<A>>;

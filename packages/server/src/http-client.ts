@@ -22,7 +22,8 @@ const firstLine = /^(?:GET|HEAD|POST|PUT|DELETE|OPTIONS) (?!\/metrics|\/health)/
 const firstLineBytes = 16;
 
 /**
- * Whether a connection begins with an HTTP request. As the length of a Kafka request, the four bytes of a method stand for more than a gigabyte.
+ * Whether a connection begins with an HTTP request. As the length of a Kafka request, the four bytes of a method stand
+ * for more than a gigabyte.
  */
 export function isHttpRequest(firstBytes: Uint8Array): boolean {
   const first = firstBytes[0] ?? 0;

@@ -50,7 +50,10 @@ export interface IdentifiedConnection {
 export interface ListenerOptions {
   /** The name of the listener, which handlers see. Default `PLAINTEXT`. */
   readonly listener?: string;
-  /** The address that clients are told, where port 0 is the listener's; undefined: the local address of their connection. */
+  /**
+   * The address that clients are told, where port 0 is the listener's; undefined: the local address of their
+   * connection.
+   */
   readonly advertised: SocketAddress | undefined;
   /** Encrypts an accepted connection. Default: clients connect without TLS. */
   readonly secure?: ((connection: Connection) => Promise<IdentifiedConnection>) | undefined;
@@ -60,7 +63,6 @@ export interface ListenerOptions {
   readonly serveHttp?: ServeHttp | undefined;
 }
 
-/** Options of a connection. */
 export interface ConnectionOptions extends ListenerOptions {
   readonly maxFrameBytes: number;
   /** Requests without a response; at this number the server stops reading from the connection. */
@@ -71,7 +73,6 @@ export interface ConnectionOptions extends ListenerOptions {
 
 const defaultMaxLoginFrameBytes = 64 * 1024;
 
-/** Dependencies of a connection. */
 export interface ConnectionDependencies {
   readonly budget: MemoryBudget;
   readonly buffered: BufferedMemory;
@@ -103,9 +104,10 @@ const connectionClosed = new Error('the client has closed its connection');
  *
  * Invariants:
  * 1. Responses are sent in the order of their requests.
- * 2. A request starts when all requests before it have their responses; only a pipelined handler starts behind requests of the same API.
- * 3. The connection is read only while fewer than `maxInflightRequests` are without a response, the server has memory, the client reads its responses, and
- *    it does not have to wait because of a quota.
+ * 2. A request starts when all requests before it have their responses; only a pipelined handler starts behind requests
+ *    of the same API.
+ * 3. The connection is read only while fewer than `maxInflightRequests` are without a response, the server has memory,
+ *    the client reads its responses, and it does not have to wait because of a quota.
  */
 export class KafkaConnection implements BufferHolder {
   readonly #connection: Connection;
@@ -175,7 +177,9 @@ export class KafkaConnection implements BufferHolder {
     return this.#connection.remoteAddress;
   }
 
-  /** Time of the last received or sent byte, by the monotonic clock; a connection with a request in progress is active. */
+  /**
+   * Time of the last received or sent byte, by the monotonic clock; a connection with a request in progress is active.
+   */
   get lastActiveMs(): number {
     return this.#pending.length > 0 || this.isLoggingIn ? this.#dependencies.clock.monotonicMs() : this.#lastActiveMs;
   }
@@ -350,7 +354,8 @@ export class KafkaConnection implements BufferHolder {
     this.#draining = true;
     this.#backlog = [];
     this.#next = 0;
-    // Received bytes are dropped. Left unread, they would hide that the client has ended too, and reset the responses on their way.
+    // Received bytes are dropped. Left unread, they would hide that the client has ended too, and reset the responses
+    // on their way.
     this.#resume();
     this.#endWhenDone();
   }

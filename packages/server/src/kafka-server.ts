@@ -41,7 +41,6 @@ export interface KafkaServerOptions extends ConnectionOptions {
   readonly maxBufferedBytes: number;
 }
 
-/** Dependencies of a server. */
 export interface KafkaServerDependencies {
   readonly network: Network;
   readonly clock: Clock;
@@ -191,8 +190,8 @@ export class KafkaServer {
   }
 
   /**
-   * Stops accepting connections and reading requests, and resolves when all responses are sent. Connections that are still open after `timeoutMs` are
-   * closed.
+   * Stops accepting connections and reading requests, and resolves when all responses are sent. Connections that are
+   * still open after `timeoutMs` are closed.
    */
   async close(timeoutMs: number): Promise<void> {
     this.#stopping = true;
@@ -250,7 +249,10 @@ export class KafkaServer {
     else void this.#secure(socket, options.secure, client, options);
   }
 
-  /** Whether an address connects too often. The connection is closed after a while, to slow down clients that connect again at once. */
+  /**
+   * Whether an address connects too often. The connection is closed after a while, to slow down clients that connect
+   * again at once.
+   */
   #exceedsQuota(socket: Connection): boolean {
     const { clock, logger, metrics, quotas } = this.#dependencies;
     const { host } = socket.remoteAddress;

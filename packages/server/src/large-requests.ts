@@ -1,15 +1,18 @@
 import type { Clock } from '@streambus/runtime';
 import { runInTurns } from '@streambus/runtime';
 
-/** List elements of one request. Each becomes an object, and often another one in the response: 500,000 take up to 200 MB. */
+/**
+ * List elements of one request. Each becomes an object, and often another one in the response: 500,000 take up to 200
+ * MB.
+ */
 export const maxElements = 500_000;
 
 /** A request with more list elements is large. Decoding so many takes a few milliseconds. */
 export const maxElementsAtOnce = 5_000;
 
 /**
- * The next large request is decoded only while those without a response have fewer elements in total. Dozens of consumers may wait with thousands of
- * partitions each.
+ * The next large request is decoded only while those without a response have fewer elements in total. Dozens of
+ * consumers may wait with thousands of partitions each.
  */
 const maxHeldElements = 500_000;
 

@@ -4,8 +4,8 @@ import type { Clock } from '@streambus/runtime';
 const startingMs = 3;
 
 /**
- * Lets the requests of all connections start in order, and only for a while in each turn of the event loop: when a thousand clients send at once,
- * other work is not delayed until all of them are served.
+ * Lets the requests of all connections start in order, and only for a while in each turn of the event loop: when a
+ * thousand clients send at once, other work is not delayed until all of them are served.
  *
  * A connection that has waited starts what it may, and waits again behind the others for the rest.
  */

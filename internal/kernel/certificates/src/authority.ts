@@ -14,7 +14,10 @@ import {
 export interface CertificateOptions {
   /** The common name. Kafka's rules for principals start from it. */
   readonly subject: string;
-  /** Subject alternative names: IP addresses, URIs (with `://`), and DNS names. Clients compare them with the host they connect to. */
+  /**
+   * Subject alternative names: IP addresses, URIs (with `://`), and DNS names. Clients compare them with the host they
+   * connect to.
+   */
   readonly names: readonly string[];
   /** The extended key usage. */
   readonly roles: readonly CertificateRole[];

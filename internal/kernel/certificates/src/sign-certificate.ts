@@ -91,7 +91,10 @@ export function issuerOf(certificate: X509Certificate, privateKey: KeyObject): I
   };
 }
 
-/** Subject and extensions for a new certificate of the same holder. Names are copied as they are encoded, because that is how they are compared. */
+/**
+ * Subject and extensions for a new certificate of the same holder. Names are copied as they are encoded, because that
+ * is how they are compared.
+ */
 export function holderOf(certificate: X509Certificate): Pick<CertificateContent, 'subject' | 'extensions'> {
   const { subject, extensions = [] } = contentOf(certificate);
   const ofKeys: readonly string[] = [id_ce_subjectKeyIdentifier, id_ce_authorityKeyIdentifier];

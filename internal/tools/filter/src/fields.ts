@@ -12,11 +12,14 @@ export interface Filterable {
   readonly value: Buffer | null;
   /** The values of all headers with this name. */
   headers(name: string): readonly (Buffer | null)[];
-  /** All texts of the record, to search in. */
+  /** All searchable strings of the record. */
   texts(): Iterable<Buffer>;
 }
 
-/** Reads something from a record: text, a number, a part of JSON. A record can have several headers of one name, and nothing else several times. */
+/**
+ * Reads something from a record: text, a number, a part of JSON. A record can have several headers of one name, and
+ * nothing else several times.
+ */
 export type ReadField = (record: Filterable) => readonly unknown[];
 
 /** JSON that is larger is not parsed, as this would delay other work of the broker. */

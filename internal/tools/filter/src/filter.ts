@@ -6,7 +6,6 @@ import { refuseFilter, type Token, tokenize } from './tokens.ts';
 /** Decides whether a record is returned. */
 export type Filter = (record: Filterable) => boolean;
 
-/** Options of {@link compileFilter}. */
 export interface FilterOptions {
   /** The time zone for times that specify none, such as `Asia/Tokyo`. Default: `UTC`. */
   readonly timeZone?: string;

@@ -50,10 +50,11 @@ export type GroupErrorName = Extract<ErrorName, (typeof groupErrorNames)[number]
  * - `COORDINATOR_OPTION_INVALID`: an option is outside of its range. The message has its name, value and range.
  * - `COORDINATOR_CALL_CANCELLED`: the caller's signal was aborted while the call was waiting. The outcome is `unknown`.
  * - `COORDINATOR_CLOSED`: the coordinator or allocator is closed.
- * - `COORDINATOR_RECORD_INVALID`: a record of the offsets log cannot be decoded. The message has its offset and the cause.
+ * - `COORDINATOR_RECORD_INVALID`: a record of the offsets log cannot be decoded. The message has its offset and the
+ *   cause.
  * - `COORDINATOR_NOT_LEADER`: thrown by an {@link OffsetsLog} if this broker is not the leader of the partition.
- * - `INVALID_PRODUCER_EPOCH`, `INVALID_TXN_STATE`, `TRANSACTION_COORDINATOR_FENCED`: thrown by an {@link OffsetsLog} that
- *   refuses the records or the marker of a transaction. They become the errors of the same name in the response.
+ * - `INVALID_PRODUCER_EPOCH`, `INVALID_TXN_STATE`, `TRANSACTION_COORDINATOR_FENCED`: thrown by an {@link OffsetsLog}
+ *   that refuses the records or the marker of a transaction. They become the errors of the same name in the response.
  * - `FENCED_STATE_EPOCH`, `FENCED_LEADER_EPOCH`, `NOT_COORDINATOR`, `COORDINATOR_NOT_AVAILABLE`,
  *   `COORDINATOR_LOAD_IN_PROGRESS`: thrown by a {@link ShareStateStore}.
  * - `SHARE_STATE_MISSING`: a share group has not started in a partition that its members read.

@@ -73,8 +73,8 @@ export interface GroupCoordinator {
    */
   memberSessions(partition: number): readonly MemberSession[];
   /**
-   * Continues the sessions of the former coordinator in a loaded partition. Without it, a member has a full session after
-   * the partition is loaded. Members that have sent a request since then are not affected.
+   * Continues the sessions of the former coordinator in a loaded partition. Without it, a member has a full session
+   * after the partition is loaded. Members that have sent a request since then are not affected.
    */
   resumeSessions(partition: number, sessions: readonly MemberSession[]): void;
 
@@ -94,8 +94,8 @@ export interface GroupCoordinator {
    * Writes the marker of a transaction into a partition of the log, and then commits or drops the offsets that are
    * pending there.
    *
-   * Resolves with `NONE` when that is durable. After NOT_LEADER_OR_FOLLOWER and COORDINATOR_NOT_AVAILABLE the transaction
-   * coordinator has to try again.
+   * Resolves with `NONE` when that is durable. After NOT_LEADER_OR_FOLLOWER and COORDINATOR_NOT_AVAILABLE the
+   * transaction coordinator has to try again.
    */
   endTransaction(partition: number, marker: OffsetsMarker, call?: CallOptions): Promise<ErrorName>;
   fetchOffsets(request: OffsetFetchRequest): OffsetFetchResponse;

@@ -14,7 +14,9 @@ export interface GroupTimes {
 export interface ConsumerGroupSettings extends GroupTimes {
   /** The assignors that members can request; the first one is the default. */
   readonly assignors: readonly ('uniform' | 'range')[];
-  /** Whether the group can change from the classic protocol while it has members (`upgrade`), and back (`downgrade`). */
+  /**
+   * Whether the group can change from the classic protocol while it has members (`upgrade`), and back (`downgrade`).
+   */
   readonly migrationPolicy: 'bidirectional' | 'upgrade' | 'downgrade' | 'disabled';
 }
 

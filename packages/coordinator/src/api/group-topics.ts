@@ -13,8 +13,8 @@ export interface GroupTopics {
   byId(topicId: string): GroupTopic | undefined;
   all(): Iterable<GroupTopic>;
   /**
-   * Resolves when every topic is known that existed at the call. With it, the coordinator ignores and deletes offsets that
-   * were committed for a topic that does not exist any more, even if another topic has its name.
+   * Resolves when every topic is known that existed at the call. With it, the coordinator ignores and deletes offsets
+   * that were committed for a topic that does not exist any more, even if another topic has its name.
    */
   refresh?(): Promise<void>;
 }

@@ -24,8 +24,8 @@ export interface OffsetsTransaction {
 /** The end of a transaction, as its coordinator requests it. */
 export interface OffsetsMarker extends TransactionMarker {
   /**
-   * From 2 on, the marker has a higher producer epoch than the records that it ends (KIP-890). The log then refuses a marker
-   * that arrives late, which would end the next transaction. Default 0.
+   * From 2 on, the marker has a higher producer epoch than the records that it ends (KIP-890). The log then refuses a
+   * marker that arrives late, which would end the next transaction. Default 0.
    */
   readonly transactionVersion?: number;
 }
@@ -42,13 +42,14 @@ export interface OffsetsLogBatch {
 }
 
 /**
- * The log in which a coordinator stores its state. Each partition of the coordinator is a partition of `__consumer_offsets`.
+ * The log in which a coordinator stores its state. Each partition of the coordinator is a partition of
+ * `__consumer_offsets`.
  *
  * The coordinator waits for its appends to a partition before it requests more, and has its own timeout for each. It
  * requests several at once only where transactions begin and end: they take effect in the order of the calls.
  *
- * The log can be compacted: only the latest record of a key is needed (`cleanup.policy=compact`). A transaction's marker is
- * needed for as long as the log has records of the transaction.
+ * The log can be compacted: only the latest record of a key is needed (`cleanup.policy=compact`). A transaction's
+ * marker is needed for as long as the log has records of the transaction.
  */
 export interface OffsetsLog {
   /**
@@ -57,16 +58,17 @@ export interface OffsetsLog {
    */
   readonly partitionCount?: number | undefined;
   /**
-   * Whether this broker is still the leader of a partition that the coordinator has loaded. A broker that has lost contact with
-   * the cluster, or whose disk fails, does not learn of new leaders, and must not answer with an old state. Default: it is.
+   * Whether this broker is still the leader of a partition that the coordinator has loaded. A broker that has lost
+   * contact with the cluster, or whose disk fails, does not learn of new leaders, and must not answer with an old
+   * state. Default: it is.
    */
   isLeader?(partition: number): boolean;
   /**
    * Appends all records in order, or none.
    *
    * Resolves when they are as durable as the flush policy of the broker requires. After a rejection they may still have
-   * been appended. An error with the code `COORDINATOR_NOT_LEADER` becomes the response NOT_COORDINATOR, and one with the
-   * code of a refused transaction (see {@link CoordinatorErrorCode}) the error of that name; any other becomes
+   * been appended. An error with the code `COORDINATOR_NOT_LEADER` becomes the response NOT_COORDINATOR, and one with
+   * the code of a refused transaction (see {@link CoordinatorErrorCode}) the error of that name; any other becomes
    * COORDINATOR_NOT_AVAILABLE.
    */
   append(partition: number, records: readonly OffsetsRecord[], transaction?: OffsetsTransaction): Promise<void>;

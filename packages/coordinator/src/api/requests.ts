@@ -14,7 +14,9 @@ export const groupStates = ['Empty', 'PreparingRebalance', 'CompletingRebalance'
  */
 export type GroupState = (typeof groupStates)[number];
 
-/** A response of the wire protocol with the name of its error in place of the code. The server adds the throttle time. */
+/**
+ * A response of the wire protocol with the name of its error in place of the code. The server adds the throttle time.
+ */
 type WithErrorName<Response> = Omit<Response, 'errorCode' | 'throttleTimeMs'> & { readonly error: GroupErrorName };
 
 type WithOptionalReason<Message extends { readonly reason: string | null }> = Omit<Message, 'reason'> &
@@ -145,8 +147,8 @@ export interface OffsetFetchRequest {
   /** Null for everything that the group has committed. */
   readonly topics: TopicPartitions | null;
   /**
-   * Refuses offsets that an open transaction may change, with UNSTABLE_OFFSET_COMMIT (KIP-447). Otherwise the response has
-   * what is committed.
+   * Refuses offsets that an open transaction may change, with UNSTABLE_OFFSET_COMMIT (KIP-447). Otherwise the response
+   * has what is committed.
    */
   readonly requireStable?: boolean;
 }

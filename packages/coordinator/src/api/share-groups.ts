@@ -54,8 +54,8 @@ export interface ShareGroups {
   /** The progress of the group in a partition; undefined if it has not started there. */
   progressOf(groupId: string, topicId: string, partition: number): Promise<ShareStateSummary | undefined>;
   /**
-   * Lets a group without members continue elsewhere; creates the group if it does not exist. Partitions that do not exist
-   * must be left out.
+   * Lets a group without members continue elsewhere; creates the group if it does not exist. Partitions that do not
+   * exist must be left out.
    */
   alterOffsets(groupId: string, offsets: readonly ShareOffset[], call?: CallOptions): Promise<ShareOffsetsOutcome>;
   /**

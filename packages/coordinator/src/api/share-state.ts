@@ -5,7 +5,9 @@ export interface SharePartitionKey {
   readonly partition: number;
 }
 
-/** Consecutive records with the same delivery state, in the numbers of Kafka: 0 available, 2 acknowledged, 4 archived. */
+/**
+ * Consecutive records with the same delivery state, in the numbers of Kafka: 0 available, 2 acknowledged, 4 archived.
+ */
 export interface ShareStateBatch {
   readonly firstOffset: number;
   readonly lastOffset: number;
@@ -35,7 +37,8 @@ export interface ShareStateSummary extends Omit<ShareState, 'batches'> {
  * Stores the delivery state of share groups in `__share_group_state`. Its coordinator may be another broker.
  *
  * Methods reject with a `CoordinatorError` whose code is the name of Kafka's error. `NOT_COORDINATOR`,
- * `COORDINATOR_NOT_AVAILABLE` and `COORDINATOR_LOAD_IN_PROGRESS` may be tried again; a change may have been stored then.
+ * `COORDINATOR_NOT_AVAILABLE` and `COORDINATOR_LOAD_IN_PROGRESS` may be tried again; a change may have been stored
+ * then.
  */
 export interface ShareStateStore {
   /**
@@ -44,14 +47,14 @@ export interface ShareStateStore {
    */
   initialize(key: SharePartitionKey, state: Pick<ShareState, 'stateEpoch' | 'startOffset'>): Promise<void>;
   /**
-   * Reads the state for the leader of the partition, and fences earlier leaders: they get `FENCED_LEADER_EPOCH`. Rejects
-   * with `SHARE_STATE_MISSING` if the group has not started in the partition.
+   * Reads the state for the leader of the partition, and fences earlier leaders: they get `FENCED_LEADER_EPOCH`.
+   * Rejects with `SHARE_STATE_MISSING` if the group has not started in the partition.
    */
   read(key: SharePartitionKey, leaderEpoch: number): Promise<ShareState>;
   /**
    * Stores changed batches and the start offset; -1 leaves the latter as it is. Batches before the start offset are
-   * forgotten. `FENCED_STATE_EPOCH` says that the group has been deleted or started again since the leader read the state:
-   * it has to read again.
+   * forgotten. `FENCED_STATE_EPOCH` says that the group has been deleted or started again since the leader read the
+   * state: it has to read again.
    */
   write(key: SharePartitionKey, leaderEpoch: number, change: ShareState): Promise<void>;
   /** Undefined if the group has no state in the partition. */

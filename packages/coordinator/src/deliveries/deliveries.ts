@@ -66,8 +66,8 @@ export class Deliveries {
   /**
    * @param state - as it is stored
    * @param startOffset - where the group begins if it has not started yet
-   * @param logEndOffset - the end of the log. An unclean election loses records, and later ones get their offsets: what is
-   * stored of those does not apply
+   * @param logEndOffset - the end of the log. An unclean election loses records, and later ones get their offsets: what
+   * is stored of those does not apply
    */
   constructor(
     state: ShareState,
@@ -199,8 +199,8 @@ export class Deliveries {
   }
 
   /**
-   * Releases the records whose locks have ended. Many runs of them take several calls, so that no turn of the event loop gets
-   * long: {@link nextExpiryMs} has passed until the last call.
+   * Releases the records whose locks have ended. Many runs of them take several calls, so that no turn of the event
+   * loop gets long: {@link nextExpiryMs} has passed until the last call.
    */
   expireLocks(nowMs: number): void {
     if (nowMs < this.#nextExpiryMs) return;

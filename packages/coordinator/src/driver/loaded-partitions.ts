@@ -10,7 +10,10 @@ interface CoordinatorLog {
 /** The driver of one coordinator partition. */
 export interface LoadablePartition {
   readonly state: 'loading' | 'active' | 'ended';
-  /** Reads the log once `after` has resolved, then serves requests. Also resolves if the partition is unloaded meanwhile. */
+  /**
+   * Reads the log once `after` has resolved, then serves requests. Also resolves if the partition is unloaded
+   * meanwhile.
+   */
   load(after?: Promise<void>): Promise<void>;
   /** Unloads the partition. */
   end(): void;

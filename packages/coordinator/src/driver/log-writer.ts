@@ -13,7 +13,6 @@ const maxBatchRecords = 1000;
 /** How long a step may occupy a turn of the event loop. Requests and responses need time in the same turn. */
 const stepMs = 2;
 
-/** Dependencies of a writer. */
 export interface LogWriterDependencies {
   readonly partition: number;
   readonly clock: Clock;
@@ -74,7 +73,10 @@ export class LogWriter {
     this.#running = undefined;
   }
 
-  /** Many records are encoded only now, when their size is needed. That can take several turns, in which others are queued. */
+  /**
+   * Many records are encoded only now, when their size is needed. That can take several turns, in which others are
+   * queued.
+   */
   async #takeBatch(): Promise<AppendEffect[]> {
     const turns = createTurns(this.#dependencies.clock, stepMs, 1);
     let count = 0;

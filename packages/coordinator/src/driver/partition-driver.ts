@@ -58,7 +58,10 @@ export class PartitionDriver {
     return this.#core;
   }
 
-  /** Reads the log once `after` has resolved, then serves requests. Also resolves if the partition is unloaded meanwhile. */
+  /**
+   * Reads the log once `after` has resolved, then serves requests. Also resolves if the partition is unloaded
+   * meanwhile.
+   */
   load(after?: Promise<void>): Promise<void> {
     this.#loading ??= this.#load(after);
     return this.#loading;

@@ -17,7 +17,9 @@ export function unservedJoin(request: JoinGroupRequest, error: Unserved): JoinGr
   return joinError(request.memberId, error);
 }
 
-/** The response to SyncGroup. Older clients do not expect COORDINATOR_LOAD_IN_PROGRESS here, but they can join again. */
+/**
+ * The response to SyncGroup. Older clients do not expect COORDINATOR_LOAD_IN_PROGRESS here, but they can join again.
+ */
 export function unservedSync(error: Unserved): SyncGroupResponse {
   return syncError(error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'REBALANCE_IN_PROGRESS' : error);
 }

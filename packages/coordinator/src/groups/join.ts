@@ -96,8 +96,8 @@ function findOrCreateGroup(
 }
 
 /**
- * Whether the group has room for the member. During a rebalance only the members that have joined count, so that after the
- * limit was lowered the last members to rejoin are refused.
+ * Whether the group has room for the member. During a rebalance only the members that have joined count, so that after
+ * the limit was lowered the last members to rejoin are refused.
  */
 function checkCapacity(
   turn: Turn,

@@ -125,7 +125,8 @@ function becomeEmpty(turn: Turn, group: Group): void {
   group.leaderId = null;
   updateSubscribedTopics(group);
   const metadata = encodeGroupValue(storedGroup(group, new Map()));
-  // No call waits for this append. If it fails, a replay restores an older generation, whose members' sessions time out.
+  // No call waits for this append. If it fails, a replay restores an older generation, whose members' sessions time
+  // out.
   append(turn, [{ key: encodeGroupKey(group.groupId), value: metadata }], { kind: 'emptied', group, metadata });
 }
 

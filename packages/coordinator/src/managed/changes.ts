@@ -47,7 +47,9 @@ export function appendChange(
   append(turn, all, { kind: 'managed', group, records: all, classicMetadata, answer, failedBefore }, answer?.token);
 }
 
-/** Finding the missing records of a large group takes time, and its members keep sending requests while appends fail. */
+/**
+ * Finding the missing records of a large group takes time, and its members keep sending requests while appends fail.
+ */
 function mustWait({ moment }: Turn, { managed, unwritten, retryAtMs }: Group): boolean {
   return managed !== undefined && unwritten.size > 0 && moment.monotonicMs < retryAtMs;
 }

@@ -20,7 +20,8 @@ export class EarlyReports<Given, Report> {
   /**
    * The next response tells the member that it has this, which it has not reported.
    *
-   * @param given - only what is new in this response, if anything is: the member may still be beginning with earlier parts, and would name those first
+   * @param given - only what is new in this response, if anything is: the member may still be beginning with earlier
+   * parts, and would name those first
    */
   give(given: Given, nowMs: number, heartbeatIntervalMs: number): void {
     this.#given = given;

@@ -8,9 +8,9 @@ interface RestoredGroup {
 }
 
 /**
- * Begins another epoch if the log has something of a later one than that of the group: the record of that epoch could not be
- * written, and neither could some of the changes that the epoch was for. Otherwise the next epoch would seem to have a target
- * assignment already, which was computed for another one.
+ * Begins another epoch if the log has something of a later one than that of the group: the record of that epoch could
+ * not be written, and neither could some of the changes that the epoch was for. Otherwise the next epoch would seem to
+ * have a target assignment already, which was computed for another one.
  *
  * @param key - of the record that has the group's epoch
  */

@@ -14,8 +14,8 @@ export interface JoinableGroup {
 }
 
 /**
- * The group of a member that joins. A new group, and an empty classic one, has no {@link Group.managed} yet: the caller sets
- * it.
+ * The group of a member that joins. A new group, and an empty classic one, has no {@link Group.managed} yet: the caller
+ * sets it.
  */
 export function groupToJoin({ state }: Turn, groupId: string, type: ManagedType): JoinableGroup | Refusal {
   const group = state.groups.get(groupId);

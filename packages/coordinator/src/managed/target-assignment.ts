@@ -36,8 +36,8 @@ export function isAssignmentDue({ turn, group }: GroupChange, managed: AssignedG
 }
 
 /**
- * Computes the target assignment of the present epoch. That of a large group takes several turns of the event loop, in which
- * the last one remains.
+ * Computes the target assignment of the present epoch. That of a large group takes several turns of the event loop, in
+ * which the last one remains.
  *
  * @param steps - returns a function that sets the members' targets, and adds the records to the given list
  */
@@ -87,8 +87,8 @@ export interface HandledHeartbeat {
 }
 
 /**
- * Lets the heartbeat that has started an assignment in several turns wait for it, and be handled again then. The member would
- * learn of it only with its next one. Returns whether it waits.
+ * Lets the heartbeat that has started an assignment in several turns wait for it, and be handled again then. The member
+ * would learn of it only with its next one. Returns whether it waits.
  */
 export function waitForAssignment({ state }: Turn, { assigning }: Group, heartbeat: HandledHeartbeat): boolean {
   const { token, request, memberEpoch, hasNews, refusal } = heartbeat;

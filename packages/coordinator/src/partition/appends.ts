@@ -24,7 +24,9 @@ export const transactionRefusals = [
 
 type TransactionRefusal = (typeof transactionRefusals)[number];
 
-/** Handles a durable append. Appends complete in the order of their requests, which keeps the state equal to the log. */
+/**
+ * Handles a durable append. Appends complete in the order of their requests, which keeps the state equal to the log.
+ */
 export function onAppended(turn: Turn, appendId: AppendId): void {
   const pending = endAppend(turn.state, appendId);
   applyStored(turn, pending.continuation);

@@ -34,8 +34,8 @@ export function cancelCall(turn: Turn, token: CallToken): void {
 }
 
 /**
- * A member with an instance id or a known member id remains joined: its client rejoins within the session timeout and gets
- * the result of the rebalance. A member whose client never received its id is removed.
+ * A member with an instance id or a known member id remains joined: its client rejoins within the session timeout and
+ * gets the result of the rebalance. A member whose client never received its id is removed.
  */
 function cancelJoin(turn: Turn, group: Group, member: Member): void {
   takeJoinToken(turn.state, member);

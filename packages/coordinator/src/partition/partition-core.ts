@@ -60,8 +60,8 @@ export interface PartitionFigures {
  * The groups of one coordinator partition: pure and synchronous. Each input returns effects, which the driver executes
  * in order. Every token is answered exactly once, unless it is cancelled.
  *
- * The driver executes the appends in order and reports each result in the same order. The visible offsets therefore always
- * equal a replay of the log up to the last durable append.
+ * The driver executes the appends in order and reports each result in the same order. The visible offsets therefore
+ * always equal a replay of the log up to the last durable append.
  */
 export class PartitionCore {
   readonly #state: PartitionState;

@@ -25,7 +25,6 @@ export interface ProducerIdBlockSource {
   allocateBlock(): Promise<ProducerIdBlock>;
 }
 
-/** Options of an allocator. */
 export interface ProducerIdAllocatorOptions {
   /** The next block is requested when less than this share of the current one is left, in percent. Default 10. */
   readonly prefetchPercent?: number;
@@ -35,7 +34,6 @@ export interface ProducerIdAllocatorOptions {
   readonly maxWaitingCallers?: number;
 }
 
-/** Dependencies of an allocator. */
 export interface ProducerIdAllocatorDependencies {
   readonly clock: Clock;
   readonly blockSource: ProducerIdBlockSource;

@@ -15,7 +15,9 @@ export interface OffsetEntry {
   readonly commitTimestampMs: number;
   /** Wall time at which it expires, if the client set one; -1: the coordinator's retention applies. */
   readonly expireTimestampMs: number;
-  /** Grows with every commit, as offsets in the log do: of two offsets for a partition, the one written later counts. */
+  /**
+   * Grows with every commit, as offsets in the log do: of two offsets for a partition, the one written later counts.
+   */
   readonly position: number;
   /** The topic for which it was committed. Absent if it was stored before all brokers knew this field. */
   readonly topicId?: string;
@@ -33,8 +35,8 @@ export function encodeOffsetKey({ groupId, topic, partitionIndex }: OffsetKey): 
 }
 
 /**
- * Version 4, or version 3 without a topic id. An offset with its own expiry has version 1, the only one with that field.
- * Requests with an expiry have no leader epoch.
+ * Version 4, or version 3 without a topic id. An offset with its own expiry has version 1, the only one with that
+ * field. Requests with an expiry have no leader epoch.
  */
 export function encodeOffsetValue(entry: OffsetEntry): Uint8Array {
   const { offset, leaderEpoch, metadata, topicId } = entry;
@@ -46,8 +48,8 @@ export function encodeOffsetValue(entry: OffsetEntry): Uint8Array {
 }
 
 /**
- * The record of a committed offset; with `null`, its tombstone. It is encoded when it is appended: one request can commit
- * thousands of offsets, and the log's writer takes several turns for them.
+ * The record of a committed offset; with `null`, its tombstone. It is encoded when it is appended: one request can
+ * commit thousands of offsets, and the log's writer takes several turns for them.
  */
 export function offsetRecord(key: OffsetKey, entry: OffsetEntry | null): OffsetsRecord {
   let encodedKey: Uint8Array | undefined;

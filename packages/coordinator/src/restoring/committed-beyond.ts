@@ -3,8 +3,8 @@ import { type OffsetEntry, type OffsetKey, offsetRecord } from '../records/offse
 import { decodeRecord } from '../records/stored-record.ts';
 
 /**
- * Finds committed offsets behind the end of their partition, as a log has them that was restored with fewer records than it had. Their groups would skip the
- * next records.
+ * Finds committed offsets behind the end of their partition, as a log has them that was restored with fewer records
+ * than it had. Their groups would skip the next records.
  *
  * @param batches - the whole log
  * @param endOf - the end of a partition; undefined if there is none

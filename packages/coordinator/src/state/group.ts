@@ -204,8 +204,8 @@ export function supportsProtocols(group: Group, protocolType: string, protocols:
 }
 
 /**
- * Selects the protocol of the next generation. Each member votes for the first of its protocols that all members support;
- * ties go to the first name in alphabetical order.
+ * Selects the protocol of the next generation. Each member votes for the first of its protocols that all members
+ * support; ties go to the first name in alphabetical order.
  */
 export function selectProtocol(group: Group): string {
   const { members } = group;

@@ -188,7 +188,9 @@ export function append(
   turn.effects.push({ type: 'append', appendId, records: complete, ...transactionPart(continuation) });
 }
 
-/** Deletes what another protocol has left in the log, because the change to the classic protocol could not be stored. */
+/**
+ * Deletes what another protocol has left in the log, because the change to the classic protocol could not be stored.
+ */
 function leftRecords({ managed, unwritten }: Group): readonly OffsetsRecord[] {
   return managed === undefined ? Array.from(unwritten.values(), (key) => ({ key, value: null })) : [];
 }

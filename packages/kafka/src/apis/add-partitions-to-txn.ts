@@ -1,7 +1,8 @@
 import type { RequestInputOf, RequestOf, ResponseInputOf, ResponseOf } from '../schema/infer.ts';
 
 /**
- * Adds partitions to a transaction. Clients use versions 0 to 3; from 4 on, brokers ask about several transactions at once (KIP-890).
+ * Adds partitions to a transaction. Clients use versions 0 to 3; from 4 on, brokers ask about several transactions at
+ * once (KIP-890).
  */
 export const addPartitionsToTxn = {
   key: 24,

@@ -1,6 +1,9 @@
 import type { RequestInputOf, RequestOf, ResponseInputOf, ResponseOf } from '../schema/infer.ts';
 
-/** Joins and leaves a group whose partitions the coordinator assigns, and reconciles the assignment of a member (KIP-848). */
+/**
+ * Joins and leaves a group whose partitions the coordinator assigns, and reconciles the assignment of a member
+ * (KIP-848).
+ */
 export const consumerGroupHeartbeat = {
   key: 68,
   name: 'ConsumerGroupHeartbeat',

@@ -1,6 +1,9 @@
 import type { RequestInputOf, RequestOf, ResponseInputOf, ResponseOf } from '../schema/infer.ts';
 
-/** Writes the markers that end transactions into partitions. Sent by transaction coordinators, and by operators for a transaction that hangs (KIP-664). */
+/**
+ * Writes the markers that end transactions into partitions. Sent by transaction coordinators, and by operators for a
+ * transaction that hangs (KIP-664).
+ */
 export const writeTxnMarkers = {
   key: 27,
   name: 'WriteTxnMarkers',

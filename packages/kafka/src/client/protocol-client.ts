@@ -7,7 +7,6 @@ import { createFrameCutter } from '../frames/frame-cutter.ts';
 import type { RequestInputOf, ResponseOf } from '../schema/infer.ts';
 import type { Api } from '../schema/schema.ts';
 
-/** Options of {@link createProtocolClient}. */
 export interface ProtocolClientOptions {
   /** In the header of each request. Default: empty. */
   readonly clientId?: string;

@@ -14,7 +14,6 @@ import { decoderOf, encoderOf, type Layout, steppingDecoderOf, steppingEncoderOf
 import { ChunkWriter } from './chunk-writer.ts';
 import { type RequestHeaderInput, writeRequestHeader, writeResponseHeader } from './headers.ts';
 
-/** Options of the decoders. */
 export interface DecodeOptions {
   /**
    * Maximum number of list elements in a message, because each one becomes an object or a value. Beyond it, decoding
@@ -121,7 +120,8 @@ export function encodeResponse<A extends Api>(
 }
 
 /**
- * Encodes a whole frame like {@link encodeResponse}. Its records may be in files, whose parts are then among the chunks.
+ * Encodes a whole frame like {@link encodeResponse}. Its records may be in files, whose parts are then among the
+ * chunks.
  *
  * @throws KafkaError as {@link encodeResponse}
  */

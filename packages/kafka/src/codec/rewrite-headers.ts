@@ -44,7 +44,8 @@ export function readCommonRequestHeader(frame: Uint8Array): CommonRequestHeader 
 }
 
 /**
- * Replaces the correlation id or the client id of any request, and passes everything else on as it came: for a proxy, which need not know the API or the version.
+ * Replaces the correlation id or the client id of any request, and passes everything else on as it came: for a proxy,
+ * which need not know the API or the version.
  *
  * @param frame - the request without the frame's length
  * @returns the whole frame with its length, in chunks for a vectored write; the last one is a view of `frame`

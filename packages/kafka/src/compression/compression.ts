@@ -106,7 +106,8 @@ async function loadSnappy(): Promise<CompressionCodec> {
   const { compressSync, uncompressSync } = await import('snappy');
   const blocks: SnappyBlocks = {
     compress: (bytes) => compressSync(asBuffer(bytes)),
-    // The result is copied to memory that V8 accounts for. The library's own memory is freed late, and a batch may have thousands of blocks.
+    // The result is copied to memory that V8 accounts for. The library's own memory is freed late, and a batch may have
+    // thousands of blocks.
     decompress: (bytes) => asBuffer(uncompressSync(asBuffer(bytes), { asBuffer: true, copyOutputData: true })),
   };
   return guarded(

@@ -2,7 +2,6 @@ import { returnMemory, takeMemory } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
 
-/** Options of {@link createFrameCutter}. */
 export interface FrameCutterOptions {
   /**
    * Maximum size of a frame without the 4 bytes of its length. Default 104,857,600 (100 MiB), as Kafka's
@@ -15,8 +14,8 @@ export interface FrameCutterOptions {
    */
   readonly copies?: boolean;
   /**
-   * An incomplete frame gets so much memory at once, and more only as its bytes arrive. Default 4096. More saves copies,
-   * and is for connections to known servers.
+   * An incomplete frame gets so much memory at once, and more only as its bytes arrive. Default 4096. More saves
+   * copies, and is for connections to known servers.
    */
   readonly firstPieceBytes?: number;
 }

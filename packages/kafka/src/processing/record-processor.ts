@@ -48,7 +48,8 @@ export interface RecordProcessor extends Compression {
   /** Compresses records for a batch. */
   compress(type: CompressionType, records: Uint8Array): Uint8Array | Promise<Uint8Array>;
   /**
-   * Calls the function `check` that a module exports, a {@link RecordCheck}, with the records of a batch and `input`. Always in a thread.
+   * Calls the function `check` that a module exports, a {@link RecordCheck}, with the records of a batch and `input`.
+   * Always in a thread.
    *
    * @param module - a URL, or the path of a CommonJS module for a bundle of such modules
    */
@@ -69,7 +70,6 @@ function isProcessor(compression: Compression): compression is RecordProcessor {
   return 'inspect' in compression;
 }
 
-/** Dependencies of {@link createThreadedRecordProcessor}. */
 export interface ThreadedProcessorDependencies {
   readonly clock: Clock;
   /** Default: no log output. */
@@ -78,7 +78,6 @@ export interface ThreadedProcessorDependencies {
   readonly compression?: Compression;
 }
 
-/** Options of {@link createThreadedRecordProcessor}. */
 export interface ThreadedProcessorOptions {
   /** Number of threads. Default: the number of processors, from 2 to 4. */
   readonly threads?: number;

@@ -16,7 +16,6 @@ const enoughBytesPerThread = 256 * 1024;
 /** Bytes copied per turn of the event loop. */
 const copiedPerTurn = 4 * 1024 * 1024;
 
-/** Options of {@link RecordThreads}. */
 export interface RecordThreadsOptions {
   readonly threads: number;
   /** Maximum size of the waiting tasks in bytes. */

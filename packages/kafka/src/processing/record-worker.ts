@@ -69,7 +69,8 @@ function reply(id: number, result: TaskResults[Task['kind']]): void {
     );
     return;
   }
-  // The memory is transferred instead of copied if the bytes have a buffer of their own that V8 allocated. Memory of native code cannot be transferred.
+  // The memory is transferred instead of copied if the bytes have a buffer of their own that V8 allocated. Memory of
+  // native code cannot be transferred.
   const owned = result.byteLength === result.buffer.byteLength ? result : result.slice();
   try {
     move(id, owned);

@@ -189,7 +189,8 @@ export function stampBatch(bytes: Uint8Array, at: number, baseOffset: number, pa
 export function stampAppendTime(bytes: Uint8Array, at: number, timestamp: number): void {
   const attributes = (attributesOf(bytes, at) & ~batchAttributes.deleteHorizon) | batchAttributes.appendTime;
   writeInt16(bytes, at + batchPlaces.attributes, attributes);
-  // The base timestamp is not used any more, but followers reject one that a number cannot represent, for example in nanoseconds.
+  // The base timestamp is not used any more, but followers reject one that a number cannot represent, for example in
+  // nanoseconds.
   const base = batchBaseTimestamp(bytes, at);
   if (base < -1 || base > Number.MAX_SAFE_INTEGER) writeInt64(bytes, at + batchPlaces.baseTimestamp, timestamp);
   writeInt64(bytes, at + batchPlaces.maxTimestamp, timestamp);
@@ -197,9 +198,9 @@ export function stampAppendTime(bytes: Uint8Array, at: number, timestamp: number
 }
 
 /**
- * Corrects the latest timestamp of a batch whose records have the producer's timestamps, in place. Some clients send
- * a wrong one, and retention and searches depend on it. Fields that only brokers may set are reset. Like {@link
- * stampAppendTime}, call it only for a batch that was just validated.
+ * Corrects the latest timestamp of a batch whose records have the producer's timestamps, in place. Some clients send a
+ * wrong one, and retention and searches depend on it. Fields that only brokers may set are reset. Like
+ * {@link stampAppendTime}, call it only for a batch that was just validated.
  */
 export function stampMaxTimestamp(bytes: Uint8Array, at: number, timestamp: number): void {
   const attributes = attributesOf(bytes, at) & ~(batchAttributes.appendTime | batchAttributes.deleteHorizon);

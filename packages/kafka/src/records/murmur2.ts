@@ -1,7 +1,10 @@
 const seed = 0x9747b28c;
 const multiplier = 0x5bd1e995;
 
-/** MurmurHash2 of 32 bits with the seed of Kafka's clients for Java, so that all clients agree on the partition of a key. */
+/**
+ * MurmurHash2 of 32 bits with the seed of Kafka's clients for Java, so that all clients agree on the partition of a
+ * key.
+ */
 export function murmur2(bytes: Uint8Array): number {
   const { length } = bytes;
   let hash = seed ^ length;

@@ -10,7 +10,6 @@ export interface ReadBatch {
   readonly codec: CompressionCodec;
 }
 
-/** Options of {@link readBatches}. */
 export interface ReadBatchesOptions {
   /** The codecs to use. Default: new ones. */
   readonly compression?: Compression;

@@ -29,7 +29,6 @@ export interface KafkaRecord {
   readonly headers: readonly RecordHeader[];
 }
 
-/** Options of {@link decodeRecords}. */
 export interface DecodeRecordsOptions {
   /** The codec for the batch, from {@link Compression}. Required unless {@link batchCompression} is `none`. */
   readonly codec?: CompressionCodec;
@@ -99,7 +98,6 @@ export interface TimestampedOffset {
   readonly timestamp: number;
 }
 
-/** Options of {@link findTimestamp}. */
 export interface FindTimestampOptions extends DecodeRecordsOptions {
   /** Ignores records below this offset. Default: none. */
   readonly fromOffset?: number;

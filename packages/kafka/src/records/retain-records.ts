@@ -22,7 +22,6 @@ import { createRecordCursor, type RecordCursor } from './record-cursor.ts';
  */
 const maxGrowthBytes = 10;
 
-/** Options of {@link retainRecords}. */
 export interface RetainRecordsOptions {
   /** The codec of the batch. Default: no compression. */
   readonly codec?: CompressionCodec;
@@ -144,8 +143,8 @@ export function emptyBatchOf(batch: Uint8Array): Uint8Array {
 }
 
 /**
- * Turns a batch of a committed transaction into one outside of any transaction. Readers and replicas of such a batch need
- * no transaction marker.
+ * Turns a batch of a committed transaction into one outside of any transaction. Readers and replicas of such a batch
+ * need no transaction marker.
  */
 export function committedBatchOf(batch: Uint8Array): Uint8Array {
   const committed = new Uint8Array(batch);

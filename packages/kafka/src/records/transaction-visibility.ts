@@ -11,7 +11,8 @@ import {
 import { decodeTransactionMarker, type TransactionMarker } from './transaction-marker.ts';
 
 // Which transactional records are visible (KIP-98):
-// 1. A transaction starts at a producer's first transactional batch after its previous marker, and ends at its next marker.
+// 1. A transaction starts at a producer's first transactional batch after its previous marker, and ends at its next
+//    marker.
 // 2. A marker without such a batch before it (an empty transaction, a repeated marker) decides nothing.
 // 3. A read_committed reader gets the data batches below the last stable offset, except those of aborted transactions.
 
@@ -25,7 +26,10 @@ export interface OpenTransaction {
 
 /** A marker and the transaction that it ends. */
 export interface EndedTransaction extends TransactionMarker {
-  /** Undefined if the tracker has no open transaction of the producer: the marker then decides none of the tracked batches. */
+  /**
+   * Undefined if the tracker has no open transaction of the producer: the marker then decides none of the tracked
+   * batches.
+   */
   readonly firstOffset: number | undefined;
   readonly markerOffset: number;
 }

@@ -25,7 +25,6 @@ import type { LogSyncer } from './log-syncer.ts';
 /** Offsets relative to the base offset of a segment are stored in 32 bits. */
 const maxRelativeOffset = 2 ** 31 - 1;
 
-/** Dependencies of a {@link LogWriter}. */
 export interface LogWriterParts {
   readonly syncer: LogSyncer;
   readonly checkpoints: CheckpointWriter;

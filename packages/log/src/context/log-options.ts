@@ -36,15 +36,14 @@ export interface LogSettings {
    */
   readonly maxQueuedBytes?: number;
   /**
-   * Written frames kept in memory for readers at the end of the log, in bytes. The shared limit of {@link
-   * LogResources} applies as well. Default 1 MiB.
+   * Written frames kept in memory for readers at the end of the log, in bytes. The shared limit of {@link LogResources}
+   * applies as well. Default 1 MiB.
    */
   readonly tailCacheBytes?: number;
   /** Durable bytes after which the recovery point is saved. Default 32 MiB. */
   readonly checkpointBytes?: number;
 }
 
-/** Options of {@link openLog}. */
 export interface LogOptions extends LogSettings {
   /**
    * The directory of the log, created if it is missing. Each log needs its own directory. Other files in it are

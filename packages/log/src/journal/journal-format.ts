@@ -43,8 +43,8 @@ export interface JournalEntry {
   readonly baseOffset: number;
   readonly position: number;
   /**
-   * Entries of this log in groups up to this sequence number are in its segments, or their frames were removed. The log's
-   * checkpoint says so too, but that file may be lost.
+   * Entries of this log in groups up to this sequence number are in its segments, or their frames were removed. The
+   * log's checkpoint says so too, but that file may be lost.
    */
   readonly obsoleteUpTo: number;
   readonly chunks: readonly Uint8Array[];
@@ -115,8 +115,8 @@ export interface FoundGroup extends JournalGroup {
 }
 
 /**
- * The groups of a journal file that have a valid checksum, in the order of their positions. Damaged groups are skipped: every entry
- * names its place, so that the others can be used without them.
+ * The groups of a journal file that have a valid checksum, in the order of their positions. Damaged groups are skipped:
+ * every entry names its place, so that the others can be used without them.
  *
  * @param isSecret - checks the secret in the trailer. Without it, the result can include records that imitate a group.
  */

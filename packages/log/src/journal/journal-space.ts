@@ -23,13 +23,16 @@ export interface JournalPlace<Log> {
   readonly file: number;
   readonly position: number;
   readonly sequence: number;
-  /** The logs of the other file when it has just become full. It is used again when all of them are {@link JournalSpace.release}d. */
+  /**
+   * The logs of the other file when it has just become full. It is used again when all of them are
+   * {@link JournalSpace.release}d.
+   */
   readonly toRelease: readonly Log[];
 }
 
 /**
- * Decides where the groups of a journal are written. It has two files. When one is full, groups go to the other one, while
- * the logs that have entries in the first one sync their segments.
+ * Decides where the groups of a journal are written. It has two files. When one is full, groups go to the other one,
+ * while the logs that have entries in the first one sync their segments.
  *
  * Invariants:
  * 1. A file is overwritten only when no log needs an entry in it.

@@ -4,8 +4,8 @@
  */
 export interface Journal {
   /**
-   * Lets the logs use the journal. Its files are created with the first write. Until then earlier versions of this package
-   * can open the logs.
+   * Lets the logs use the journal. Its files are created with the first write. Until then earlier versions of this
+   * package can open the logs.
    */
   start(): void;
   /** Removes the files of the journal. Call it after all logs were closed. */

@@ -26,7 +26,6 @@ import { type JournalPlace, JournalSpace } from './journal-space.ts';
 import type { JournaledLog, JournalMark, WrittenBytes } from './journaled-log.ts';
 import { SyncQueue } from './sync-queue.ts';
 
-/** Options of a {@link LogJournal}. */
 export interface LogJournalOptions {
   /** The directory of the journal's files. */
   readonly folder: string;
@@ -38,7 +37,6 @@ export interface LogJournalOptions {
   readonly maxWriteBytes: number;
 }
 
-/** Dependencies of a {@link LogJournal}. */
 export interface LogJournalDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -53,7 +51,10 @@ const minGroupsPerFile = 4;
 /** Writes may be so many times larger while syncs cost more than bytes. */
 const crowdedFactor = 32;
 
-/** Zeros that are written behind a group where the file grows. Later groups overwrite them, which takes half the time of growing the file. */
+/**
+ * Zeros that are written behind a group where the file grows. Later groups overwrite them, which takes half the time of
+ * growing the file.
+ */
 const zeros = new Uint8Array(256 * 1024);
 const maxGrowthBytes = 4 * 1024 * 1024;
 
@@ -278,7 +279,10 @@ export class LogJournal implements Journal {
     return { file: opened, sizeBytes: 0 };
   }
 
-  /** An error of the disk that is not about its space may have any cause, so the journal is not used until the next start. */
+  /**
+   * An error of the disk that is not about its space may have any cause, so the journal is not used until the next
+   * start.
+   */
   #onFailed(error: Error): void {
     if (!(error instanceof DiskError)) throw error;
     const { clock, logger } = this.#dependencies;

@@ -4,7 +4,8 @@ import { type FoundGroup, type JournalGroup, journalGroupsIn } from './journal-f
 /**
  * The groups of a journal that are not released, oldest first.
  *
- * Files are reused and writes can be torn, so a block may begin with the bytes of a record. Only groups with the journal's secret count.
+ * Files are reused and writes can be torn, so a block may begin with the bytes of a record. Only groups with the
+ * journal's secret count.
  *
  * @param files - the contents of the files with this id
  */
@@ -17,8 +18,8 @@ export function neededGroups(id: string, files: readonly Uint8Array[]): JournalG
 }
 
 /**
- * Reads a file of an earlier version. Only its first block cannot be part of a record. `releasedUpTo` changes only when a file is
- * begun, so a group with another value than the first one is either released or forged.
+ * Reads a file of an earlier version. Only its first block cannot be part of a record. `releasedUpTo` changes only when
+ * a file is begun, so a group with another value than the first one is either released or forged.
  */
 function groupsWithoutSecret(file: Uint8Array): FoundGroup[] {
   const groups = [...journalGroupsIn(file)];

@@ -7,17 +7,20 @@ import type { Follower } from '../state/followers.ts';
 import type { LogState } from '../state/log-state.ts';
 import type { LogReader } from './log-reader.ts';
 
-/** Options of {@link Log.follow}. */
 export interface FollowOptions {
   /** Ends the iteration, also while it waits. Default: it ends when the log is closed. */
   readonly signal?: AbortSignal;
-  /** Yields only frames that a sync has covered, so that no crash takes back what was yielded. Default false: frames that are written. */
+  /**
+   * Yields only frames that a sync has covered, so that no crash takes back what was yielded. Default false: frames
+   * that are written.
+   */
   readonly durable?: boolean;
-  /** Bytes read at once, which are all that a slow reader keeps in memory. A larger frame is read whole. Default 64 KiB. */
+  /**
+   * Bytes read at once, which are all that a slow reader keeps in memory. A larger frame is read whole. Default 64 KiB.
+   */
   readonly maxBytes?: number;
 }
 
-/** Dependencies of {@link followLog}. */
 export interface FollowLogParts {
   readonly context: LogContext;
   readonly state: LogState;

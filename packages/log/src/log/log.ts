@@ -13,7 +13,6 @@ import type { SegmentSummary } from '../segment/segment.ts';
 import type { RetainOptions } from '../truncation/retention.ts';
 import type { FollowOptions } from './follow-log.ts';
 
-/** Dependencies of a log. */
 export interface LogDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -112,18 +111,21 @@ export interface Log extends AsyncDisposable {
    */
   read(request: ReadRequest): Promise<LogRead>;
   /**
-   * Yields each frame from `fromOffset` to the end of the log, and then each new frame once it is written. The first frame is the one that holds `fromOffset`.
+   * Yields each frame from `fromOffset` to the end of the log, and then each new frame once it is written. The first
+   * frame is the one that holds `fromOffset`.
    *
-   * The iteration ends when the signal is aborted or the log is closed; to continue later, start at the `nextOffset` of the last frame. It keeps one read in memory, however far the
-   * reader lags behind. On a log opened with `readOnly` it ends after the last frame.
+   * The iteration ends when the signal is aborted or the log is closed; to continue later, start at the `nextOffset` of
+   * the last frame. It keeps one read in memory, however far the reader lags behind. On a log opened with `readOnly` it
+   * ends after the last frame.
    *
-   * @throws LogError `LOG_OFFSET_OUT_OF_RANGE` when retention has removed the next frame, or the log ends before `fromOffset`; `LOG_TRUNCATED` when frames that were yielded are no
-   * longer in the log; `LOG_FAILED` when nothing more will be written; as {@link read}
+   * @throws LogError `LOG_OFFSET_OUT_OF_RANGE` when retention has removed the next frame, or the log ends before
+   * `fromOffset`; `LOG_TRUNCATED` when frames that were yielded are no longer in the log; `LOG_FAILED` when nothing
+   * more will be written; as {@link read}
    */
   follow(fromOffset: number, options?: FollowOptions): AsyncGenerator<FrameView, void, void>;
   /**
-   * Returns the first written frame whose latest timestamp is at or after `timestampMs`. @throws LogError as {@link
-   * read}
+   * Returns the first written frame whose latest timestamp is at or after `timestampMs`. @throws LogError as
+   * {@link read}
    */
   offsetForTimestamp(timestampMs: number): Promise<TimestampedFrame | undefined>;
   /**

@@ -4,7 +4,6 @@ import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { type JournalRecovery, restoreJournal } from '../recovery/restore-journal.ts';
 
-/** Options of {@link openJournal}. */
 export interface JournalOptions {
   /** The directory of the journal. It exists only while the journal has entries. */
   readonly folder: string;
@@ -20,7 +19,6 @@ export interface JournalOptions {
   readonly maxWriteBytes?: number;
 }
 
-/** Dependencies of {@link openJournal}. */
 export interface JournalDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -42,8 +40,8 @@ const defaultFileBytes = 32 * 1024 * kibibyte;
 const defaultMaxWriteBytes = 8 * kibibyte;
 
 /**
- * Opens the journal of many logs. What the last one had, and the logs lack after a crash, is written to them first. Call it
- * before anything else reads or writes the logs.
+ * Opens the journal of many logs. What the last one had, and the logs lack after a crash, is written to them first.
+ * Call it before anything else reads or writes the logs.
  *
  * @throws LogError `LOG_INVALID_OPTION`; DiskError if the disk is full
  */

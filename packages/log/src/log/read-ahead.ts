@@ -18,11 +18,11 @@ interface Piece {
 }
 
 /**
- * The next frames for readers that read one part of the log after the other. The disk is read while the previous part is
- * sent.
+ * The next frames for readers that read one part of the log after the other. The disk is read while the previous part
+ * is sent.
  *
- * A piece is read only if the shared limit has room, and no piece is dropped for another one, so that many readers never
- * read in vain.
+ * A piece is read only if the shared limit has room, and no piece is dropped for another one, so that many readers
+ * never read in vain.
  */
 export class ReadAhead {
   readonly #context: LogContext;

@@ -239,7 +239,8 @@ export class SegmentedLog implements Log {
     this.#state.tail.resize(tailCacheBytes);
     const { endOffset, durableEndOffset } = this.#state;
     if (endOffset === durableEndOffset) return;
-    // Callers wait for frames that were accepted with `acked` to become durable, and a later policy may never sync them.
+    // Callers wait for frames that were accepted with `acked` to become durable, and a later policy may never sync
+    // them.
     if (before.kind === 'acked' || sync.kind === 'acked') this.#flushInBackground();
     else this.#syncer.schedule();
   }

@@ -8,7 +8,6 @@ export interface LogDamage {
   readonly position: number;
 }
 
-/** Options of {@link moveDamagedPart}. */
 export interface MoveDamagedPartOptions {
   readonly folder: string;
   readonly damage: LogDamage;

@@ -327,7 +327,8 @@ class Recovery {
     const { path, fileBytes } = found;
     const { position } = result;
     if (position < durableBytes) throw damagedAt(path, position);
-    // The cause of the torn tail may have destroyed more. The durable part is checked only in this case, because otherwise nothing is lost.
+    // The cause of the torn tail may have destroyed more. The durable part is checked only in this case, because
+    // otherwise nothing is lost.
     const badFrame = await findBadFrame(this.#context, segment, file, durableBytes);
     if (badFrame !== undefined) throw damagedAt(path, badFrame);
     const followedBy = await this.#whatFollows(segment, file, tail);

@@ -15,7 +15,6 @@ import { neededGroups } from '../journal/needed-groups.ts';
 import { segmentFileName } from '../segment/segment.ts';
 import { type Checkpoint, checkpointFileName, loadCheckpoint } from './checkpoint.ts';
 
-/** Dependencies of {@link restoreJournal}. */
 export interface RestoreJournalDependencies {
   readonly disk: Disk;
   readonly clock: Clock;

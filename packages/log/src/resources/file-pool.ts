@@ -8,7 +8,8 @@ export interface FileLease {
   /** Must be called exactly once. */
   release(): void;
   /**
-   * Keeps the file open beyond this lease while it is sent. A client may take its time, so {@link FilePool.forget} does not wait for it.
+   * Keeps the file open beyond this lease while it is sent. A client may take its time, so {@link FilePool.forget} does
+   * not wait for it.
    *
    * @returns ends that; a second call has no effect
    */
@@ -42,7 +43,9 @@ export class FilePool {
   readonly #disk: Disk;
   readonly #maxOpenFiles: number;
   readonly #files = new Map<string, PooledFile>();
-  /** Files without users, least recently used first. Thousands of others may be in use when one of these is looked for. */
+  /**
+   * Files without users, least recently used first. Thousands of others may be in use when one of these is looked for.
+   */
   readonly #idle = new Set<PooledFile>();
 
   constructor(disk: Disk, maxOpenFiles: number) {
@@ -68,7 +71,8 @@ export class FilePool {
   }
 
   /**
-   * Closes the file when it is no longer in use. Resolves when it is closed, or only being sent; later requests open it again.
+   * Closes the file when it is no longer in use. Resolves when it is closed, or only being sent; later requests open it
+   * again.
    */
   async forget(path: string): Promise<void> {
     await Promise.all(modes.map((mode) => this.#forget(`${mode} ${path}`)));

@@ -6,7 +6,6 @@ import { FilePool } from './file-pool.ts';
 import { MemoryBudget } from './memory-budget.ts';
 import { SharedLimit } from './shared-limit.ts';
 
-/** Options of {@link createLogResources}. */
 export interface LogResourcesOptions {
   /** Maximum number of idle open files of all logs. The least recently used one is closed first. Default 256. */
   readonly maxOpenFiles?: number;
@@ -41,7 +40,6 @@ export interface LogResources {
 
 const mebibyte = 1024 * 1024;
 
-/** Dependencies of {@link createLogResources}. */
 export interface LogResourcesDependencies {
   readonly disk: Disk;
   /** Makes small writes of all logs durable together. Default: each log syncs its own. */

@@ -11,7 +11,6 @@ import { SegmentIndex } from '../segment/segment-index.ts';
 import type { LogState } from '../state/log-state.ts';
 import type { LogRewrite, RewriteRange } from './log-rewrite.ts';
 
-/** Dependencies of a {@link LogRewriter}. */
 export interface LogRewriterParts {
   readonly checkpoints: CheckpointWriter;
   readonly syncer: LogSyncer;
@@ -142,7 +141,6 @@ interface Replaced {
   readonly cuts: number;
 }
 
-/** Dependencies of a {@link SegmentRewrite}. */
 interface SegmentRewriteParts {
   readonly file: DiskFile;
   readonly segment: Segment;

@@ -7,9 +7,11 @@ interface Part {
 }
 
 /**
- * The parts of a segment whose frames were checked since they were written or read from the disk, and can be sent to readers as they are in the file.
+ * The parts of a segment whose frames were checked since they were written or read from the disk, and can be sent to
+ * readers as they are in the file.
  *
- * Invariant: the parts are in order and do not touch, so that a segment that was read from its beginning to its end has one.
+ * Invariant: the parts are in order and do not touch, so that a segment that was read from its beginning to its end has
+ * one.
  */
 export class CheckedParts {
   #parts: Part[] = [];

@@ -10,8 +10,9 @@ const copiedAtOnceBytes = 1024 * 1024;
 /**
  * Truncates the file of a segment durably.
  *
- * The system may still send what a connection has taken from the file, and would send the bytes that are written there next. Such a file is therefore
- * replaced by a copy, and lives on until its readers have everything. That is rare: readers get committed frames, which only an unclean election truncates.
+ * The system may still send what a connection has taken from the file, and would send the bytes that are written there
+ * next. Such a file is therefore replaced by a copy, and lives on until its readers have everything. That is rare:
+ * readers get committed frames, which only an unclean election truncates.
  */
 export async function cutFile(context: LogContext, segment: Segment, sizeBytes: number): Promise<void> {
   const { disk, folder, resources } = context;

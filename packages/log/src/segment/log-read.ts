@@ -7,8 +7,8 @@ export interface ReadRequest {
   /** Maximum size of the result in bytes. With `minOneFrame` the first frame may exceed it. */
   readonly maxBytes: number;
   /**
-   * Returns only frames that end at or before this offset. Default {@link Log.writtenEndOffset}; at most {@link
-   * Log.endOffset}.
+   * Returns only frames that end at or before this offset. Default {@link Log.writtenEndOffset}; at most
+   * {@link Log.endOffset}.
    */
   readonly endOffset?: number;
   /** Returns the first frame even if it is larger than `maxBytes`. Default true. */
@@ -19,13 +19,13 @@ export interface ReadRequest {
    */
   readonly verify?: boolean;
   /**
-   * Reads the next frames ahead if the request continues an earlier one, for readers that read the log in order. Default
-   * false.
+   * Reads the next frames ahead if the request continues an earlier one, for readers that read the log in order.
+   * Default false.
    */
   readonly readAhead?: boolean;
   /**
-   * Returns {@link LogRead.stored} in place of chunks where possible, for connections that can send a part of a file. Its frames were checked before.
-   * Default false.
+   * Returns {@link LogRead.stored} in place of chunks where possible, for connections that can send a part of a file.
+   * Its frames were checked before. Default false.
    */
   readonly toSend?: boolean;
 }
@@ -33,7 +33,10 @@ export interface ReadRequest {
 /** Whole frames in the file of their segment. They have a record for each of their offsets. */
 export interface StoredFrames extends FileRange {
   readonly recordCount: number;
-  /** Must be called when the frames were sent or are not needed, so that the file can be closed. A second call has no effect. */
+  /**
+   * Must be called when the frames were sent or are not needed, so that the file can be closed. A second call has no
+   * effect.
+   */
   release(): void;
 }
 

@@ -98,7 +98,8 @@ export class SegmentIndex implements MemoryHolder {
   note(relativeOffset: number, position: number, timestampBefore: number): void {
     if (position - this.#lastIndexedPosition < this.#context.settings.indexIntervalBytes) return;
     const last = this.#recent.length - 1;
-    // If recovery did not check the previous frame, its timestamp may be damaged and too late. Searches then start earlier than necessary, which is harmless.
+    // If recovery did not check the previous frame, its timestamp may be damaged and too late. Searches then start
+    // earlier than necessary, which is harmless.
     const latest = last < 0 ? timestampBefore : Math.max(timestampBefore, this.#recent.timestampBefore(last));
     this.#recent.add(relativeOffset, position, latest);
     this.#lastIndexedPosition = position;

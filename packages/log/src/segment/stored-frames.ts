@@ -19,8 +19,8 @@ interface Boundary {
 /**
  * Finds the frames of a request without reading them, to be sent from their file.
  *
- * @returns undefined if they have to be read: they are not in the page cache, were not checked since they were read from the disk, are too few, or the disk
- * cannot send files
+ * @returns undefined if they have to be read: they are not in the page cache, were not checked since they were read
+ * from the disk, are too few, or the disk cannot send files
  * @throws LogError `LOG_DAMAGED`; DiskError
  */
 export async function findStored(

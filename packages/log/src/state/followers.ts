@@ -2,7 +2,10 @@
 export interface Follower {
   /** Every frame below this offset was given to the reader. */
   nextOffset: number;
-  /** The lowest end that the log had since, where that is below {@link nextOffset}: the reader was given frames that are gone. */
+  /**
+   * The lowest end that the log had since, where that is below {@link nextOffset}: the reader was given frames that are
+   * gone.
+   */
   truncatedTo: number | undefined;
   /** Called when there may be more to read, and when there will be nothing more. Set while the reader waits. */
   wake: (() => void) | undefined;

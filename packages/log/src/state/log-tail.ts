@@ -160,7 +160,8 @@ export class LogTail implements MemoryHolder {
   }
 
   /**
-   * Returns a copy of the frames from the one that contains or follows `fromOffset`, because their memory is used again.
+   * Returns a copy of the frames from the one that contains or follows `fromOffset`, because their memory is used
+   * again.
    *
    * @returns undefined if the frame may have been evicted
    */

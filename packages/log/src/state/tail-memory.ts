@@ -15,7 +15,10 @@ export interface StoredFrame {
   readonly blocks: readonly TailBlock[];
 }
 
-/** The memory for the frames at the end of one log. Adjacent frames are adjacent in memory too, so that they are written in few pieces. */
+/**
+ * The memory for the frames at the end of one log. Adjacent frames are adjacent in memory too, so that they are written
+ * in few pieces.
+ */
 export class TailMemory {
   readonly #pool: BlockPool;
   /** The block with room for the next frame. */

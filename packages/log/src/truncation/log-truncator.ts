@@ -11,7 +11,6 @@ import type { LogState } from '../state/log-state.ts';
 import type { RetainOptions } from './retention.ts';
 import { countRemovable, isExpired } from './retention.ts';
 
-/** Dependencies of a {@link LogTruncator}. */
 export interface LogTruncatorParts {
   readonly checkpoints: CheckpointWriter;
   readonly syncer: LogSyncer;
@@ -102,7 +101,10 @@ export class LogTruncator {
     });
   }
 
-  /** The next checkpoint says that no entry of the journal is to be written back: frames that are removed must not return. */
+  /**
+   * The next checkpoint says that no entry of the journal is to be written back: frames that are removed must not
+   * return.
+   */
   #endJournal(): void {
     this.#state.journaled = this.#context.resources.journal?.mark();
   }
@@ -161,7 +163,8 @@ export class LogTruncator {
       await this.#parts.checkpoints.save();
     } catch (error) {
       if (!(error instanceof DiskError && error.code === 'DISK_FULL')) throw this.#refusal(error);
-      // Retention has to work on a full disk, where a checkpoint cannot be saved. The removal is recorded in file names instead.
+      // Retention has to work on a full disk, where a checkpoint cannot be saved. The removal is recorded in file names
+      // instead.
       await this.#orRefuse(() => this.#markDeleted());
       await this.#save();
     }

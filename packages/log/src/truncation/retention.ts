@@ -1,6 +1,5 @@
 import type { SegmentSummary } from '../segment/segment.ts';
 
-/** Options of {@link Log.retain}. */
 export interface RetainOptions {
   /** Current wall-clock time. */
   readonly nowMs: number;

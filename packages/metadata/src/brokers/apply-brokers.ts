@@ -112,7 +112,8 @@ function changeStatus(
   let movedLeaderCount = 0;
   let leaderlessCount = 0;
   draft.putBroker({ ...broker, status });
-  // A broker without replicas affects no partition. Thousands of brokers may register before the first topic is created.
+  // A broker without replicas affects no partition. Thousands of brokers may register before the first topic is
+  // created.
   if (draft.loadOf(broker.brokerId).replicaCount === 0) return { movedLeaderCount, leaderlessCount };
   const change: StatusChange = { brokers: draft.brokers, deficient: { brokerId: broker.brokerId, lacks }, status };
   const concerned = status === 'active' ? withoutLeader : withReplicaOn(broker.brokerId);
@@ -182,7 +183,10 @@ function checkedRack(rack: string | undefined): string | undefined {
   return rack;
 }
 
-/** Refuses a machine that other brokers cannot read yet, or with which two replicas of a partition could share a machine. */
+/**
+ * Refuses a machine that other brokers cannot read yet, or with which two replicas of a partition could share a
+ * machine.
+ */
 function requireMachine(
   draft: Draft,
   { brokerId, machine }: Pick<RegisterBrokerCommand, 'brokerId' | 'machine'>,

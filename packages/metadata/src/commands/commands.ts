@@ -61,7 +61,9 @@ export interface FenceBrokerCommand {
   readonly incarnation: string;
 }
 
-/** Makes a fenced or draining broker active. It becomes leader of partitions without a leader for which it is eligible. */
+/**
+ * Makes a fenced or draining broker active. It becomes leader of partitions without a leader for which it is eligible.
+ */
 export interface UnfenceBrokerCommand {
   readonly kind: 'unfenceBroker';
   readonly brokerId: number;
@@ -145,7 +147,9 @@ export interface AddPartitionsCommand {
   readonly name: string;
   /** The number of partitions after the command. */
   readonly totalCount: number;
-  /** A list for each added partition. Absent: the state machine places them, with the replication factor of partition 0. */
+  /**
+   * A list for each added partition. Absent: the state machine places them, with the replication factor of partition 0.
+   */
   readonly replicas?: readonly (readonly number[])[];
 }
 

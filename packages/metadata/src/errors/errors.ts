@@ -81,7 +81,8 @@ export function isRefusalCode(code: string): code is RefusalCode {
  * - `METADATA_OVERLOADED`: `maxInflightCommands` are in flight and `maxQueuedCommands` are queued. Retriable.
  * - `METADATA_REJECTED`: the proposer refuses the command permanently, for example because it is too large. It was not
  *   applied.
- * - `METADATA_TIMEOUT`: the deadline has passed. Retriable; the outcome is unknown if an attempt can still be committed.
+ * - `METADATA_TIMEOUT`: the deadline has passed. Retriable; the outcome is unknown if an attempt can still be
+ *   committed.
  * - `METADATA_UNAVAILABLE`: nothing has been committed for a while, so the command was not tried. Retriable.
  */
 export const storeErrorCodes = [

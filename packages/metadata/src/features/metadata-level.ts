@@ -6,8 +6,8 @@ import { supportsLevel } from './feature-levels.ts';
  * snapshots:
  *
  * - 0: the first version. Brokers that register without features support only this level.
- * - 1: replicas stay eligible until their leader continues without them; {@link Partition.lostReplicas}, {@link
- *   Partition.uncleanEpoch}; new partitions may have replicas on fenced brokers.
+ * - 1: replicas stay eligible until their leader continues without them; {@link Partition.lostReplicas},
+ *   {@link Partition.uncleanEpoch}; new partitions may have replicas on fenced brokers.
  * - 2: settings are stored as text and validated before they are proposed ({@link refusedSettings}), not by the state
  *   machine, so that a new version can add settings without a new level. There are {@link ResourceConfigs}.
  * - 3: several brokers can run on one machine ({@link Broker.machine}), and the replicas of a partition never share
@@ -46,7 +46,10 @@ export const managedGroupsFromLevel = 6;
 /** The metadata level from which on a change of one credential ends the password that it replaces. */
 export const passwordsFromLevel = 7;
 
-/** The feature of brokers that continue the sessions of group members which another coordinator hands over. It has no level in force. */
+/**
+ * The feature of brokers that continue the sessions of group members which another coordinator hands over. It has no
+ * level in force.
+ */
 const sessionsFeature = 'streambus.sessions';
 
 /** The metadata level from which on brokers write small batches to a journal first. */

@@ -15,7 +15,9 @@ import { type Brokers, isActive, isFenced, nobody, only, withFields } from './pa
 /** The records that the data directory of a restarted broker may lack: none, the latest ones, or all. */
 export type Lack = 'nothing' | LostRecords;
 
-/** The requested properties of a partition; absent ones stay. Eligible replicas and the leader are derived from them. */
+/**
+ * The requested properties of a partition; absent ones stay. Eligible replicas and the leader are derived from them.
+ */
 export interface WantedPartition
   extends Partial<Omit<PartitionFields, 'eligibleReplicas' | 'lostReplicas' | 'uncleanEpoch'>> {
   /** In the order of the replicas. */
@@ -32,7 +34,8 @@ export interface WantedPartition
 }
 
 /**
- * The partition with the requested properties, its eligible replicas and its leader; the same object if nothing differs.
+ * The partition with the requested properties, its eligible replicas and its leader; the same object if nothing
+ * differs.
  *
  * The leader is the first of these that exists: the requested one if it is in the ISR; the first active member of the
  * ISR, in the order of the replicas; a draining member of the ISR; an eligible replica, which becomes the ISR

@@ -13,8 +13,8 @@ const firstPartitionEpoch = partitionEpoch(0);
 export const nobody: readonly number[] = [];
 
 /**
- * The brokers of a list that meet a condition, in as little memory as possible: there are millions of such lists, and the result of `filter`
- * has room for 17 members.
+ * The brokers of a list that meet a condition, in as little memory as possible: there are millions of such lists, and
+ * the result of `filter` has room for 17 members.
  */
 export function only(brokerIds: readonly number[], isKept: (brokerId: number) => boolean): readonly number[] {
   const kept = brokerIds.filter(isKept);
@@ -52,7 +52,8 @@ export function withFields(partition: Partition, fields: PartitionFields, mustFe
   if (sameFields(partition, fields)) return partition;
   const { replicas, isr, eligibleReplicas, lostReplicas, leader } = fields;
   const { addingReplicas, removingReplicas, originalReplicas, uncleanEpoch, startOffset } = fields;
-  // A replica that lost records and becomes leader again has other records at the same offsets, so it needs a new epoch.
+  // A replica that lost records and becomes leader again has other records at the same offsets, so it needs a new
+  // epoch.
   const isNewTerm = mustFence || leader !== partition.leader || uncleanEpoch !== partition.uncleanEpoch;
   return {
     replicas,

@@ -91,7 +91,9 @@ export function explicitAssignment(
   return assignment.map((replicas) => [...replicas]);
 }
 
-/** Refuses a list of replicas that is empty, repeats a broker or a machine, or names a broker that is not registered. */
+/**
+ * Refuses a list of replicas that is empty, repeats a broker or a machine, or names a broker that is not registered.
+ */
 export function requireReplicas(draft: Draft, replicas: readonly number[]): void {
   if (replicas.length === 0 || new Set(replicas).size !== replicas.length) {
     throw new MetadataError(

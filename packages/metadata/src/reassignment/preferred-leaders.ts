@@ -7,7 +7,8 @@ interface Handover {
 }
 
 /**
- * Balances preferred leaders as far as the replicas allow, first within each topic, then over all topics. No replica moves.
+ * Balances preferred leaders as far as the replicas allow, first within each topic, then over all topics. No replica
+ * moves.
  *
  * @param partitions - those whose preferred leader may change
  */

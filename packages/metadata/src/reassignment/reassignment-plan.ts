@@ -18,9 +18,10 @@ export interface ReassignmentPlanRequest {
  * Plans a reassignment with as few moved replicas as possible. The result is deterministic, and after executing a plan
  * the next one is empty.
  *
- * Each partition keeps its number of replicas, unless `replicasOf` has another, has at most one on a machine, and spans at least as many racks as before. With `isSpread`, and if racks
- * allow it, the numbers of replicas of two brokers differ by at most one, both in total and for every topic, and
- * preferred leaders are balanced as far as the replicas allow.
+ * Each partition keeps its number of replicas, unless `replicasOf` has another, has at most one on a machine, and spans
+ * at least as many racks as before. With `isSpread`, and if racks allow it, the numbers of replicas of two brokers
+ * differ by at most one, both in total and for every topic, and preferred leaders are balanced as far as the replicas
+ * allow.
  *
  * @returns the changed partitions, by name and number
  * @throws MetadataError `INVALID_REPLICATION_FACTOR` if a partition has more replicas than there are brokers

@@ -81,8 +81,8 @@ export class PlanBoard {
   }
 
   /**
-   * The best broker to take a replica from another, or one more replica: first by racks that the partition does not use, then by the fewest
-   * replicas of the topic, then in total, then by the smallest id.
+   * The best broker to take a replica from another, or one more replica: first by racks that the partition does not
+   * use, then by the fewest replicas of the topic, then in total, then by the smallest id.
    */
   bestFor(partition: PlannedPartition, from?: number): number | undefined {
     const { name, replicas } = partition;

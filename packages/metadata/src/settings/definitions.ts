@@ -25,7 +25,9 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
   topicConfigDefinitions.map((definition) => [definition.name, definition]),
 );
 
-/** Broker settings that can be changed at runtime, by name: the defaults of topic settings, and {@link brokerSettings}. */
+/**
+ * Broker settings that can be changed at runtime, by name: the defaults of topic settings, and {@link brokerSettings}.
+ */
 export const brokerConfigs: ReadonlyMap<string, BrokerConfigDefinition> = new Map([
   ...topicConfigDefinitions.flatMap((definition) =>
     definition.synonyms.map(({ name, multiplier = 1 }) => [name, { name, definition, multiplier }] as const),

@@ -5,5 +5,8 @@ export function hasRemoteStorage(configs: ConfigValues): boolean {
   return configs.get('remote.storage.enable')?.trim().toLowerCase() === 'true';
 }
 
-/** The cluster-wide setting in which brokers record the identity of the backup location. Older versions keep it as an unknown setting. */
+/**
+ * The cluster-wide setting in which brokers record the identity of the backup location. Older versions keep it as an
+ * unknown setting.
+ */
 export const backupIdentitySetting = 'streambus.backup.identity';

@@ -47,8 +47,8 @@ export interface Transition {
 }
 
 /**
- * Applies a command. Only this function changes the state. It is pure: the same state and command give the same transition
- * on every replica. It can also test a command that is not proposed (`validateOnly` in Kafka).
+ * Applies a command. Only this function changes the state. It is pure: the same state and command give the same
+ * transition on every replica. It can also test a command that is not proposed (`validateOnly` in Kafka).
  */
 export function applyCommand(state: MetadataState, command: MetadataCommand): Transition {
   const draft = new Draft(state);

@@ -26,7 +26,8 @@ export function checkState(state: MetadataState): void {
   assert(violation === undefined, () => `metadata invariant ${violation}`);
 }
 
-// States are immutable, so a valid one remains valid: a snapshot that was verified when it was read is not verified again.
+// States are immutable, so a valid one remains valid: a snapshot that was verified when it was read is not verified
+// again.
 const sound = new WeakSet<MetadataState>();
 
 /** The first violated invariant, as `number: description`, or undefined. For states from outside. */

@@ -31,7 +31,9 @@ export function emptyState(): MetadataState {
   });
 }
 
-/** Makes a state from the content of a snapshot, and derives the rest. Verify a state from outside with `checkState`. */
+/**
+ * Makes a state from the content of a snapshot, and derives the rest. Verify a state from outside with `checkState`.
+ */
 export function stateFromContent(content: MetadataContent): MetadataState {
   const brokers = [...content.brokers];
   const topics = [...content.topics];

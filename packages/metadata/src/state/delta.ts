@@ -57,7 +57,8 @@ export interface MetadataDelta {
 /**
  * The difference between two states, such as before and after a snapshot was installed.
  *
- * Compares every topic, so the time grows with the state. The delta of a command is made from the objects that it changed.
+ * Compares every topic, so the time grows with the state. The delta of a command is made from the objects that it
+ * changed.
  */
 export function diffStates(before: MetadataState, after: MetadataState): MetadataDelta {
   const comparison = new StateComparison(before);

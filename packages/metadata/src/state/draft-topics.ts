@@ -51,7 +51,10 @@ export class DraftTopics {
     return this.#lastRead;
   }
 
-  /** Whether a topic has the id, or had it before the command: reusing the id of a deleted topic would hide the deletion. */
+  /**
+   * Whether a topic has the id, or had it before the command: reusing the id of a deleted topic would hide the
+   * deletion.
+   */
   hasId(topicId: string): boolean {
     return this.#addedIds?.has(topicId) === true || this.#base.topicNamesById.has(topicId);
   }

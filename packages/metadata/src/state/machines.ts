@@ -1,6 +1,9 @@
 import type { Broker } from './state.ts';
 
-/** The machine of a broker, named by the id of the first broker on it. A broker without {@link Broker.machine} is that first one. */
+/**
+ * The machine of a broker, named by the id of the first broker on it. A broker without {@link Broker.machine} is that
+ * first one.
+ */
 export function machineOf({ brokerId, machine }: Pick<Broker, 'brokerId' | 'machine'>): number {
   return machine ?? brokerId;
 }

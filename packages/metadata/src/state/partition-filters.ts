@@ -1,8 +1,8 @@
 import type { Partition } from './state.ts';
 
 /**
- * A Bloom filter of a partition's replicas, with a bit for each of two rare conditions. A list of these small integers is searched
- * many times faster than the partitions, of which a change of one broker in a hundred concerns few.
+ * A Bloom filter of a partition's replicas, with a bit for each of two rare conditions. A list of these small integers
+ * is searched many times faster than the partitions, of which a change of one broker in a hundred concerns few.
  */
 export type PartitionFilter = number;
 

@@ -124,7 +124,9 @@ export const noSecurity: SecurityState = {
   delegationTokens: emptySortedMap(),
 };
 
-/** The key of a rule in {@link SecurityState.accessRules}, made of all its fields. Rules of one resource are neighbours. */
+/**
+ * The key of a rule in {@link SecurityState.accessRules}, made of all its fields. Rules of one resource are neighbours.
+ */
 export function accessRuleKey(rule: AccessRule): string {
   const { resourceType, pattern, resourceName, principal, host, operation, permission } = rule;
   // Kafka allows any character in names, so the parts are quoted.

@@ -16,8 +16,8 @@ export interface SortedMap<Key extends string | number, Value> extends Iterable<
   /** A map without `key`; the same map if the key is absent. */
   delete(key: Key): SortedMap<Key, Value>;
   /**
-   * The entries that an earlier map has and this one has not, and the other way round, sorted by key. A replaced value is in both. Parts that the maps share
-   * are skipped: the time depends on the number of changes.
+   * The entries that an earlier map has and this one has not, and the other way round, sorted by key. A replaced value
+   * is in both. Parts that the maps share are skipped: the time depends on the number of changes.
    */
   changesSince(before: SortedMap<Key, Value>): Iterable<MapChange<Key, Value>>;
   /** Ascending: numbers by value, strings by code unit. */

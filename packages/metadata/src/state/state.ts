@@ -62,8 +62,8 @@ export type ConfigValues = ReadonlyMap<string, string>;
 export type ConfiguredKind = 'group' | 'clientMetrics' | 'mirror';
 
 /**
- * Settings by kind and name: of consumer groups, whether they exist or not, of subscriptions to client metrics, and of mirrors.
- * Resources without settings are absent. Empty below metadata level 2, and without mirrors below level 11.
+ * Settings by kind and name: of consumer groups, whether they exist or not, of subscriptions to client metrics, and of
+ * mirrors. Resources without settings are absent. Empty below metadata level 2, and without mirrors below level 11.
  */
 export type ResourceConfigs = Readonly<Record<ConfiguredKind, SortedMap<string, ConfigValues>>>;
 
@@ -138,8 +138,8 @@ export interface Partition {
    */
   readonly uncleanEpoch?: LeaderEpoch | undefined;
   /**
-   * The first offset of the partition if its oldest records are in the remote storage, and its replicas may lack them. Absent without
-   * `remote.storage.enable`, and below metadata level 12.
+   * The first offset of the partition if its oldest records are in the remote storage, and its replicas may lack them.
+   * Absent without `remote.storage.enable`, and below metadata level 12.
    */
   readonly startOffset?: number | undefined;
   /** Undefined while every member of the ISR and every eligible replica is fenced. */

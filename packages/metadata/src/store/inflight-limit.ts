@@ -25,7 +25,8 @@ export class InflightLimit {
   /**
    * Takes a slot. Call {@link leave} when the work is done.
    *
-   * @returns undefined if a slot is free; otherwise a promise for one, which rejects with the reason if the call ends early
+   * @returns undefined if a slot is free; otherwise a promise for one, which rejects with the reason if the call ends
+   * early
    * @throws MetadataError `METADATA_OVERLOADED`; the reason for which the call has ended
    */
   enter(call: CallLimit): Promise<void> | undefined {

@@ -40,13 +40,13 @@ export interface LeaderStatus {
  */
 export interface Proposer {
   /**
-   * Assigns an identity to a command (a session and a sequence number) without sending it. Errors as in {@link
-   * PreparedCommand.submit}.
+   * Assigns an identity to a command (a session and a sequence number) without sending it. Errors as in
+   * {@link PreparedCommand.submit}.
    */
   prepare(command: MetadataCommand, options: ProposerCallOptions): Promise<PreparedCommand>;
   /**
-   * Resolves when the local state includes everything that was committed before the call. Errors as in {@link
-   * PreparedCommand.submit}.
+   * Resolves when the local state includes everything that was committed before the call. Errors as in
+   * {@link PreparedCommand.submit}.
    */
   readBarrier(options: ProposerCallOptions): Promise<void>;
   leaderStatus(): LeaderStatus;

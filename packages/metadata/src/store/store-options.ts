@@ -1,6 +1,5 @@
 import { MetadataError } from '../errors/errors.ts';
 
-/** Options of a store. */
 export interface MetadataStoreOptions {
   /**
    * The timeout of a command or a barrier read with all its attempts, unless the call has its own. Milliseconds,
@@ -20,7 +19,9 @@ export interface MetadataStoreOptions {
   readonly maxInflightCommands?: number;
   /** The largest number of queued ones; further ones are rejected with `METADATA_OVERLOADED`. Default 16,384. */
   readonly maxQueuedCommands?: number;
-  /** The circuit breaker opens when attempts have failed for this long without a success. Milliseconds, default 10,000. */
+  /**
+   * The circuit breaker opens when attempts have failed for this long without a success. Milliseconds, default 10,000.
+   */
   readonly breakerOpenAfterMs?: number;
   /** The interval at which an open circuit breaker lets a call through. Milliseconds, default 1,000. */
   readonly breakerProbeIntervalMs?: number;

@@ -16,7 +16,6 @@ import { AttemptTimeout, type Persistence, PersistentCall, type Work } from './r
 import { stableLeader } from './stable-leader.ts';
 import { type MetadataStoreOptions, storeOptions } from './store-options.ts';
 
-/** Dependencies of a store. */
 export interface MetadataStoreDependencies {
   readonly proposer: Proposer;
   /** The state machine to which this node applies the proposer's log. */
@@ -28,7 +27,6 @@ export interface MetadataStoreDependencies {
   readonly explainWait?: () => string;
 }
 
-/** Options of a call. */
 export interface CallOptions {
   /** Overrides the timeout of the store. */
   readonly timeoutMs?: number;
@@ -88,7 +86,9 @@ export interface MetadataStore extends CommandMethods {
    * @throws MetadataError `METADATA_TIMEOUT`, `METADATA_CLOSED`
    */
   waitForStableLeader(options: CallOptions & { readonly forMs: number }): Promise<LeaderStatus>;
-  /** Ends all calls with `METADATA_CLOSED`, and all subscriptions. Does not close the proposer and the state machine. */
+  /**
+   * Ends all calls with `METADATA_CLOSED`, and all subscriptions. Does not close the proposer and the state machine.
+   */
   close(): void;
 }
 

@@ -8,7 +8,6 @@ import type { CallOptions, MetadataStore } from './store.ts';
 /** A log entry is applied within one turn of the event loop on every broker. */
 const maxCommandsPerEntry = 200;
 
-/** Dependencies of {@link submitEach}. */
 export interface SubmitEachDependencies {
   readonly store: Pick<MetadataStore, 'submit' | 'read'>;
   readonly clock: Clock;

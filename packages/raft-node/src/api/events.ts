@@ -10,14 +10,18 @@ export type RaftNodeEvent =
   /** The membership, with addresses, as of the applied entry `index`. */
   | { readonly type: 'membership'; readonly members: ConfState; readonly index: LogIndex }
   /**
-   * This node was removed from the cluster, by the entry `index` or an earlier one. Its proposals and reads fail with `RAFT_NODE_REMOVED`. Stop it.
+   * This node was removed from the cluster, by the entry `index` or an earlier one. Its proposals and reads fail with
+   * `RAFT_NODE_REMOVED`. Stop it.
    */
   | { readonly type: 'removed'; readonly index: LogIndex }
   /** The disk is full, so that the node accepts no proposals (`true`), or has space again (`false`). */
   | { readonly type: 'storageFull'; readonly full: boolean }
   /** A snapshot is durable, taken here or received from a leader. The log before it is no longer needed. */
   | { readonly type: 'snapshot'; readonly index: LogIndex; readonly sizeBytes: number }
-  /** A leader's snapshot has replaced the state machine, which is now at `index`. Some entries before it were not applied here. */
+  /**
+   * A leader's snapshot has replaced the state machine, which is now at `index`. Some entries before it were not
+   * applied here.
+   */
   | { readonly type: 'restored'; readonly index: LogIndex }
   /** The transfer of a snapshot has started, finished or failed. `reason` says why it failed, as text. */
   | {

@@ -10,7 +10,10 @@ export interface RaftNodeObserver {
   onSnapshot?(durationMs: number, sizeBytes: number): void;
   /** A follower has received a snapshot. `sentBytes` excludes what it had from an earlier attempt. */
   onSnapshotSent?(durationMs: number, sentBytes: number): void;
-  /** A snapshot was received from a leader and is about to be installed. `receivedBytes` excludes what was there from an earlier attempt. */
+  /**
+   * A snapshot was received from a leader and is about to be installed. `receivedBytes` excludes what was there from an
+   * earlier attempt.
+   */
   onSnapshotReceived?(durationMs: number, receivedBytes: number): void;
   /** A snapshot of this size has replaced the state machine. */
   onRestore?(durationMs: number, sizeBytes: number): void;

@@ -17,7 +17,6 @@ export type RaftNodeStorageOption =
       readonly whenEmpty?: 'bootstrap' | 'join' | 'refuse';
     };
 
-/** Options of a node. */
 export interface RaftNodeOptions {
   /** Name of the cluster, 1 to 255 characters. The directory of another cluster is refused. */
   readonly clusterId: string;
@@ -25,16 +24,20 @@ export interface RaftNodeOptions {
   readonly nodeId: number;
   readonly storage: RaftNodeStorageOption;
   /**
-   * First voters of a new cluster, by id or with their addresses. Give the same list to each of them. It is ignored once the cluster exists, and is not for a
-   * node that joins. More than one voter needs `network`.
+   * First voters of a new cluster, by id or with their addresses. Give the same list to each of them. It is ignored
+   * once the cluster exists, and is not for a node that joins. More than one voter needs `network`.
    *
-   * Default: this node alone. If it has a `network` and no `whenEmpty`, it first waits an election timeout for its peers, and fails if one of them belongs to
-   * a cluster already or refuses its connections. If none can be reached it begins a cluster alone, with a warning in the log.
+   * Default: this node alone. If it has a `network` and no `whenEmpty`, it first waits an election timeout for its
+   * peers, and fails if one of them belongs to a cluster already or refuses its connections. If none can be reached it
+   * begins a cluster alone, with a warning in the log.
    */
   readonly members?: readonly (number | RaftMember)[];
   /** Milliseconds between two ticks. Several overdue ticks count as one. Default 100. */
   readonly tickIntervalMs?: number;
-  /** Ticks without a leader after which a follower starts an election. Each wait is random, from this to almost twice this. Default 10. */
+  /**
+   * Ticks without a leader after which a follower starts an election. Each wait is random, from this to almost twice
+   * this. Default 10.
+   */
   readonly electionTimeoutTicks?: number;
   /** Ticks between two heartbeats of a leader; less than `electionTimeoutTicks`. Default 1. */
   readonly heartbeatTimeoutTicks?: number;
@@ -43,30 +46,31 @@ export interface RaftNodeOptions {
   /** Bytes of pending proposals. Further proposals are refused at once, but one is always accepted. Default 32 MiB. */
   readonly maxQueuedProposalBytes?: number;
   /**
-   * How long a proposal waits while no leader is known or reachable, in milliseconds. After that it is refused with `RAFT_NODE_NOT_LEADER`. With 0 it is
-   * refused at once. Default: three election timeouts.
+   * How long a proposal waits while no leader is known or reachable, in milliseconds. After that it is refused with
+   * `RAFT_NODE_NOT_LEADER`. With 0 it is refused at once. Default: three election timeouts.
    */
   readonly maxLeaderWaitMs?: number;
   /** Readers waiting in `readBarrier`. Further readers are refused at once. Default 100,000. */
   readonly maxWaitingReads?: number;
   /**
-   * Entries after the last snapshot that trigger the next one. A quarter of them stay in the log. With a large state the threshold grows in proportion to
-   * `snapshotAfterBytes`. Default 20,000.
+   * Entries after the last snapshot that trigger the next one. A quarter of them stay in the log. With a large state
+   * the threshold grows in proportion to `snapshotAfterBytes`. Default 20,000.
    */
   readonly snapshotAfterEntries?: number;
   /**
-   * Bytes of entries after the last snapshot that trigger the next one. The threshold grows to a quarter of the last snapshot's size, up to half of
-   * `maxLogBytes`, so a state of gigabytes needs a larger `maxLogBytes`. Default 16 MiB.
+   * Bytes of entries after the last snapshot that trigger the next one. The threshold grows to a quarter of the last
+   * snapshot's size, up to half of `maxLogBytes`, so a state of gigabytes needs a larger `maxLogBytes`. Default 16 MiB.
    */
   readonly snapshotAfterBytes?: number;
   /**
-   * Bytes of entries after the last snapshot above which proposals are refused, because snapshots do not complete. These entries are in memory, and up to half as
-   * much from before the snapshot while a follower needs it. At least `snapshotAfterBytes`. Default: 4 times that.
+   * Bytes of entries after the last snapshot above which proposals are refused, because snapshots do not complete.
+   * These entries are in memory, and up to half as much from before the snapshot while a follower needs it. At least
+   * `snapshotAfterBytes`. Default: 4 times that.
    */
   readonly maxLogBytes?: number;
   /**
-   * Open sessions in the cluster. Opening another one ends the least recently used. The value of the node that opens a session is replicated with it. Default
-   * 10,000.
+   * Open sessions in the cluster. Opening another one ends the least recently used. The value of the node that opens a
+   * session is replicated with it. Default 10,000.
    */
   readonly maxSessions?: number;
 }

@@ -10,12 +10,13 @@ import type { RaftNodeStatus } from './status.ts';
 
 /** Connections with the other nodes. */
 export interface RaftNetwork {
-  /** A transport for this node's id, with {@link RaftChannels.all} among its channels. The caller starts and stops it. */
+  /**
+   * A transport for this node's id, with {@link RaftChannels.all} among its channels. The caller starts and stops it.
+   */
   readonly transport: RaftTransport;
   readonly channels: RaftChannels;
 }
 
-/** Dependencies of a node. */
 export interface RaftNodeDependencies {
   /** Not used when `storage` is `memory`. */
   readonly disk: Disk;
@@ -30,9 +31,11 @@ export interface RaftNodeDependencies {
   readonly observer?: RaftNodeObserver;
 }
 
-/** Options of {@link RaftNode.propose}. */
 export interface ProposeOptions {
-  /** Ends the wait, not the proposal. The outcome is `rejected` if the proposal had not been sent to a log, and `unknown` otherwise. */
+  /**
+   * Ends the wait, not the proposal. The outcome is `rejected` if the proposal had not been sent to a log, and
+   * `unknown` otherwise.
+   */
   readonly signal?: AbortSignal;
   /** Makes the proposal apply at most once. {@link RaftNode.openSession} creates these. */
   readonly session?: SessionStamp;
@@ -50,8 +53,8 @@ export interface RaftNode extends Startable, AsyncDisposable {
   /**
    * Reads the storage and connects with the cluster. It does not wait for a leader: {@link readBarrier} does.
    *
-   * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED`, `RAFT_NODE_STORAGE_LOCKED`, `RAFT_NODE_STORAGE_FULL`, `RAFT_NODE_STORAGE_FAILED`,
-   *   `RAFT_NODE_IDENTITY_MISMATCH`, `RAFT_NODE_IDENTITY_MISSING`
+   * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED`, `RAFT_NODE_STORAGE_LOCKED`, `RAFT_NODE_STORAGE_FULL`,
+   *   `RAFT_NODE_STORAGE_FAILED`, `RAFT_NODE_IDENTITY_MISMATCH`, `RAFT_NODE_IDENTITY_MISSING`
    */
   start(): Promise<void>;
   /**
@@ -74,30 +77,36 @@ export interface RaftNode extends Startable, AsyncDisposable {
    */
   proposeOnce(data: Uint8Array, options?: { readonly signal?: AbortSignal }): Promise<Uint8Array>;
   /**
-   * Prepares a proposal in the session of {@link proposeOnce}, for callers with their own rules for repeating it. Opens the session if necessary. If the session has
-   * expired and the proposal was certainly not applied, it moves to the next session.
+   * Prepares a proposal in the session of {@link proposeOnce}, for callers with their own rules for repeating it. Opens
+   * the session if necessary. If the session has expired and the proposal was certainly not applied, it moves to the
+   * next session.
    *
    * @param data - must not be changed while it may be submitted
    * @throws RaftNodeError as {@link openSession}, and `RAFT_NODE_SESSION_WINDOW_FULL`
    */
   prepare(data: Uint8Array, options?: { readonly signal?: AbortSignal }): Promise<SessionProposal>;
-  /** Opens a session, whose proposals can be repeated without being applied twice. @throws RaftNodeError as {@link propose} */
+  /**
+   * Opens a session, whose proposals can be repeated without being applied twice.
+   * @throws RaftNodeError as {@link propose}
+   */
   openSession(options?: OpenSessionOptions): Promise<Session>;
   /**
-   * Resolves when the local state machine has applied everything that was committed before the call, so that a read of it is linearizable (dissertation,
-   * section 6.4). It waits while there is no leader, and while the disk is too full for committed entries. All readers of one turn share one round of messages.
+   * Resolves when the local state machine has applied everything that was committed before the call, so that a read of
+   * it is linearizable (dissertation, section 6.4). It waits while there is no leader, and while the disk is too full
+   * for committed entries. All readers of one turn share one round of messages.
    *
    * @returns an index that the state machine has applied
-   * @throws RaftNodeError `RAFT_NODE_STOPPED`, `RAFT_NODE_ABORTED`, `RAFT_NODE_QUEUE_FULL`, `RAFT_NODE_REMOVED`, `RAFT_NODE_STORAGE_FAILED`,
-   *   `RAFT_NODE_STATE_MACHINE_FAILED`
+   * @throws RaftNodeError `RAFT_NODE_STOPPED`, `RAFT_NODE_ABORTED`, `RAFT_NODE_QUEUE_FULL`, `RAFT_NODE_REMOVED`,
+   *   `RAFT_NODE_STORAGE_FAILED`, `RAFT_NODE_STATE_MACHINE_FAILED`
    */
   readBarrier(options?: { readonly signal?: AbortSignal }): Promise<LogIndex>;
   /**
-   * Changes the membership in one step; several voters change through a joint configuration (dissertation, chapter 4). Resolves with the new membership when it is
-   * in force here and survives the loss of power on all nodes. Removed nodes may be stopped from then on.
+   * Changes the membership in one step; several voters change through a joint configuration (dissertation, chapter 4).
+   * Resolves with the new membership when it is in force here and survives the loss of power on all nodes. Removed
+   * nodes may be stopped from then on.
    *
-   * @throws RaftNodeError `RAFT_NODE_CHANGE_PENDING`, `RAFT_NODE_CHANGE_INVALID`, `RAFT_NODE_NOT_CAUGHT_UP`, `RAFT_NODE_NO_MAJORITY`,
-   *   `RAFT_NODE_TRANSFER_FAILED`, and as {@link propose}
+   * @throws RaftNodeError `RAFT_NODE_CHANGE_PENDING`, `RAFT_NODE_CHANGE_INVALID`, `RAFT_NODE_NOT_CAUGHT_UP`,
+   *   `RAFT_NODE_NO_MAJORITY`, `RAFT_NODE_TRANSFER_FAILED`, and as {@link propose}
    */
   changeMembership(
     changes: readonly MembershipChange[],
@@ -112,15 +121,17 @@ export interface RaftNode extends Startable, AsyncDisposable {
    */
   transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void>;
   /**
-   * Takes a snapshot and compacts the log. Resolves with the snapshot's index when it is durable. If a snapshot is being taken, this one follows it.
+   * Takes a snapshot and compacts the log. Resolves with the snapshot's index when it is durable. If a snapshot is
+   * being taken, this one follows it.
    *
-   * @throws RaftNodeError `RAFT_NODE_STOPPED`, `RAFT_NODE_STORAGE_FULL`, `RAFT_NODE_STORAGE_FAILED`, `RAFT_NODE_STATE_MACHINE_FAILED`
+   * @throws RaftNodeError `RAFT_NODE_STOPPED`, `RAFT_NODE_STORAGE_FULL`, `RAFT_NODE_STORAGE_FAILED`,
+   * `RAFT_NODE_STATE_MACHINE_FAILED`
    */
   takeSnapshot(): Promise<LogIndex>;
   status(): RaftNodeStatus;
   /**
-   * Resolves with the status once the condition is true for it, such as `({ leader }) => leader !== 0`. The condition is checked after each change of the leader,
-   * the membership and the applied index, and at each tick.
+   * Resolves with the status once the condition is true for it, such as `({ leader }) => leader !== 0`. The condition
+   * is checked after each change of the leader, the membership and the applied index, and at each tick.
    *
    * @throws RaftNodeError `RAFT_NODE_STOPPED`, `RAFT_NODE_ABORTED`, and the failure of a node that fails meanwhile
    */

@@ -12,7 +12,6 @@ export interface SessionStamp {
   readonly firstOutstanding: number;
 }
 
-/** Options of {@link RaftNode.openSession}. */
 export interface OpenSessionOptions {
   readonly signal?: AbortSignal;
   /**
@@ -23,21 +22,26 @@ export interface OpenSessionOptions {
 }
 
 /**
- * A series of proposals that are each applied at most once, however often they are submitted. The session is part of the replicated state: it survives restarts
- * and changes of leader, and ends when it is closed or when `maxSessions` others were used more recently.
+ * A series of proposals that are each applied at most once, however often they are submitted. The session is part of
+ * the replicated state: it survives restarts and changes of leader, and ends when it is closed or when `maxSessions`
+ * others were used more recently.
  */
 export interface Session {
   readonly id: SessionId;
   /** Proposals without a final result. */
   readonly outstanding: number;
   /**
-   * Gives `data` the next number. Nothing is sent yet. `data` must not be changed while it may be submitted. Proposals that are submitted without waiting for each
-   * other are applied in the order of their first submission, as long as none of them fails.
+   * Gives `data` the next number. Nothing is sent yet. `data` must not be changed while it may be submitted. Proposals
+   * that are submitted without waiting for each other are applied in the order of their first submission, as long as
+   * none of them fails.
    *
    * @throws RaftNodeError `RAFT_NODE_SESSION_WINDOW_FULL`
    */
   prepare(data: Uint8Array): SessionProposal;
-  /** Deletes the session on all replicas. Outstanding proposals are refused from then on. @throws RaftNodeError as {@link RaftNode.propose} */
+  /**
+   * Deletes the session on all replicas. Outstanding proposals are refused from then on.
+   * @throws RaftNodeError as {@link RaftNode.propose}
+   */
   close(options?: { readonly signal?: AbortSignal }): Promise<void>;
 }
 

@@ -16,8 +16,9 @@ export type StateMachineSnapshot = Uint8Array | Iterable<Uint8Array>;
 /** Receives a new state piece by piece. */
 export interface StateMachineRestore {
   /**
-   * Takes the next piece, which may be kept and must not be changed. It is a view of a buffer of up to 1 MiB, so copy a small part that you keep. One call
-   * should take well under ten milliseconds; the node yields to the event loop between calls.
+   * Takes the next piece, which may be kept and must not be changed. It is a view of a buffer of up to 1 MiB, so copy a
+   * small part that you keep. One call should take well under ten milliseconds; the node yields to the event loop
+   * between calls.
    */
   add(piece: Uint8Array): void;
   /** All pieces were given. The new state replaces the old one in one step. */
@@ -45,8 +46,9 @@ export interface StateMachine {
    */
   apply(entry: AppliedEntry): Uint8Array;
   /**
-   * The state as of this call. With several pieces, later ones may be read after further entries were applied or another state was restored, and must still show the
-   * earlier state. A state that is changed in place is therefore given in one piece.
+   * The state as of this call. With several pieces, later ones may be read after further entries were applied or
+   * another state was restored, and must still show the earlier state. A state that is changed in place is therefore
+   * given in one piece.
    */
   snapshot(): StateMachineSnapshot;
   /**
@@ -56,11 +58,12 @@ export interface StateMachine {
    */
   restore(snapshot: Uint8Array): void;
   /**
-   * Starts to replace the state by a snapshot that arrives in pieces. If this method exists it is used in place of {@link restore}, so that a state of gigabytes needs no
-   * array of gigabytes. The old state stays readable until {@link StateMachineRestore.finish}. A restore that is abandoned is not finished, and another may begin.
+   * Starts to replace the state by a snapshot that arrives in pieces. If this method exists it is used in place of
+   * {@link restore}, so that a state of gigabytes needs no array of gigabytes. The old state stays readable until
+   * {@link StateMachineRestore.finish}. A restore that is abandoned is not finished, and another may begin.
    *
-   * The pieces are those of {@link snapshot}, one by one, so each may be a record that is read on its own. Empty pieces are left out, and a piece of more than
-   * 1 MiB arrives as several of that size.
+   * The pieces are those of {@link snapshot}, one by one, so each may be a record that is read on its own. Empty pieces
+   * are left out, and a piece of more than 1 MiB arrives as several of that size.
    */
   beginRestore?(): StateMachineRestore;
 }

@@ -56,7 +56,10 @@ export interface RaftNodeStatus {
   readonly queuedProposals: number;
   /** Readers waiting in {@link RaftNode.readBarrier}; at most `maxWaitingReads`. */
   readonly waitingReads: number;
-  /** Bytes of entries after the snapshot, which are in memory; at most about `maxLogBytes`. Up to half of that is kept from before the snapshot. */
+  /**
+   * Bytes of entries after the snapshot, which are in memory; at most about `maxLogBytes`. Up to half of that is kept
+   * from before the snapshot.
+   */
   readonly logBytes: number;
   /** Snapshots being transferred: one per follower, and one from a leader. */
   readonly transfers: readonly SnapshotTransfer[];

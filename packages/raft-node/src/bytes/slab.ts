@@ -7,8 +7,8 @@ let slab = new Uint8Array(0);
 let used = 0;
 
 /**
- * Allocates zeroed bytes. Small arrays share one piece of memory, which is freed when none of them is in use. Allocating and collecting separate
- * arrays would take longer than filling them with a proposal.
+ * Allocates zeroed bytes. Small arrays share one piece of memory, which is freed when none of them is in use.
+ * Allocating and collecting separate arrays would take longer than filling them with a proposal.
  */
 export function allocate(length: number): Uint8Array {
   if (length > maxSharedBytes) return new Uint8Array(length);

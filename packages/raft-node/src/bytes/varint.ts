@@ -1,4 +1,7 @@
-/** Reads consecutive values of `writeUvarint`. After the end, or for a value above 2^53-1, {@link VarintReader.broken} is set and the result is 0. */
+/**
+ * Reads consecutive values of `writeUvarint`. After the end, or for a value above 2^53-1, {@link VarintReader.broken}
+ * is set and the result is 0.
+ */
 export class VarintReader {
   readonly bytes: Uint8Array;
   position: number;

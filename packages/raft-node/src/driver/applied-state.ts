@@ -93,7 +93,9 @@ export class AppliedState {
     return this.#applied;
   }
 
-  /** Whether a batch is partly applied or a snapshot has to be restored, so that the core does not know the position. */
+  /**
+   * Whether a batch is partly applied or a snapshot has to be restored, so that the core does not know the position.
+   */
   get busy(): boolean {
     return this.#applier.busy;
   }

@@ -8,8 +8,9 @@ export interface CommitNoticesParts {
 }
 
 /**
- * Sends a leader's appends to its followers. An append without entries only carries a new commit index. It is held back until the end of the turn, and
- * dropped if an append with entries follows, which carries the commit index too. Under load this saves half of all appends and their responses.
+ * Sends a leader's appends to its followers. An append without entries only carries a new commit index. It is held back
+ * until the end of the turn, and dropped if an append with entries follows, which carries the commit index too. Under
+ * load this saves half of all appends and their responses.
  *
  * Invariant: a follower gets appends in order.
  */

@@ -38,7 +38,10 @@ export interface CoreLoopParts extends AppliedStateParts {
   readonly network: PeerNetwork | undefined;
   /** The storage was empty when this process started, so votes and acknowledgements of an earlier run would be lost. */
   readonly isNew: boolean;
-  /** This node is the only voter because the options name no members. It has peers, which may belong to an existing cluster. */
+  /**
+   * This node is the only voter because the options name no members. It has peers, which may belong to an existing
+   * cluster.
+   */
   readonly isAloneByDefault: boolean;
   readonly random: Random;
   readonly thresholds: SnapshotThresholds;
@@ -60,8 +63,8 @@ export interface CoreLoopParts extends AppliedStateParts {
 }
 
 /**
- * Drives one Raft core. All input goes through {@link CoreLoop.enter}. The resulting work goes to storage, the state machine and the peers, and their
- * completions come back as input. No method blocks.
+ * Drives one Raft core. All input goes through {@link CoreLoop.enter}. The resulting work goes to storage, the state
+ * machine and the peers, and their completions come back as input. No method blocks.
  */
 export class CoreLoop {
   readonly reads: ReadBarriers;
@@ -226,7 +229,8 @@ export class CoreLoop {
   tick(): void {
     this.#diskWatch.tick();
     this.enter(() => {
-      // Must come before the core's tick: its quorum check resets which followers are active, and stepping down needs that to choose a successor.
+      // Must come before the core's tick: its quorum check resets which followers are active, and stepping down needs
+      // that to choose a successor.
       this.#resignIfStalled();
       this.#parts.raft.tick();
       this.reads.onTick();
@@ -291,7 +295,10 @@ export class CoreLoop {
     }
   }
 
-  /** The commit index in a heartbeat never exceeds what the follower has acknowledged. If the log is shorter, it has lost entries. */
+  /**
+   * The commit index in a heartbeat never exceeds what the follower has acknowledged. If the log is shorter, it has
+   * lost entries.
+   */
   #assertWhole({ type, commit, from, term }: Message): void {
     const { raft } = this.#parts;
     if (type !== MessageType.heartbeat || commit <= raft.lastIndex || term < raft.term) return;
@@ -330,8 +337,8 @@ export class CoreLoop {
       );
     }
     const message = `node ${by} knows node ${raft.id} with storage ${knownStorageId}; this one is ${identity.storageId}`;
-    // New storage may have replaced the one that the peer knows. So may that of a first voter, even after a restart: a peer that was new too may
-    // have accepted it.
+    // New storage may have replaced the one that the peer knows. So may that of a first voter, even after a restart: a
+    // peer that was new too may have accepted it.
     const mayBeKnownBefore = isNew || identity.firstVoters.includes(raft.id);
     // Otherwise, or if this node was added with this storage, it is a valid member and the peer has not caught up yet.
     if (!mayBeKnownBefore || this.#wasAdded) logger.error({ by, knownStorageId }, message);

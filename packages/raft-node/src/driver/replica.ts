@@ -37,7 +37,10 @@ import { type StopTicker, startTicker } from './ticker.ts';
 
 const maxOutstandingLimit = 1024;
 
-/** In election timeouts: how long an append may take before the disk counts as stalled, and how long after a stall it is trusted again. */
+/**
+ * In election timeouts: how long an append may take before the disk counts as stalled, and how long after a stall it is
+ * trusted again.
+ */
 const stallElectionTimeouts = 2;
 const trustElectionTimeouts = 3;
 
@@ -182,7 +185,10 @@ export class Replica implements RaftNode {
     await loop.waiters.wait({ isMet: () => raft.leader === to, limit: { ticks: maxTicks, error } }, signal);
   }
 
-  /** Transfers the leadership before the leader is removed or demoted. Otherwise the cluster has no leader for an election timeout. */
+  /**
+   * Transfers the leadership before the leader is removed or demoted. Otherwise the cluster has no leader for an
+   * election timeout.
+   */
   async #handOver(to: NodeId, signal: AbortSignal | undefined): Promise<void> {
     const wait = signal === undefined ? {} : { signal };
     try {
@@ -369,7 +375,8 @@ export class Replica implements RaftNode {
         asyncStorageWrites: true,
         disableProposalForwarding: true,
         guardCommitted: true,
-        // The transport delivers what it has queued or reports a loss. Probing earlier would queue the same entries again on a slow connection.
+        // The transport delivers what it has queued or reports a loss. Probing earlier would queue the same entries
+        // again on a slow connection.
         probeTimeoutTicks: settings.electionTimeoutTicks,
         // `PendingProposals` already limits them.
         maxUncommittedBytes: noLimit,

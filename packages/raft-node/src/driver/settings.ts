@@ -20,7 +20,10 @@ const maxInt32 = 2 ** 31 - 1;
 /** A leader that stops sending is replaced within two election timeouts. */
 const leaderWaitElectionTimeouts = 3;
 
-/** Fills in defaults and checks. @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` naming key, value and what is allowed */
+/**
+ * Fills in defaults and checks.
+ * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` naming key, value and what is allowed
+ */
 export function resolveOptions(options: RaftNodeOptions): RaftNodeSettings {
   const tickIntervalMs = options.tickIntervalMs ?? 100;
   const electionTimeoutTicks = options.electionTimeoutTicks ?? 10;

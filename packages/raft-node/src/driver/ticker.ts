@@ -4,8 +4,8 @@ import type { Clock, Timer } from '@streambus/runtime';
 export type StopTicker = () => void;
 
 /**
- * Ticks every `intervalMs`. After a stall of the event loop there is one tick for all that were missed, and it runs after the input that has arrived
- * meanwhile. Otherwise unread messages would look like a silent leader.
+ * Ticks every `intervalMs`. After a stall of the event loop there is one tick for all that were missed, and it runs
+ * after the input that has arrived meanwhile. Otherwise unread messages would look like a silent leader.
  */
 export function startTicker(clock: Clock, intervalMs: number, onTick: () => void): StopTicker {
   let stopped = false;

@@ -7,10 +7,11 @@ export interface DiskWatchOptions {
 }
 
 /**
- * Watches how long appends take to become durable. A leader with a stalled disk cannot commit, but its heartbeats prevent the election of
- * another one.
+ * Watches how long appends take to become durable. A leader with a stalled disk cannot commit, but its heartbeats
+ * prevent the election of another one.
  *
- * Time is counted in ticks, because there are none while the process is suspended, and that time says nothing about the disk.
+ * Time is counted in ticks, because there are none while the process is suspended, and that time says nothing about the
+ * disk.
  */
 export class DiskWatch {
   readonly #options: DiskWatchOptions;

@@ -17,7 +17,10 @@ export interface EagerElectionParts {
   readonly campaign: () => void;
 }
 
-/** Delay of the first voter. The other nodes learn of a leader's end at about the same time, and refuse a pre-vote until then. */
+/**
+ * Delay of the first voter. The other nodes learn of a leader's end at about the same time, and refuse a pre-vote until
+ * then.
+ */
 const leadMs = 10;
 /** Delay between two voters: longer than an election among connected nodes takes. */
 const turnMs = 40;
@@ -25,10 +28,11 @@ const jitterMs = 20;
 const maxDoublings = 5;
 
 /**
- * Starts an election without waiting for the election timeout, if this node knows no leader and is connected with a quorum of voters. That is
- * the case when a cluster starts, and when the leader's process has ended. A pre-vote does not disturb nodes that have a leader, so a needless one
- * costs only a round of messages. The connected voters start one after another, in the order of their ids, and a node that has granted a vote
- * waits again, so that split votes are rare.
+ * Starts an election without waiting for the election timeout, if this node knows no leader and is connected with a
+ * quorum of voters. That is the case when a cluster starts, and when the leader's process has ended. A pre-vote does
+ * not disturb nodes that have a leader, so a needless one costs only a round of messages. The connected voters start
+ * one after another, in the order of their ids, and a node that has granted a vote waits again, so that split votes are
+ * rare.
  */
 export class EagerElection {
   readonly #parts: EagerElectionParts;
@@ -54,7 +58,8 @@ export class EagerElection {
     if (this.#parts.leader() !== noNode) this.#attempts = 0;
     if (this.#timer !== undefined || !this.#makesSense()) return;
     const { clock, random } = this.#parts;
-    // The last election may still be in progress. Each wait is longer than the one before, so that an election can succeed on a slow network too.
+    // The last election may still be in progress. Each wait is longer than the one before, so that an election can
+    // succeed on a slow network too.
     const turns = this.#turn() + Math.min(this.#attempts, 1);
     const patience = 2 ** Math.min(this.#attempts, maxDoublings);
     const delayMs = (leadMs + turns * turnMs + random.below(jitterMs + 1)) * patience;

@@ -18,17 +18,15 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `RAFT_NODE_STORAGE_FULL`: the disk is full. The node resumes automatically when there is space. Rejected,
  *   retriable.
  * - `RAFT_NODE_STORAGE_FAILED`: a write or a sync failed, so it is not known what is on the disk. Restart the node.
- *   Unknown for proposals in flight, rejected
- *   for later ones.
+ *   Unknown for proposals in flight, rejected for later ones.
  * - `RAFT_NODE_STORAGE_DAMAGED`: durable data is missing or wrong. The message names the file and the byte. The node
  *   does not start.
  * - `RAFT_NODE_STORAGE_LOCKED`: another process has opened the directory.
  * - `RAFT_NODE_IDENTITY_MISMATCH`: the directory belongs to another cluster or another node, or has an unknown format.
- *   Also: a node without `members` and
- *   `whenEmpty` was about to start a new cluster, and a peer has one already or refuses its connections.
+ *   Also: a node without `members` and `whenEmpty` was about to start a new cluster, and a peer has one already or
+ *   refuses its connections.
  * - `RAFT_NODE_IDENTITY_MISSING`: the directory was deleted, in whole or in part, or restored from an older copy. The
- *   node has forgotten votes and must not vote
- *   again: remove it from the cluster, and add it on an empty directory.
+ *   node has forgotten votes and must not vote again: remove it from the cluster, and add it on an empty directory.
  * - `RAFT_NODE_STATE_MACHINE_FAILED`: the state machine threw an error. The node has stopped applying entries. Unknown
  *   for proposals in flight.
  * - `RAFT_NODE_BROKEN`: an invariant is broken, which is a bug. The node has shut itself down. Unknown for proposals in
@@ -42,11 +40,9 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  *   retriable.
  * - `RAFT_NODE_NO_MAJORITY`: a membership change would leave voters without a connected majority. Rejected, retriable.
  * - `RAFT_NODE_REMOVED`: this node was removed from the cluster. Unknown for proposals in flight, rejected for later
- *   ones. Stop the node; to add it again, start it
- *   on an empty directory with `whenEmpty: 'join'`.
+ *   ones. Stop the node; to add it again, start it on an empty directory with `whenEmpty: 'join'`.
  * - `RAFT_NODE_TRANSFER_FAILED`: leadership was not transferred in time, but may still be. Unknown, retriable. Rejected
- *   if a membership change needed the transfer:
- *   nothing was changed.
+ *   if a membership change needed the transfer: nothing was changed.
  * - `RAFT_NODE_OPTIONS_INVALID`: an option is invalid, or two options contradict each other.
  */
 export const raftNodeErrorCodes = [
@@ -78,7 +74,6 @@ export const raftNodeErrorCodes = [
 /** One of {@link raftNodeErrorCodes}. */
 export type RaftNodeErrorCode = (typeof raftNodeErrorCodes)[number];
 
-/** Options of {@link RaftNodeError}. */
 export interface RaftNodeErrorOptions extends StreamBusErrorOptions {
   /** The file that is damaged. */
   readonly file?: string;

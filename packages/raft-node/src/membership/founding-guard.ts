@@ -5,7 +5,10 @@ import { RaftNodeError } from '../errors/errors.ts';
 
 export interface FoundingGuardParts {
   readonly self: NodeId;
-  /** This node is the only voter because the options name no members. It has peers, which may belong to an existing cluster. */
+  /**
+   * This node is the only voter because the options name no members. It has peers, which may belong to an existing
+   * cluster.
+   */
   readonly isAloneByDefault: boolean;
   /** The current term. It is 0 until the first election. */
   readonly term: () => number;
@@ -30,7 +33,10 @@ const lastingRefusals: readonly ConnectFailure[] = [
   'tls',
 ];
 
-/** Keeps a node that was meant to join a cluster from forming one of its own, which is the default of a node without members. */
+/**
+ * Keeps a node that was meant to join a cluster from forming one of its own, which is the default of a node without
+ * members.
+ */
 export class FoundingGuard {
   readonly #parts: FoundingGuardParts;
 
@@ -38,7 +44,10 @@ export class FoundingGuard {
     this.#parts = parts;
   }
 
-  /** True until the first election of a node that forms a cluster alone by default. Until then its peers can tell it that a cluster exists. */
+  /**
+   * True until the first election of a node that forms a cluster alone by default. Until then its peers can tell it
+   * that a cluster exists.
+   */
   get isUndecided(): boolean {
     return this.#parts.isAloneByDefault && this.#parts.term() === 0;
   }
@@ -52,7 +61,10 @@ export class FoundingGuard {
     logger.error({ peer }, `${message}; they ignore each other: ${remedy}`);
   }
 
-  /** A running peer that refuses the connection may belong to a cluster. @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH` */
+  /**
+   * A running peer that refuses the connection may belong to a cluster.
+   * @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH`
+   */
   onConnectFailed(peer: NodeId, { failure, detail, address }: PeerFailure): void {
     if (!this.isUndecided || !lastingRefusals.includes(failure)) return;
     const refusal = `node ${peer} at ${address.host}:${address.port} refuses the connection (${failure}: ${detail})`;

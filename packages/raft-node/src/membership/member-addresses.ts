@@ -18,12 +18,18 @@ export function addressesOf(members: readonly RaftMember[]): MemberAddresses | u
   return addresses.length === 0 ? undefined : Object.fromEntries(addresses);
 }
 
-/** The context of a membership change. It is empty without addresses, so that the change has the same bytes as in versions without them. */
+/**
+ * The context of a membership change. It is empty without addresses, so that the change has the same bytes as in
+ * versions without them.
+ */
 export function encodeAddresses(addresses: MemberAddresses | undefined): Uint8Array {
   return addresses === undefined ? emptyBytes : encodeMemberAddresses(addresses);
 }
 
-/** The membership after a change, with the addresses of its members: those from before, and those that the change brings. */
+/**
+ * The membership after a change, with the addresses of its members: those from before, and those that the change
+ * brings.
+ */
 export function withAddresses(after: ConfState, before: ConfState, context: Uint8Array): ConfState {
   const all = { ...before.addresses, ...decodeContext(context) };
   const addresses = Object.entries(all).filter(([id]) => namesMember(after, nodeId(Number(id))));

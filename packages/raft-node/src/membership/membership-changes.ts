@@ -21,7 +21,8 @@ const types: Readonly<Record<MembershipChange['type'], ConfChangeType>> = {
 };
 
 /**
- * Combines steps into one change of the core. They take effect together, through a joint configuration if more than one voter changes.
+ * Combines steps into one change of the core. They take effect together, through a joint configuration if more than one
+ * voter changes.
  *
  * @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID`
  */
@@ -49,7 +50,10 @@ function misplacedAddress({ type, id, address }: MembershipChange): string | und
   return undefined;
 }
 
-/** @returns why a change does something other than its name says, such as a typing error in an id; undefined if it does not */
+/**
+ * @returns why a change does something other than its name says, such as a typing error in an id; undefined if it does
+ * not
+ */
 export function misnamedChange(
   changes: readonly MembershipChange[],
   { voters, learners }: ConfState,
@@ -77,7 +81,8 @@ export interface Succession {
 }
 
 /**
- * Chooses the next leader if these changes remove or demote the leader: a reachable voter that stays and has the most entries.
+ * Chooses the next leader if these changes remove or demote the leader: a reachable voter that stays and has the most
+ * entries.
  *
  * @returns undefined if the leader stays, or if there is no such voter
  */

@@ -14,10 +14,11 @@ export interface RemovalWatchParts {
 }
 
 /**
- * Notices that this node was removed from the cluster. It knows from its own log, or from a peer when it was away while the change was committed.
+ * Notices that this node was removed from the cluster. It knows from its own log, or from a peer when it was away while
+ * the change was committed.
  *
- * A node that was removed and added again passes through both states while it catches up. So it counts as removed only when no leader has sent it
- * anything for an election timeout: leaders send to members alone.
+ * A node that was removed and added again passes through both states while it catches up. So it counts as removed only
+ * when no leader has sent it anything for an election timeout: leaders send to members alone.
  */
 export class RemovalWatch {
   readonly #parts: RemovalWatchParts;

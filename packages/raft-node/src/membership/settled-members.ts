@@ -42,7 +42,10 @@ export class SettledMembers {
     this.#parts = parts;
   }
 
-  /** Resolves with the membership when no change is in progress and it is permanent. @throws RaftNodeError as {@link ConditionWaiters.wait} */
+  /**
+   * Resolves with the membership when no change is in progress and it is permanent.
+   * @throws RaftNodeError as {@link ConditionWaiters.wait}
+   */
   async wait(signal: AbortSignal | undefined): Promise<ConfState> {
     const { position, waiters, enter } = this.#parts;
     // The leader leaves a joint configuration automatically when it is committed.

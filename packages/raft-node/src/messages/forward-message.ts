@@ -9,7 +9,8 @@ import { type RaftNodeErrorCode, raftNodeErrorCodes } from '../errors/errors.ts'
  *
  * - `propose`: append these proposals, all or none.
  * - `change`: append this membership change.
- * - `appended`: they are the entries from `firstIndex` on, in this term. The proposer learns from its own log whether they are committed.
+ * - `appended`: they are the entries from `firstIndex` on, in this term. The proposer learns from its own log whether
+ *   they are committed.
  * - `refused`: none of them is in any log.
  * - `settle`: if you are the leader, make sure that every later leader knows that `index` is committed.
  * - `settled`: that is the case now.

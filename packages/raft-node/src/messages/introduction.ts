@@ -1,13 +1,14 @@
 /**
  * The first messages of two nodes on a new connection.
  *
- * - `introduce`: the storage id of the sender, the first voters of its cluster, and whether it has accepted the receiver. If it has not, the receiver
- *   introduces itself again, because the sender may have started after the connection was made and missed the first introduction. `firstVoters` is
- *   absent if the sender does not know them, or has a version that does not send them.
- *   `marks` are the marks of the sender's storage, oldest first; older versions send none. After a new mark the introduction is repeated.
- *   `isAnswer` is true if it answers the introduction of a node of another cluster, and is not answered itself.
- * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has removed the receiver from
- *   the cluster.
+ * - `introduce`: the storage id of the sender, the first voters of its cluster, and whether it has accepted the
+ *   receiver. If it has not, the receiver introduces itself again, because the sender may have started after the
+ *   connection was made and missed the first introduction. `firstVoters` is absent if the sender does not know them, or
+ *   has a version that does not send them. `marks` are the marks of the sender's storage, oldest first; older versions
+ *   send none. After a new mark the introduction is repeated. `isAnswer` is true if it answers the introduction of a
+ *   node of another cluster, and is not answered itself.
+ * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has
+ *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
  */
 export type Introduction =

@@ -20,7 +20,8 @@ export type RefusalReason = (typeof refusalReasons)[number];
  * Messages about the transfer of a snapshot. Each has the number of the transfer, which the sender has chosen.
  *
  * From the sender:
- * - `offer`: the size of the snapshot, the CRC32C of all its bytes, and the encoded message of the core that it belongs to.
+ * - `offer`: the size of the snapshot, the CRC32C of all its bytes, and the encoded message of the core that it belongs
+ *   to.
  * - `piece`: a part of the snapshot, with its position. It is encoded by {@link createPiece}.
  * - `cancel`: the sender has ended the transfer.
  *
@@ -62,8 +63,8 @@ export interface Piece {
 }
 
 /*
- * One byte for the type, then the transfer number and other numbers as varints, then the data of a piece or the message of an offer.
- * Reasons are sent as their position in the list, to which new ones may only be appended.
+ * One byte for the type, then the transfer number and other numbers as varints, then the data of a piece or the message
+ * of an offer. Reasons are sent as their position in the list, to which new ones may only be appended.
  */
 const types = { offer: 0, piece: 1, cancel: 2, checking: 3, accept: 4, received: 5, done: 6, refuse: 7 } as const;
 const noBytes = new Uint8Array(0);

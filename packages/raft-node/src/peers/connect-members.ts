@@ -5,8 +5,8 @@ import type { RaftNode } from '../api/raft-node.ts';
 
 export interface ConnectMembersOptions {
   /**
-   * The peers with which the transport was made. They stay until this node knows the membership. After that they are used for members without a
-   * replicated address.
+   * The peers with which the transport was made. They stay until this node knows the membership. After that they are
+   * used for members without a replicated address.
    */
   readonly peers?: readonly Peer[];
   /** Reads a member's address. Default: `host:port`, with an IPv6 address in brackets. */
@@ -16,7 +16,8 @@ export interface ConnectMembersOptions {
 }
 
 /**
- * Keeps a transport connected with the members of a node's cluster, at the addresses that are replicated with the membership. Call it when both run.
+ * Keeps a transport connected with the members of a node's cluster, at the addresses that are replicated with the
+ * membership. Call it when both run.
  *
  * A removed member stays among the peers for as long as this process lives, so that it can learn that it was removed.
  *

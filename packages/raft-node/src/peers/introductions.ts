@@ -7,7 +7,10 @@ import { hasMark } from '../storage/storage-marks.ts';
 export interface IntroductionsParts {
   /** The storage id of this node. */
   readonly storageId: string;
-  /** The voters with which this node's cluster began; empty on a node that was added later, which learns them from its leader. */
+  /**
+   * The voters with which this node's cluster began; empty on a node that was added later, which learns them from its
+   * leader.
+   */
   readonly firstVoters: readonly number[];
   /** A string that changes whenever this node has voted or acknowledged entries. */
   readonly promised: () => string;
@@ -46,7 +49,9 @@ interface Acquaintance {
 /** Ticks between two attempts to store the identity of a peer. */
 const retryTicks = 10;
 
-/** Least number of ticks between two marks. A copy of the storage that is newer than the latest mark cannot be detected. */
+/**
+ * Least number of ticks between two marks. A copy of the storage that is newer than the latest mark cannot be detected.
+ */
 const markTicks = 20;
 
 /** Accepts a peer only if it belongs to the same cluster and still has the storage that it had at first. */
@@ -133,7 +138,10 @@ export class Introductions {
     this.#parts.send(to, { type: 'introduce', storageId, hasAccepted, marks, ...firstVoters, ...kind });
   }
 
-  /** Adds a mark to the storage if this node has voted or acknowledged entries since the latest one, and tells its peers. */
+  /**
+   * Adds a mark to the storage if this node has voted or acknowledged entries since the latest one, and tells its
+   * peers.
+   */
   async #mark(): Promise<void> {
     this.#ticksSinceMark = 0;
     const promised = this.#parts.promised();
@@ -169,16 +177,19 @@ export class Introductions {
       return;
     }
     acquaintance.firstVoters = firstVoters;
-    // A peer that was accepted before stays accepted: earlier versions did not compare first voters, and it has followed this cluster since.
+    // A peer that was accepted before stays accepted: earlier versions did not compare first voters, and it has
+    // followed this cluster since.
     if (known !== undefined && this.#firstVoters.length === 0) this.#learn(firstVoters);
     if (known === undefined && this.#isForeign(firstVoters)) {
-      // A peer that started after the connection was made has missed the first introduction, and would form a cluster of its own.
+      // A peer that started after the connection was made has missed the first introduction, and would form a cluster
+      // of its own.
       if (!hasAccepted && introduction.isAnswer !== true) this.#introduce(from, false, { isAnswer: true });
       this.#parts.onForeign(from, firstVoters, this.#firstVoters);
       return;
     }
     try {
-      // Must be durable before any message of the peer counts: otherwise a vote of it could be counted again after it has lost its storage.
+      // Must be durable before any message of the peer counts: otherwise a vote of it could be counted again after it
+      // has lost its storage.
       if (known === undefined) await knownPeers.remember(from, storageId);
       const mark = marks?.at(-1);
       if (mark !== undefined && mark !== knownMark) await knownPeers.marks.remember(from, mark);

@@ -60,7 +60,10 @@ export interface PeerNetworkParts {
 export class PeerNetwork {
   readonly #parts: PeerNetworkParts;
   #running: Running | undefined;
-  /** The latest failure for each peer that was never connected. The transport reports each kind once, maybe before the node runs. */
+  /**
+   * The latest failure for each peer that was never connected. The transport reports each kind once, maybe before the
+   * node runs.
+   */
   readonly #failures = new Map<NodeId, PeerFailure>();
   readonly #unsubscribe: () => void;
 

@@ -18,7 +18,10 @@ export interface Appended {
   readonly term: Term;
 }
 
-/** How many entries a learner may lag behind the commit index when it becomes a voter: what a busy leader appends in a few round trips. */
+/**
+ * How many entries a learner may lag behind the commit index when it becomes a voter: what a busy leader appends in a
+ * few round trips.
+ */
 const maxPromotionLagEntries = 1000;
 
 /** Appends to the leader's log, or returns the reason why it cannot. */
@@ -71,7 +74,9 @@ export class LeaderAppender {
     return this.#refuseVoters([...voters]);
   }
 
-  /** A voter that lags counts for the quorum but cannot acknowledge new entries yet (Raft dissertation, section 4.2.1). */
+  /**
+   * A voter that lags counts for the quorum but cannot acknowledge new entries yet (Raft dissertation, section 4.2.1).
+   */
   #refusePromotion(id: NodeId, { match }: ProgressStatus, commit: LogIndex): RaftNodeError | undefined {
     const hasAnswered = match > 0 && this.#isConnected(id);
     const lagEntries = commit - match;

@@ -51,10 +51,11 @@ interface UnclaimedAnswer {
 const maxUnclaimed = 65_536;
 
 /**
- * The proposals of this node that have no result yet. Each passes through three collections: `#arrived` in this turn, `#unplaced` until the index of its
- * entry is known, and `#placed` by index.
+ * The proposals of this node that have no result yet. Each passes through three collections: `#arrived` in this turn,
+ * `#unplaced` until the index of its entry is known, and `#placed` by index.
  *
- * Invariant: `#bytes` is the sum of `data.length` over the three, and at most `maxQueuedProposalBytes` unless there is only one proposal.
+ * Invariant: `#bytes` is the sum of `data.length` over the three, and at most `maxQueuedProposalBytes` unless there is
+ * only one proposal.
  */
 export class PendingProposals {
   readonly #limits: ProposalLimits;
@@ -87,7 +88,10 @@ export class PendingProposals {
     return this.#arrived.length > 0;
   }
 
-  /** Queues an encoded proposal. @throws RaftNodeError `RAFT_NODE_QUEUE_FULL`, `RAFT_NODE_TOO_LARGE`, `RAFT_NODE_ABORTED` */
+  /**
+   * Queues an encoded proposal.
+   * @throws RaftNodeError `RAFT_NODE_QUEUE_FULL`, `RAFT_NODE_TOO_LARGE`, `RAFT_NODE_ABORTED`
+   */
   add(data: Uint8Array, ownBytes: number, signal: AbortSignal | undefined): Promise<ProposalAnswer> {
     this.#assertRoom(data.length, ownBytes);
     return this.#wait(data, undefined, signal);
@@ -224,7 +228,10 @@ export class PendingProposals {
     assert(this.#bytes === 0, () => `${this.#bytes} bytes of proposals are left where none are`);
   }
 
-  /** Whether the last entry of this node's log has a later term and a lower index. Then this entry will never be in the log. */
+  /**
+   * Whether the last entry of this node's log has a later term and a lower index. Then this entry will never be in the
+   * log.
+   */
   #isBeyondEnd(index: LogIndex, term: Term | undefined): boolean {
     return this.#end !== undefined && term !== undefined && index > this.#end.index && term < this.#end.term;
   }

@@ -43,7 +43,10 @@ export function encodeClose(session: SessionId): Uint8Array {
   return encode(kinds.close, [session]);
 }
 
-/** Decodes the data of an entry. Throws for an unknown kind, which comes from a newer version, because replicas must not differ. */
+/**
+ * Decodes the data of an entry. Throws for an unknown kind, which comes from a newer version, because replicas must not
+ * differ.
+ */
 export function decodeEnvelope(bytes: Uint8Array): Envelope {
   const reader = new VarintReader(bytes, 1);
   const envelope = readEnvelope(bytes[0], reader);

@@ -9,7 +9,8 @@ const maxBackoffMs = 1000;
 /**
  * Proposes in the shared session, and repeats the attempt after errors that may pass.
  *
- * @throws RaftNodeError when the proposal is refused finally or the signal is aborted. Its `outcome` covers all attempts
+ * @throws RaftNodeError when the proposal is refused finally or the signal is aborted. Its `outcome` covers all
+ * attempts
  */
 export async function proposeOnce(
   session: SharedSession,

@@ -1,7 +1,6 @@
 import type { OpenSessionOptions, Session, SessionProposal } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 
-/** Options of a call. */
 interface CallOptions {
   readonly signal?: AbortSignal;
 }
@@ -9,7 +8,9 @@ interface CallOptions {
 /** Opens a session, as {@link RaftNode.openSession} does. */
 export type OpenSession = (options: OpenSessionOptions) => Promise<Session>;
 
-/** How many proposals may follow the oldest one without a result. Each replica keeps as many results for the session. */
+/**
+ * How many proposals may follow the oldest one without a result. Each replica keeps as many results for the session.
+ */
 const maxOutstanding = 1024;
 
 interface Opening {
@@ -27,13 +28,19 @@ export class SharedSession {
     this.#openSession = openSession;
   }
 
-  /** Prepares a proposal in the session. @throws RaftNodeError as {@link RaftNode.openSession}, and `RAFT_NODE_SESSION_WINDOW_FULL` */
+  /**
+   * Prepares a proposal in the session.
+   * @throws RaftNodeError as {@link RaftNode.openSession}, and `RAFT_NODE_SESSION_WINDOW_FULL`
+   */
   async prepare(data: Uint8Array, options: CallOptions): Promise<SessionProposal> {
     const session = this.#current?.session ?? (await this.get(options));
     return new SharedProposal(this, data, session);
   }
 
-  /** Returns the session, and opens it first if necessary. Concurrent callers wait for the same attempt. If it fails, one of them tries again. */
+  /**
+   * Returns the session, and opens it first if necessary. Concurrent callers wait for the same attempt. If it fails,
+   * one of them tries again.
+   */
   async get({ signal }: CallOptions): Promise<Session> {
     for (;;) {
       const others = this.#current;

@@ -23,6 +23,9 @@ export interface ExchangeParts {
   readonly step: (message: Message) => void;
   readonly report: (to: NodeId, status: SnapshotStatus) => void;
   readonly emit: (event: RaftNodeEvent) => void;
-  /** The newest snapshot cannot be sent: it is missing or damaged, or its membership lacks the receiver. A newer one would help. */
+  /**
+   * The newest snapshot cannot be sent: it is missing or damaged, or its membership lacks the receiver. A newer one
+   * would help.
+   */
   readonly onUnusable: () => void;
 }

@@ -39,7 +39,8 @@ type IncomingState = 'preparing' | 'receiving' | 'completing' | 'ended';
  *
  * Invariants:
  * 1. At most one write is in progress. Pieces that arrive meanwhile form the next one.
- * 2. `receivedBytes`, the pieces being written and the queued pieces are everything that has arrived, in order and without gaps.
+ * 2. `receivedBytes`, the pieces being written and the queued pieces are everything that has arrived, in order and
+ *    without gaps.
  */
 export class IncomingTransfer {
   readonly #options: IncomingTransferOptions;

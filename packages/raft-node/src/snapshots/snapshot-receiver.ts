@@ -31,8 +31,8 @@ interface Incoming {
 }
 
 /**
- * The follower's side: receives one snapshot at a time, verifies it, and gives the core its message when it is complete. An interrupted transfer
- * can be resumed.
+ * The follower's side: receives one snapshot at a time, verifies it, and gives the core its message when it is
+ * complete. An interrupted transfer can be resumed.
  */
 export class SnapshotReceiver {
   readonly #parts: ExchangeParts;

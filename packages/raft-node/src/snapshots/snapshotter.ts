@@ -52,7 +52,10 @@ export interface SnapshotterParts {
 /** Time after a failed snapshot until the next attempt. */
 const retryAfterMs = 5_000;
 
-/** The log may grow to this fraction of the snapshot's size before the next one, so that a large state is not written too often. */
+/**
+ * The log may grow to this fraction of the snapshot's size before the next one, so that a large state is not written
+ * too often.
+ */
 const logToSnapshot = 1 / 4;
 
 /** The fraction of the snapshot threshold that stays in the log. */

@@ -11,7 +11,8 @@ import {
 } from '@streambus/runtime';
 
 /*
- * Layout, 12 bytes, big-endian: the number of log records at the latest acknowledgement (64 bits), and the CRC32C of these 8 bytes.
+ * Layout, 12 bytes, big-endian: the number of log records at the latest acknowledgement (64 bits), and the CRC32C of
+ * these 8 bytes.
  */
 const sizeBytes = 12;
 
@@ -25,11 +26,11 @@ export interface AcknowledgedEndDependencies {
 }
 
 /**
- * Stores, in a file beside the log, how many records the log had when this node last acknowledged something. This tells a log whose newest
- * records were cut off from one with an unfinished write (decision 55).
+ * Stores, in a file beside the log, how many records the log had when this node last acknowledged something. This tells
+ * a log whose newest records were cut off from one with an unfinished write (decision 55).
  *
- * The file is overwritten when a record is durable, before anything in it is acknowledged. Nothing waits for its sync. After a power failure it may
- * have an older value, which is still a lower bound.
+ * The file is overwritten when a record is durable, before anything in it is acknowledged. Nothing waits for its sync.
+ * After a power failure it may have an older value, which is still a lower bound.
  */
 export class AcknowledgedEnd {
   readonly #file: DiskFile;

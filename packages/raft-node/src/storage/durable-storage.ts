@@ -75,15 +75,16 @@ export interface DurableStorageParts {
 }
 
 /**
- * The log on disk. At most one record is being written; batches that arrive meanwhile are joined into the next one. So each record takes
- * one sequential write and one sync, and a power failure leaves either a complete record or an incomplete one at the end, never a valid record after
- * an invalid one.
+ * The log on disk. At most one record is being written; batches that arrive meanwhile are joined into the next one. So
+ * each record takes one sequential write and one sync, and a power failure leaves either a complete record or an
+ * incomplete one at the end, never a valid record after an invalid one.
  *
- * Replaced entries are not truncated: later records override them. A hard state in which only `commit` has changed is written with the next
- * record, because the commit index can be learned again.
+ * Replaced entries are not truncated: later records override them. A hard state in which only `commit` has changed is
+ * written with the next record, because the commit index can be learned again.
  *
- * A snapshot from the leader is installed when everything before it is durable. Then a record marks that the log starts after it. If the power
- * fails in between, the next start finds a snapshot that does not fit the log, and writes that record.
+ * A snapshot from the leader is installed when everything before it is durable. Then a record marks that the log starts
+ * after it. If the power fails in between, the next start finds a snapshot that does not fit the log, and writes that
+ * record.
  *
  * Invariant: batches are reported durable in order.
  */
@@ -230,7 +231,8 @@ export class DurableStorage implements ReplicaStorage {
     const beginsAfter = batches[0]?.installation?.metadata;
     const lastIndex = entries.at(-1)?.index ?? beginsAfter?.index ?? this.#durableIndex;
     const { hardState } = batches.at(-1) as PendingBatch;
-    // After a power failure, entries beyond this record would be missing, so the stored commit index must not exceed it.
+    // After a power failure, entries beyond this record would be missing, so the stored commit index must not exceed
+    // it.
     const commit = Math.min(hardState.commit, lastIndex) as LogIndex;
     const payload = encodeLogRecord({ hardState: { ...hardState, commit }, entries, beginsAfter });
     const offset = log.endOffset;

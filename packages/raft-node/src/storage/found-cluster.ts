@@ -26,7 +26,6 @@ export interface FoundClusterOptions {
   readonly state: StateMachineSnapshot;
 }
 
-/** Dependencies of {@link foundCluster}. */
 export interface FoundClusterDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -42,8 +41,8 @@ const stateTerm = term(1);
  * Writes the directory of a node that is the only member of a new cluster, whose state machine does not begin empty.
  * Other nodes can be added once it runs.
  *
- * @throws RaftNodeError `RAFT_NODE_IDENTITY_MISSING` when the directory has files of a node; and as {@link
- * RaftNode.start}
+ * @throws RaftNodeError `RAFT_NODE_IDENTITY_MISSING` when the directory has files of a node; and as
+ * {@link RaftNode.start}
  */
 export async function foundCluster(
   options: FoundClusterOptions,

@@ -11,7 +11,10 @@ export interface Identity {
   readonly firstVoters: readonly number[];
   /** Addresses of the first voters; absent without addresses. */
   readonly firstAddresses?: MemberAddresses | undefined;
-  /** Set by {@link forceNewCluster}. It distinguishes the new cluster from the old one, whose other members may come back. */
+  /**
+   * Set by {@link forceNewCluster}. It distinguishes the new cluster from the old one, whose other members may come
+   * back.
+   */
   readonly forcedMark?: number | undefined;
   /** A random id for each new directory. It shows whether a directory was deleted and created again. */
   readonly storageId: string;
@@ -31,7 +34,8 @@ export async function writeIdentity(disk: Disk, path: string, identity: Identity
 /**
  * Reads the file; undefined when it is missing.
  *
- * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED`; `RAFT_NODE_IDENTITY_MISMATCH` for a format that this version cannot read
+ * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED`; `RAFT_NODE_IDENTITY_MISMATCH` for a format that this version
+ * cannot read
  */
 export async function readIdentity(disk: Disk, path: string): Promise<Identity | undefined> {
   if ((await disk.stat(path)) === undefined) return undefined;

@@ -6,7 +6,10 @@ import { SnapshotFrameChecker } from './snapshot-frames.ts';
 import type { IncomingSnapshot, ReceiveOptions, SnapshotIdentity } from './snapshot-store.ts';
 import { toStorageError } from './storage-errors.ts';
 
-/** Received data is synced in steps of this size. One large sync at the end would delay those of the log on the same disk. */
+/**
+ * Received data is synced in steps of this size. One large sync at the end would delay those of the log on the same
+ * disk.
+ */
 const syncBytes = 8 * 1024 * 1024;
 const checkBytes = 1024 * 1024;
 

@@ -52,7 +52,8 @@ export class LogExtent {
   }
 
   /**
-   * Drops covered appends at the front without entries above `index`. The last append always stays, because it has the hard state.
+   * Drops covered appends at the front without entries above `index`. The last append always stays, because it has the
+   * hard state.
    *
    * @returns the offset of the first remaining append; undefined when there is none
    */

@@ -18,8 +18,8 @@ export interface LogBeginning {
 }
 
 /**
- * One frame of the log on disk: the hard state at that time, and the entries written with it. Each record has the full hard state, so only the
- * last one counts, and everything before the first needed entry can be deleted.
+ * One frame of the log on disk: the hard state at that time, and the entries written with it. Each record has the full
+ * hard state, so only the last one counts, and everything before the first needed entry can be deleted.
  *
  * Invariants:
  * 1. The indexes of the entries are contiguous.
@@ -33,15 +33,16 @@ export interface LogRecord {
 }
 
 /*
- * Layout, numbers as varints: version 1 (one byte), term, vote, commit, number of entries, index of the first one; then for each
- * entry: term, type, data length, data; then, only with `beginsAfter`: 1 (the field number), its index, its term.
+ * Layout, numbers as varints: version 1 (one byte), term, vote, commit, number of entries, index of the first one; then
+ * for each entry: term, type, data length, data; then, only with `beginsAfter`: 1 (the field number), its index, its
+ * term.
  */
 const version = 1;
 const beginsAfterField = 1;
 
 /**
- * Encodes a record into one buffer, which is faster to write and to checksum than one buffer per entry. This is a hot path and a private format, so
- * it does not use protobuf, which takes four times as long for the same entries.
+ * Encodes a record into one buffer, which is faster to write and to checksum than one buffer per entry. This is a hot
+ * path and a private format, so it does not use protobuf, which takes four times as long for the same entries.
  */
 export function encodeLogRecord({ hardState, entries, beginsAfter }: LogRecord): Uint8Array {
   const first = entries[0]?.index ?? 0;
@@ -63,7 +64,10 @@ export function encodeLogRecord({ hardState, entries, beginsAfter }: LogRecord):
   return bytes;
 }
 
-/** Decodes a record. The data of its entries are views. @returns undefined when the bytes are not a record of this version */
+/**
+ * Decodes a record. The data of its entries are views.
+ * @returns undefined when the bytes are not a record of this version
+ */
 export function decodeLogRecord(bytes: Uint8Array): LogRecord | undefined {
   if (bytes[0] !== version) return undefined;
   const reader = new VarintReader(bytes, 1);

@@ -22,14 +22,15 @@ export interface ReplayedLog {
   readonly hardState: HardState;
   readonly extent: LogExtent;
   /**
-   * Whether the log does not lead to the snapshot: the power failed after a snapshot from the leader was installed and before the log was marked as
-   * starting after it. The mark has to be written before anything else.
+   * Whether the log does not lead to the snapshot: the power failed after a snapshot from the leader was installed and
+   * before the log was marked as starting after it. The mark has to be written before anything else.
    */
   readonly mustBeginAnew: boolean;
 }
 
 /**
- * Combines the records of a log in the order in which they were appended. An entry overrides earlier ones with the same or a higher index.
+ * Combines the records of a log in the order in which they were appended. An entry overrides earlier ones with the same
+ * or a higher index.
  */
 export class LogReplay {
   readonly #base: { readonly index: LogIndex; readonly term: Term };
@@ -96,8 +97,8 @@ export class LogReplay {
   }
 
   /**
-   * The commit index is only written together with other changes, so it may be lower than the snapshot's. So may the term, if the power failed during
-   * the installation of the snapshot; then this node has not voted in the later term.
+   * The commit index is only written together with other changes, so it may be lower than the snapshot's. So may the
+   * term, if the power failed during the installation of the snapshot; then this node has not voted in the later term.
    */
   #completeHardState(): HardState {
     const { term: ownTerm, vote, commit } = this.#hardState;

@@ -19,7 +19,6 @@ import type { OpenedStorage, StorageObserver } from './replica-storage.ts';
 import { toStorageError } from './storage-errors.ts';
 import { assertComplete, openRecords, readView, wiped } from './stored-log.ts';
 
-/** Options of {@link openDurableStorage}. */
 export interface DurableStorageOptions {
   readonly folder: string;
   readonly whenEmpty: 'bootstrap' | 'join' | 'refuse';

@@ -6,7 +6,10 @@ import type { SnapshotStore } from './snapshot-store.ts';
 
 /** The data of one `ready` that must be stored. */
 export interface StorageBatch {
-  /** A snapshot from the leader, completely received with {@link SnapshotStore.receive}. It replaces the log, before `entries` are appended. */
+  /**
+   * A snapshot from the leader, completely received with {@link SnapshotStore.receive}. It replaces the log, before
+   * `entries` are appended.
+   */
   readonly snapshot?: SnapshotMetadata | undefined;
   /** They replace existing entries from the first one's index on. */
   readonly entries: readonly Entry[];

@@ -14,7 +14,6 @@ const syncBytes = 8 * 1024 * 1024;
 const writeBytes = 1024 * 1024;
 const readBytes = 1024 * 1024;
 
-/** Options of {@link writeSnapshotFile}. */
 export interface WriteOptions {
   /** Checked between pieces. Writing ends early when it is false. */
   readonly isWanted: () => boolean;
@@ -22,7 +21,8 @@ export interface WriteOptions {
 }
 
 /**
- * Writes a snapshot to a new file, durably. The state is read and written in pieces, with other turns of the event loop in between.
+ * Writes a snapshot to a new file, durably. The state is read and written in pieces, with other turns of the event loop
+ * in between.
  *
  * @returns undefined when it was cancelled
  * @throws DiskError

@@ -6,9 +6,11 @@ import type { SnapshotReader } from './snapshot-store.ts';
 const blockBytes = 1024 * 1024;
 
 /**
- * Reads the parts of a snapshot one by one: the metadata, the sessions, and the pieces of the state. They are views of a read buffer.
+ * Reads the parts of a snapshot one by one: the metadata, the sessions, and the pieces of the state. They are views of
+ * a read buffer.
  *
- * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED` with the position at which it is invalid; `RAFT_NODE_STORAGE_FAILED`
+ * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED` with the position at which it is invalid;
+ * `RAFT_NODE_STORAGE_FAILED`
  */
 export async function* snapshotPayloads(reader: SnapshotReader): AsyncGenerator<Uint8Array, void, void> {
   const { sizeBytes } = reader.identity;

@@ -1,7 +1,9 @@
 import type { SnapshotMetadata } from '@streambus/raft';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 
-/** Identifies a snapshot. Replicas that take a snapshot at the same index get the same bytes, and so the same identity. */
+/**
+ * Identifies a snapshot. Replicas that take a snapshot at the same index get the same bytes, and so the same identity.
+ */
 export interface SnapshotIdentity {
   readonly metadata: SnapshotMetadata;
   readonly sizeBytes: number;
@@ -14,7 +16,10 @@ export interface SnapshotReader {
   readonly identity: SnapshotIdentity;
   /** Its path, for messages. */
   readonly path: string;
-  /** Fills `target` from `position`; returns the number of bytes read, which is smaller only at the end. @throws RaftNodeError */
+  /**
+   * Fills `target` from `position`; returns the number of bytes read, which is smaller only at the end.
+   * @throws RaftNodeError
+   */
   read(target: Uint8Array, position: number): Promise<number>;
   /** Closes it. Can be called twice. */
   close(): Promise<void>;
@@ -28,11 +33,13 @@ export interface IncomingSnapshot {
   /**
    * Appends the next pieces. Do not call it again before it has ended.
    *
-   * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED` when the bytes are not part of a snapshot; `RAFT_NODE_STORAGE_FULL`, `RAFT_NODE_STORAGE_FAILED`
+   * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED` when the bytes are not part of a snapshot;
+   * `RAFT_NODE_STORAGE_FULL`, `RAFT_NODE_STORAGE_FAILED`
    */
   write(pieces: readonly Uint8Array[]): Promise<void>;
   /**
-   * Call this when everything is written. It makes the snapshot durable and verifies it; afterwards it can be installed.
+   * Call this when everything is written. It makes the snapshot durable and verifies it; afterwards it can be
+   * installed.
    *
    * @param onChecked - called with the number of verified bytes
    * @throws RaftNodeError as {@link write}
@@ -40,7 +47,6 @@ export interface IncomingSnapshot {
   complete(onChecked: (bytes: number) => void): Promise<void>;
 }
 
-/** Options of {@link SnapshotStore.receive}. */
 export interface ReceiveOptions {
   /** Checked between pieces while existing data is verified. Receiving ends early when it is false. */
   readonly isWanted: () => boolean;
@@ -65,7 +71,8 @@ export interface SnapshotStore {
    */
   save(metadata: SnapshotMetadata, snapshot: SessionedSnapshot): Promise<SnapshotIdentity | undefined>;
   /**
-   * Starts or resumes receiving a snapshot. Any other incomplete one is deleted. Do not call it again before it has ended.
+   * Starts or resumes receiving a snapshot. Any other incomplete one is deleted. Do not call it again before it has
+   * ended.
    *
    * @returns undefined when it was cancelled
    * @throws RaftNodeError `RAFT_NODE_STORAGE_FULL` when the disk has no space for it; `RAFT_NODE_STORAGE_FAILED`

@@ -6,7 +6,10 @@ export interface MortalDisk extends Disk {
   kill(): void;
 }
 
-/** Stands between a process and a disk that outlives it. Files opened before are refused by the disk itself when it crashes. */
+/**
+ * Stands between a process and a disk that outlives it. Files opened before are refused by the disk itself when it
+ * crashes.
+ */
 export function createMortalDisk(disk: Disk): MortalDisk {
   let dead = false;
   const alive = async <T>(act: () => Promise<T>): Promise<T> => {

@@ -40,7 +40,10 @@ export interface TestMember<Machine extends StateMachine> {
   skipTime(durationMs: number): void;
 }
 
-/** Nodes with disks of memory that reach each other through a hub of memory. Nothing happens but while the clock is moved. */
+/**
+ * Nodes with disks of memory that reach each other through a hub of memory. Nothing happens but while the clock is
+ * moved.
+ */
 export interface TestCluster<Machine extends StateMachine> extends AsyncDisposable {
   readonly clock: ManualClock;
   readonly hub: MemoryTransportHub;

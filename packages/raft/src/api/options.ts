@@ -5,8 +5,9 @@ export type ReadOnlyMode =
   /** By a round of heartbeats. It does not depend on clocks. */
   | 'safe'
   /**
-   * By the leader's lease (section 6.4.1): without a round while a quorum has answered heartbeats that were sent less than an election timeout minus one tick ago. It is
-   * correct only while no two clocks drift apart by more than one tick per election timeout. Requires `checkQuorum`.
+   * By the leader's lease (section 6.4.1): without a round while a quorum has answered heartbeats that were sent less
+   * than an election timeout minus one tick ago. It is correct only while no two clocks drift apart by more than one
+   * tick per election timeout. Requires `checkQuorum`.
    */
   | 'leaseBased';
 
@@ -15,13 +16,15 @@ export interface RaftOptions {
   /** Id of this node, from 1. */
   readonly id: NodeId;
   /**
-   * Ticks without a leader after which a follower starts an election. Each wait is random, from this value to twice this value minus one (section 3.4). Must be greater
-   * than `heartbeatTimeoutTicks`; ten times that is a good value.
+   * Ticks without a leader after which a follower starts an election. Each wait is random, from this value to twice
+   * this value minus one (section 3.4). Must be greater than `heartbeatTimeoutTicks`; ten times that is a good value.
    */
   readonly electionTimeoutTicks: number;
   /** Ticks between two heartbeats of a leader, from 1. */
   readonly heartbeatTimeoutTicks: number;
-  /** Last index that the state machine has applied. The core returns entries after it. Default 0: after the snapshot. */
+  /**
+   * Last index that the state machine has applied. The core returns entries after it. Default 0: after the snapshot.
+   */
   readonly applied?: LogIndex;
   /**
    * Makes storage writes and applying independent of {@link Raft.ready}: they are messages to local threads, which
@@ -31,18 +34,21 @@ export interface RaftOptions {
   /** Bytes of entries in one append message. A single larger entry is sent. Default 1 MiB. etcd: MaxSizePerMsg. */
   readonly maxMessageBytes?: number;
   /**
-   * Bytes of committed entries that are returned and not yet applied. A single larger entry is returned. Default `maxMessageBytes`. etcd:
-   * MaxCommittedSizePerReady.
+   * Bytes of committed entries that are returned and not yet applied. A single larger entry is returned. Default
+   * `maxMessageBytes`. etcd: MaxCommittedSizePerReady.
    */
   readonly maxCommittedBytesPerReady?: number;
   /**
-   * Bytes of uncommitted proposals, without headers, above which a leader drops further ones. A single larger one is accepted. Default 64 MiB. etcd:
-   * MaxUncommittedEntriesSize.
+   * Bytes of uncommitted proposals, without headers, above which a leader drops further ones. A single larger one is
+   * accepted. Default 64 MiB. etcd: MaxUncommittedEntriesSize.
    */
   readonly maxUncommittedBytes?: number;
   /** Append messages in flight to one follower. Default 256. */
   readonly maxInflightMessages?: number;
-  /** Bytes of entries in these messages. The message that exceeds the limit is still sent. At least `maxMessageBytes`. Default 64 MiB or `maxMessageBytes`. */
+  /**
+   * Bytes of entries in these messages. The message that exceeds the limit is still sent. At least `maxMessageBytes`.
+   * Default 64 MiB or `maxMessageBytes`.
+   */
   readonly maxInflightBytes?: number;
   /**
    * How long the leader waits for a follower's response to probing entries, before it sends them again with the
@@ -61,15 +67,18 @@ export interface RaftOptions {
   /** Asks the other nodes whether an election can succeed before starting it (section 9.6). Default true. */
   readonly preVote?: boolean;
   /**
-   * Makes a candidate withdraw when a voter has a committed entry that the candidate lacks. This happens only after a voter has lost acknowledged entries. Default
-   * false.
+   * Makes a candidate withdraw when a voter has a committed entry that the candidate lacks. This happens only after a
+   * voter has lost acknowledged entries. Default false.
    */
   readonly guardCommitted?: boolean;
   /** Default `safe`. */
   readonly readOnlyMode?: ReadOnlyMode;
   /** Makes followers drop proposals instead of forwarding them to the leader. Default false. */
   readonly disableProposalForwarding?: boolean;
-  /** Makes the leader accept a membership change while another one is pending. Only for recovery tools that check this themselves. Default false. */
+  /**
+   * Makes the leader accept a membership change while another one is pending. Only for recovery tools that check this
+   * themselves. Default false.
+   */
   readonly disableConfChangeValidation?: boolean;
   /** Makes a leader step down after it has committed its own removal or demotion (section 4.2.2). Default true. */
   readonly stepDownOnRemoval?: boolean;

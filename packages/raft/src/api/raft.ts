@@ -10,7 +10,6 @@ import type { Storage } from './storage.ts';
 /** Result of sending a snapshot. */
 export type SnapshotStatus = 'finished' | 'failed';
 
-/** Dependencies of a core. */
 export interface RaftDependencies {
   /** The persisted state. The core only reads it. */
   readonly storage: Storage;
@@ -21,18 +20,23 @@ export interface RaftDependencies {
 }
 
 /**
- * The Raft core of one node: a pure, synchronous state machine. Its inputs are ticks, messages and requests; {@link ready} returns the work for the caller.
+ * The Raft core of one node: a pure, synchronous state machine. Its inputs are ticks, messages and requests;
+ * {@link ready} returns the work for the caller.
  *
- * **Synchronous mode:** after every call, while {@link hasReady}: take {@link ready}, do its work in order, and call {@link advance}.
+ * **Synchronous mode:** after every call, while {@link hasReady}: take {@link ready}, do its work in order, and call
+ * {@link advance}.
  *
- * **Asynchronous mode** ({@link RaftOptions.asyncStorageWrites}): after every call, while {@link hasReady}: take {@link ready} and deliver its messages at once, in order.
- * - For a message to {@link localAppendThread}, persist `snapshot`, `entries`, and the hard state `term`, `vote`, `commit` unless all three are 0. Process these messages in
- *   order. Then deliver the `responses`: those to this node with {@link step}, the others over the network.
- * - For a message to {@link localApplyThread}, apply `entries` and deliver the `responses` in the same way. Skip entries up to a snapshot that was installed in the
- *   meantime.
+ * **Asynchronous mode** ({@link RaftOptions.asyncStorageWrites}): after every call, while {@link hasReady}: take
+ * {@link ready} and deliver its messages at once, in order.
+ * - For a message to {@link localAppendThread}, persist `snapshot`, `entries`, and the hard state `term`, `vote`,
+ *   `commit` unless all three are 0. Process these messages in order. Then deliver the `responses`: those to this node
+ *   with {@link step}, the others over the network.
+ * - For a message to {@link localApplyThread}, apply `entries` and deliver the `responses` in the same way. Skip
+ *   entries up to a snapshot that was installed in the meantime.
  * - {@link advance} is not used.
  *
- * A call throws {@link RaftError} when it refuses a request, and nothing has changed then. It throws `InvariantError` when the core or its storage is broken: stop the node.
+ * A call throws {@link RaftError} when it refuses a request, and nothing has changed then. It throws `InvariantError`
+ * when the core or its storage is broken: stop the node.
  */
 export interface Raft {
   readonly id: NodeId;
@@ -42,7 +46,10 @@ export interface Raft {
   readonly leader: NodeId;
   /** Highest index that is known to be committed. */
   readonly commit: LogIndex;
-  /** Last entry of the log, whether it is persisted or not. After a leader's call of {@link propose}, the proposed entries are the last ones up to here. */
+  /**
+   * Last entry of the log, whether it is persisted or not. After a leader's call of {@link propose}, the proposed
+   * entries are the last ones up to here.
+   */
   readonly lastIndex: LogIndex;
 
   /** Advances time by one tick. */
@@ -50,11 +57,13 @@ export interface Raft {
   /**
    * Processes a message from a peer or, in the asynchronous mode, from a local thread.
    *
-   * @throws RaftError `RAFT_LOCAL_MESSAGE`, `RAFT_PEER_UNKNOWN`; and as {@link propose} for a forwarded proposal that is dropped
+   * @throws RaftError `RAFT_LOCAL_MESSAGE`, `RAFT_PEER_UNKNOWN`; and as {@link propose} for a forwarded proposal that
+   * is dropped
    */
   step(message: Message): void;
   /**
-   * Proposes one entry per element, all or none. A follower forwards them to its leader, where they may be lost without an error.
+   * Proposes one entry per element, all or none. A follower forwards them to its leader, where they may be lost without
+   * an error.
    *
    * @throws RaftError when the proposals are dropped: {@link isProposalDropped}
    */
@@ -73,25 +82,36 @@ export interface Raft {
    * @param context - not empty, and unique among the pending reads of the cluster
    */
   readIndex(context: Uint8Array): void;
-  /** Asks the leader to transfer leadership to `to` (section 3.10). The transfer is cancelled after an election timeout. */
+  /**
+   * Asks the leader to transfer leadership to `to` (section 3.10). The transfer is cancelled after an election timeout.
+   */
   transferLeadership(to: NodeId): void;
   /**
-   * Makes a follower forget its leader, so that it grants pre-votes at once. Call it when the leader is known to be gone. Ignored with `leaseBased` reads.
+   * Makes a follower forget its leader, so that it grants pre-votes at once. Call it when the leader is known to be
+   * gone. Ignored with `leaseBased` reads.
    */
   forgetLeader(): void;
-  /** Starts an election now, or a pre-vote if that is enabled. Ignored with `leaseBased` reads while a leader may depend on this node. */
+  /**
+   * Starts an election now, or a pre-vote if that is enabled. Ignored with `leaseBased` reads while a leader may depend
+   * on this node.
+   */
   campaign(): void;
   /**
-   * Makes a leader step down in the same term. For a leader that cannot append entries, for example because its disk does not respond, while its heartbeats prevent
-   * the election of another one. The voter with the most complete log is told to start an election at once. Ignored on other nodes.
+   * Makes a leader step down in the same term. For a leader that cannot append entries, for example because its disk
+   * does not respond, while its heartbeats prevent the election of another one. The voter with the most complete log is
+   * told to start an election at once. Ignored on other nodes.
    */
   resign(): void;
   /** Reports that messages to this peer were lost. */
   reportUnreachable(id: NodeId): void;
-  /** Reports the result of sending a snapshot. Every snapshot message must be reported; until then the follower receives no entries. */
+  /**
+   * Reports the result of sending a snapshot. Every snapshot message must be reported; until then the follower receives
+   * no entries.
+   */
   reportSnapshot(id: NodeId, status: SnapshotStatus): void;
   /**
-   * Applies a committed membership change. Call it for each such entry ({@link decodeConfChange}) when the entry is applied.
+   * Applies a committed membership change. Call it for each such entry ({@link decodeConfChange}) when the entry is
+   * applied.
    *
    * All nodes refuse the same changes, so the caller skips a change that is refused.
    *

@@ -3,7 +3,10 @@ import type { HardState } from '../types/hard-state.ts';
 import type { LogIndex, NodeId } from '../types/identifiers.ts';
 import type { SoftState } from './ready.ts';
 
-/** How the leader replicates to a follower: it looks for the point where the logs match, streams entries, or waits for a snapshot to arrive. */
+/**
+ * How the leader replicates to a follower: it looks for the point where the logs match, streams entries, or waits for a
+ * snapshot to arrive.
+ */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
 /** Replication progress of one member, as the leader knows it. */

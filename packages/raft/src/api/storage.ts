@@ -12,7 +12,8 @@ export interface InitialState {
 }
 
 /**
- * The persisted log, as the core reads it. The methods are synchronous, so an implementation on a disk keeps the entries after the snapshot in memory.
+ * The persisted log, as the core reads it. The methods are synchronous, so an implementation on a disk keeps the
+ * entries after the snapshot in memory.
  *
  * The core only reads from it. Data to write is in {@link Ready}.
  *
@@ -25,9 +26,11 @@ export interface Storage {
   /** Called once, when the node starts. */
   initialState(): InitialState;
   /**
-   * Returns the entries from `low` to `high`-1, and fewer from the end if they exceed `maxBytes` ({@link entryBytes}), but at least one.
+   * Returns the entries from `low` to `high`-1, and fewer from the end if they exceed `maxBytes` ({@link entryBytes}),
+   * but at least one.
    *
-   * @throws RaftError `RAFT_COMPACTED` when `low` is before {@link firstIndex}; `RAFT_UNAVAILABLE` when some are missing
+   * @throws RaftError `RAFT_COMPACTED` when `low` is before {@link firstIndex}; `RAFT_UNAVAILABLE` when some are
+   * missing
    */
   entries(low: LogIndex, high: LogIndex, maxBytes: number): readonly Entry[];
   /**
@@ -43,7 +46,8 @@ export interface Storage {
   /**
    * Returns a snapshot for a follower that needs entries before {@link firstIndex}.
    *
-   * The follower must be in the snapshot's membership. An older snapshot is not sent, and the core asks again after the next heartbeat, so take a new one.
+   * The follower must be in the snapshot's membership. An older snapshot is not sent, and the core asks again after the
+   * next heartbeat, so take a new one.
    *
    * @throws RaftError `RAFT_SNAPSHOT_UNAVAILABLE` when there is none yet: the core asks again after the next heartbeat
    */

@@ -42,7 +42,10 @@ export class Lease {
     this.#heldUntil = 0;
   }
 
-  /** Another node was told to start an election. It may get that message late and will get votes then, so there is no lease in this term any more. */
+  /**
+   * Another node was told to start an election. It may get that message late and will get votes then, so there is no
+   * lease in this term any more.
+   */
   forfeit(): void {
     this.#forfeited = true;
   }

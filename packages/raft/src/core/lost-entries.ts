@@ -3,8 +3,8 @@ import { type Message, type MessageFields, MessageType } from '../types/message.
 import type { Core } from './core.ts';
 
 /**
- * Handles the case that a voter has lost entries that it had acknowledged. Raft assumes that this never happens, but disks fail. Then a candidate that lacks a committed
- * entry can win. Nodes that still have the entry detect it.
+ * Handles the case that a voter has lost entries that it had acknowledged. Raft assumes that this never happens, but
+ * disks fail. Then a candidate that lacks a committed entry can win. Nodes that still have the entry detect it.
  */
 
 /** The fields that a voter adds to its refusal if the candidate lacks a committed entry; undefined if it does not. */
@@ -17,8 +17,8 @@ export function objectionTo(core: Core, candidate: Message): Omit<MessageFields,
 }
 
 /**
- * Whether a candidate withdraws after a voter's refusal. It does if that voter can win instead, with this node's vote. Otherwise a cluster that has continued without the
- * entry would have no leader.
+ * Whether a candidate withdraws after a voter's refusal. It does if that voter can win instead, with this node's vote.
+ * Otherwise a cluster that has continued without the entry would have no leader.
  */
 export function mustGiveWay(core: Core, { reject, commit, index, logTerm }: Message): boolean {
   if (!core.settings.guardCommitted || !reject || commit === 0) return false;
@@ -61,7 +61,10 @@ export function isRefused(core: Core, { type }: Message): boolean {
   }
 }
 
-/** A follower has acknowledged more entries than this leader has. Earlier versions do that instead of refusing the leader. */
+/**
+ * A follower has acknowledged more entries than this leader has. Earlier versions do that instead of refusing the
+ * leader.
+ */
 export function noteLonger(core: Core, { from, index }: Message): void {
   if (core.refusedTerm === core.term) return;
   core.refusedTerm = core.term;

@@ -6,8 +6,8 @@ import { createMessage, type Message, type MessageFields, MessageType } from '..
 /**
  * Messages for the next {@link Ready}.
  *
- * Messages that depend on persisted state (votes, acknowledgements of entries) are separate, because they may be sent only after that state is
- * stored. They include those to this node itself.
+ * Messages that depend on persisted state (votes, acknowledgements of entries) are separate, because they may be sent
+ * only after that state is stored. They include those to this node itself.
  */
 export class Outbox {
   readonly #self: NodeId;

@@ -9,8 +9,8 @@ import { type Core, hardStateOf, softStateOf } from './core.ts';
 /**
  * Collects the changes of a {@link Core} into a {@link Ready}.
  *
- * In the synchronous mode the messages to this node itself are kept until {@link advance}. In the asynchronous mode they are the responses of
- * two messages, one to the append thread and one to the apply thread.
+ * In the synchronous mode the messages to this node itself are kept until {@link advance}. In the asynchronous mode
+ * they are the responses of two messages, one to the append thread and one to the apply thread.
  */
 export class ReadyAssembly {
   readonly #core: Core;
@@ -140,9 +140,10 @@ export class ReadyAssembly {
   /**
    * The acknowledgement of a write. It names the last entry of the log, not of this batch.
    *
-   * Assume that entries of term 1 are being written when a leader of term 2 replaces them, and a leader of term 3 restores them. An acknowledgement
-   * of the first write would then mark entries as stored that the second write has removed. So the acknowledgement has the current term, and is
-   * ignored in a later one. Every later write acknowledges the whole log until all of it is stored, which makes up for ignored ones.
+   * Assume that entries of term 1 are being written when a leader of term 2 replaces them, and a leader of term 3
+   * restores them. An acknowledgement of the first write would then mark entries as stored that the second write has
+   * removed. So the acknowledgement has the current term, and is ignored in a later one. Every later write acknowledges
+   * the whole log until all of it is stored, which makes up for ignored ones.
    */
   #storedResponse(work: Ready): Message | undefined {
     const { log, settings, term } = this.#core;

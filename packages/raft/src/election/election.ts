@@ -66,8 +66,9 @@ function campaign(core: Core, kind: CampaignKind): void {
 /**
  * Handles a granted or refused vote or pre-vote.
  *
- * The votes of other nodes may be a quorum before this node's own vote is stored. It waits for that. Otherwise it could crash, restart in the earlier
- * term, be elected again in the same term by the same voters, and write different entries at the same indexes (figure 3.2, election safety).
+ * The votes of other nodes may be a quorum before this node's own vote is stored. It waits for that. Otherwise it could
+ * crash, restart in the earlier term, be elected again in the same term by the same voters, and write different entries
+ * at the same indexes (figure 3.2, election safety).
  */
 export function handleVoteResponse(core: Core, message: Message): void {
   if (givesWay(core, message)) return;
@@ -88,8 +89,9 @@ export function handleVoteResponse(core: Core, message: Message): void {
 }
 
 /**
- * Handles a request for a vote or a pre-vote. A node grants one vote per term, to a candidate whose log is at least as complete as its own
- * (section 3.6.1). Learners vote too, because the candidate may know of a promotion that they have not applied.
+ * Handles a request for a vote or a pre-vote. A node grants one vote per term, to a candidate whose log is at least as
+ * complete as its own (section 3.6.1). Learners vote too, because the candidate may know of a promotion that they have
+ * not applied.
  */
 export function handleVoteRequest(core: Core, message: Message): void {
   const { from, term, type } = message;
@@ -137,7 +139,8 @@ export function ignoreCandidate(core: Core, message: Message): void {
 }
 
 /**
- * Whether this node has heard a leader recently, so that it ignores elections (section 4.2.3) other than for a leadership transfer.
+ * Whether this node has heard a leader recently, so that it ignores elections (section 4.2.3) other than for a
+ * leadership transfer.
  */
 export function protectsLeader(core: Core, message: Message): boolean {
   return hasHeardLeader(core) && !isTransfer(message.context);

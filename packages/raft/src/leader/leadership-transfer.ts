@@ -19,8 +19,8 @@ export function handleTransfer(core: Core, message: Message, progress: Progress)
 }
 
 /**
- * Steps down, and tells the most suitable voter to start an election at once, so that the cluster does not wait for an election timeout. If that voter does not
- * win, the others start an election after the timeout.
+ * Steps down, and tells the most suitable voter to start an election at once, so that the cluster does not wait for an
+ * election timeout. If that voter does not win, the others start an election after the timeout.
  */
 export function resign(core: Core): void {
   const heir = heirOf(core);

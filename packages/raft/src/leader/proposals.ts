@@ -39,7 +39,8 @@ export function proposeAsLeader(core: Core, proposed: readonly ProposedEntry[]):
 /**
  * Appends entries to the leader's log, with their indexes and term.
  *
- * @returns false when they would exceed `maxUncommittedBytes`. The first proposal and entries without data are always accepted
+ * @returns false when they would exceed `maxUncommittedBytes`. The first proposal and entries without data are always
+ * accepted
  */
 export function appendAsLeader(core: Core, proposed: readonly ProposedEntry[]): boolean {
   const { log, term } = core;
@@ -68,8 +69,8 @@ function reserveUncommitted(core: Core, bytes: number): boolean {
 }
 
 /**
- * Allows one membership change at a time (section 4.1). A change that comes too early is replaced by an empty entry, which tells its
- * proposer.
+ * Allows one membership change at a time (section 4.1). A change that comes too early is replaced by an empty entry,
+ * which tells its proposer.
  */
 function admitConfChanges(core: Core, proposed: readonly ProposedEntry[]): readonly ProposedEntry[] {
   if (proposed.every(({ type }) => type === EntryType.normal)) return proposed;

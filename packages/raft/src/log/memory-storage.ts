@@ -93,8 +93,8 @@ export class MemoryStorage implements Storage {
   /**
    * Stores a snapshot of the state at `index`. The log stays until {@link compact}.
    *
-   * @throws RaftError `RAFT_SNAPSHOT_OUT_OF_DATE` when the present snapshot is at least as new; `RAFT_UNAVAILABLE` when the log ends before
-   *   `index`
+   * @throws RaftError `RAFT_SNAPSHOT_OUT_OF_DATE` when the present snapshot is at least as new; `RAFT_UNAVAILABLE` when
+   *   the log ends before `index`
    */
   createSnapshot(index: LogIndex, confState: ConfState, data: Uint8Array): Snapshot {
     this.#refuseOlder(index);
@@ -105,7 +105,8 @@ export class MemoryStorage implements Storage {
   /**
    * Drops the entries up to `index`, which must be applied.
    *
-   * @throws RaftError `RAFT_COMPACTED` when they were dropped before; `RAFT_UNAVAILABLE` when the log ends before `index`
+   * @throws RaftError `RAFT_COMPACTED` when they were dropped before; `RAFT_UNAVAILABLE` when the log ends before
+   * `index`
    */
   compact(index: LogIndex): void {
     if (index <= this.#compactedIndex) throw compacted(index, this.firstIndex());

@@ -114,8 +114,8 @@ export class RaftLog {
   }
 
   /**
-   * The highest index at which this log may match one that has `term` at `index`: the last one up to `index` whose term is not above
-   * `term`, or is unknown.
+   * The highest index at which this log may match one that has `term` at `index`: the last one up to `index` whose term
+   * is not above `term`, or is unknown.
    */
   findConflictByTerm(index: LogIndex, term: Term): EntryId {
     for (let at = index; at > 0; at = asIndex(at - 1)) {
@@ -127,8 +127,8 @@ export class RaftLog {
   }
 
   /**
-   * Commits up to `index` if the entry there has this term. Entries of earlier terms are only committed together with one of the current
-   * term (section 3.6.2).
+   * Commits up to `index` if the entry there has this term. Entries of earlier terms are only committed together with
+   * one of the current term (section 3.6.2).
    */
   maybeCommit(id: EntryId): boolean {
     if (id.index <= this.#committed || !this.matches(id)) return false;
@@ -251,8 +251,8 @@ export class RaftLog {
   }
 
   /**
-   * The highest index that may be applied. In the asynchronous mode an entry must be stored here first, because a crash could
-   * lose it.
+   * The highest index that may be applied. In the asynchronous mode an entry must be stored here first, because a crash
+   * could lose it.
    */
   #maxAppliable(allowUnstable: boolean): LogIndex {
     return allowUnstable ? this.#committed : minIndex(this.#committed, asIndex(this.#unstable.offset - 1));

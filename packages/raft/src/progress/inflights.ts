@@ -9,8 +9,8 @@ interface Inflight {
 /**
  * The append messages in flight to one follower, oldest first.
  *
- * The pipeline is full with `maxMessages` messages or at least `maxBytes` bytes. The last message may exceed `maxBytes`, so that a single
- * larger one can be sent.
+ * The pipeline is full with `maxMessages` messages or at least `maxBytes` bytes. The last message may exceed
+ * `maxBytes`, so that a single larger one can be sent.
  *
  * Invariants:
  * 1. The last indexes are ascending.

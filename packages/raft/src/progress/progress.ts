@@ -16,8 +16,8 @@ export interface ProgressStart {
 /**
  * The leader's knowledge of one member, which controls the replication to it.
  *
- * - `probe`: the last matching index is unknown. One append is sent at a time. The next one follows the response, or the response to a heartbeat if
- *   the append has been out for long enough.
+ * - `probe`: the last matching index is unknown. One append is sent at a time. The next one follows the response, or
+ *   the response to a heartbeat if the append has been out for long enough.
  * - `replicate`: appends are sent without waiting for responses, within the limits of {@link Inflights}.
  * - `snapshot`: the needed entries were compacted. No entries are sent until the snapshot has arrived or failed.
  *
@@ -39,7 +39,10 @@ export class Progress {
   pendingSnapshot: LogIndex = zeroIndex;
   /** Whether the follower has responded since the last quorum check. */
   recentActive: boolean;
-  /** Whether sending is paused: a probe is out, or the pipeline is full. A response ends the pause, and for a probe only after some time. */
+  /**
+   * Whether sending is paused: a probe is out, or the pipeline is full. A response ends the pause, and for a probe only
+   * after some time.
+   */
   flowPaused = false;
   /** Ticks since a probe with entries was sent; undefined without one. */
   #probeTicks: number | undefined;

@@ -117,7 +117,8 @@ function resumeReplication(core: Core, index: LogIndex, progress: Progress): voi
       progress.becomeReplicate();
       return;
     case 'snapshot':
-      // The follower has caught up to the start of the log, with this snapshot or another one, so entries can be sent again.
+      // The follower has caught up to the start of the log, with this snapshot or another one, so entries can be sent
+      // again.
       if (progress.match + 1 >= core.log.firstIndex) progress.becomeReplicate();
       return;
     case 'replicate':

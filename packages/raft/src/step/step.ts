@@ -81,8 +81,8 @@ function answerLowerTerm(core: Core, message: Message): void {
   const { type, from } = message;
   const { checkQuorum, preVote } = core.settings;
   if ((checkQuorum || preVote) && (type === MessageType.heartbeat || type === MessageType.append)) {
-    // This node may have increased its term while it was disconnected. The leader ignores its votes, or it does not request any. This response makes the
-    // old leader enter the later term, so that a new election includes both.
+    // This node may have increased its term while it was disconnected. The leader ignores its votes, or it does not
+    // request any. This response makes the old leader enter the later term, so that a new election includes both.
     core.outbox.send({ type: MessageType.appendResponse, to: from, term: core.term });
   } else if (type === MessageType.preVote) {
     // Without a response, a candidate with a higher term and a shorter log could prevent every election.
@@ -90,7 +90,8 @@ function answerLowerTerm(core: Core, message: Message): void {
   } else if (type === MessageType.storageAppendResponse) {
     handleStoredInOlderTerm(core, message);
   } else if (type === MessageType.preVoteResponse && core.role === 'candidate') {
-    // The other voters have granted the pre-vote, so this node is a candidate by now. The objection of this voter still counts.
+    // The other voters have granted the pre-vote, so this node is a candidate by now. The objection of this voter still
+    // counts.
     givesWay(core, message);
   }
 }

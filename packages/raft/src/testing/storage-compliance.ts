@@ -25,7 +25,10 @@ export interface StorageSubject {
   applySnapshot(snapshot: Snapshot): unknown;
   /** Stores a snapshot of the state machine at `index`, then drops the entries up to there. */
   compact(index: LogIndex, confState: ConfState, data: Uint8Array): unknown;
-  /** Opens the storage again, as after a crash of the process. Leave it out for a storage that forgets: nothing is then checked about restarts. */
+  /**
+   * Opens the storage again, as after a crash of the process. Leave it out for a storage that forgets: nothing is then
+   * checked about restarts.
+   */
   reopen?(): StorageSubject | Promise<StorageSubject>;
 }
 

@@ -20,7 +20,10 @@ export interface ConfState {
   readonly learnersNext: readonly NodeId[];
   /** Whether the leader leaves the joint configuration automatically. */
   readonly autoLeave: boolean;
-  /** How members are reached, by id; absent where no member has an address. The core stores them with snapshots and does not read them. */
+  /**
+   * How members are reached, by id; absent where no member has an address. The core stores them with snapshots and does
+   * not read them.
+   */
   readonly addresses?: MemberAddresses;
 }
 

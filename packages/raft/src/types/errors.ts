@@ -4,7 +4,8 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * Codes of {@link RaftError}. All of them mean that nothing has changed.
  *
  * - `RAFT_NO_LEADER`: a proposal was dropped, because no leader is known. Retriable.
- * - `RAFT_NOT_LEADER`: a proposal was dropped, because this node is not the leader and does not forward. Retry on the leader.
+ * - `RAFT_NOT_LEADER`: a proposal was dropped, because this node is not the leader and does not forward. Retry on the
+ *   leader.
  * - `RAFT_TRANSFERRING`: a proposal was dropped during a leadership transfer. Retriable.
  * - `RAFT_UNCOMMITTED_FULL`: a proposal was dropped, because `maxUncommittedBytes` is reached. Retriable.
  * - `RAFT_REMOVED`: a proposal was dropped, because this leader was removed from the cluster.

@@ -55,7 +55,8 @@ export const localAppendThread: NodeId = nodeId(Number.MAX_SAFE_INTEGER);
 export const localApplyThread: NodeId = nodeId(Number.MAX_SAFE_INTEGER - 1);
 
 /**
- * Whether this is the id of a local thread, whose messages go to the storage or the state machine and never to the network.
+ * Whether this is the id of a local thread, whose messages go to the storage or the state machine and never to the
+ * network.
  */
 export function isLocalThread(id: NodeId): boolean {
   return id === localAppendThread || id === localApplyThread;

@@ -22,7 +22,9 @@ export const MessageType = {
   voteResponse: 6,
   /** InstallSnapshot (section 5.1). */
   snapshot: 7,
-  /** Heartbeat of the leader, with a commit index that the receiver has in its log, and the context of pending reads. */
+  /**
+   * Heartbeat of the leader, with a commit index that the receiver has in its log, and the context of pending reads.
+   */
   heartbeat: 8,
   heartbeatResponse: 9,
   /** Local: a peer is unreachable. */
@@ -69,8 +71,8 @@ export function messageTypeName(type: MessageType): MessageTypeName | 'unknown' 
 }
 
 /**
- * A message between two nodes, or between a node and its local threads. All types have the same fields (`raftpb.Message`);
- * unused ones are 0, empty or undefined.
+ * A message between two nodes, or between a node and its local threads. All types have the same fields
+ * (`raftpb.Message`); unused ones are 0, empty or undefined.
  */
 export interface Message {
   readonly type: MessageType;
@@ -79,13 +81,13 @@ export interface Message {
   /** The sender's term; 0 in proposals, read requests and local messages. */
   readonly term: Term;
   /**
-   * `append`: the term of the entry before `entries`. `vote`: the term of the candidate's last entry. `appendResponse`: the term of the
-   * hint.
+   * `append`: the term of the entry before `entries`. `vote`: the term of the candidate's last entry. `appendResponse`:
+   * the term of the hint.
    */
   readonly logTerm: Term;
   /**
-   * `append`: the index of the entry before `entries`. `vote`: the index of the candidate's last entry. `appendResponse`: the
-   * last index that matches, or the refused one.
+   * `append`: the index of the entry before `entries`. `vote`: the index of the candidate's last entry.
+   * `appendResponse`: the last index that matches, or the refused one.
    */
   readonly index: LogIndex;
   readonly entries: readonly Entry[];
@@ -96,8 +98,8 @@ export interface Message {
   /** In responses: whether the request was refused. */
   readonly reject: boolean;
   /**
-   * `appendResponse` with `reject`: the index up to which the follower's log may match the leader's (section 3.5, faster
-   * backtracking).
+   * `appendResponse` with `reject`: the index up to which the follower's log may match the leader's (section 3.5,
+   * faster backtracking).
    */
   readonly rejectHint: LogIndex;
   /**

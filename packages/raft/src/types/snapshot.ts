@@ -30,9 +30,11 @@ export function isEmptySnapshot(snapshot: Snapshot): boolean {
 }
 
 /**
- * Creates the snapshot with which the first members of a cluster start: an empty state machine at index 1, and the membership.
+ * Creates the snapshot with which the first members of a cluster start: an empty state machine at index 1, and the
+ * membership.
  *
- * The log starts after index 1, so a node that joins later needs a snapshot. That gives it the membership, which entries alone would not.
+ * The log starts after index 1, so a node that joins later needs a snapshot. That gives it the membership, which
+ * entries alone would not.
  */
 export function createInitialSnapshot(confState: ConfState): Snapshot {
   return { data: emptyBytes, metadata: { confState, index: logIndex(1), term: term(1) } };

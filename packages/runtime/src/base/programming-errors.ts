@@ -34,13 +34,18 @@ function reports(): Reports {
   return shared[reportsKey];
 }
 
-/** Marks an error, such as a RangeError, as caused by input or by a user's callback, so that it is not taken for a bug. */
+/**
+ * Marks an error, such as a RangeError, as caused by input or by a user's callback, so that it is not taken for a bug.
+ */
 export function inputError<Thrown>(thrown: Thrown): Thrown {
   if (thrown instanceof Error) reports().ofInput.add(thrown);
   return thrown;
 }
 
-/** Whether a thrown value is a failed assertion, or a TypeError, RangeError or ReferenceError that input does not explain. */
+/**
+ * Whether a thrown value is a failed assertion, or a TypeError, RangeError or ReferenceError that input does not
+ * explain.
+ */
 export function isProgrammingError(thrown: unknown): boolean {
   if (thrown instanceof InvariantError) return true;
   if (typeof thrown !== 'object' || thrown === null) return false;

@@ -6,7 +6,6 @@ import { nodeClock } from './node-clock.ts';
 /** Levels of log lines, the least important first. */
 const levels = ['debug', 'info', 'warn', 'error'] as const;
 
-/** Options of {@link createConsoleLogger}. */
 export interface ConsoleLoggerOptions {
   /** The least important level that is written. Default `info`. */
   readonly level?: (typeof levels)[number];
@@ -17,7 +16,8 @@ export interface ConsoleLoggerOptions {
 }
 
 /**
- * Creates a logger for programs without a logging library. It writes readable lines to standard error, and errors with their stack and cause:
+ * Creates a logger for programs without a logging library. It writes readable lines to standard error, and errors with
+ * their stack and cause:
  *
  *     2026-03-01T12:00:00.000Z warn  cannot connect to a peer  peer=2 failure="refused"
  */

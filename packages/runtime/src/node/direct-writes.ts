@@ -18,7 +18,6 @@ const maxPauseMs = 64_000;
 /** While a call has been waiting for so long, the disk may be about to hang. */
 const maxPendingMs = 50;
 
-/** Dependencies of {@link DirectWrites}. */
 export interface DirectWritesDependencies {
   readonly nowMs: () => number;
   /** Calls the function in the next turn of the event loop. */
@@ -47,7 +46,10 @@ export class DirectWrites {
     this.#dependencies = dependencies;
   }
 
-  /** Whether a write has to wait for the next turn only because others have used up this one. That costs less than another thread. */
+  /**
+   * Whether a write has to wait for the next turn only because others have used up this one. That costs less than
+   * another thread.
+   */
   isPostponed(sizeBytes: number): boolean {
     return this.#turnMs >= maxTurnMs && this.#isAllowed(sizeBytes);
   }

@@ -6,8 +6,8 @@ import { returnMemory, takeMemory } from '../tools/reused-memory.ts';
 import { loadedSystemCalls } from './system-calls.ts';
 
 /**
- * Node does not tell when a full socket has room again, except after a write. So the next bytes of the file are written: few, because each of them is
- * copied.
+ * Node does not tell when a full socket has room again, except after a write. So the next bytes of the file are
+ * written: few, because each of them is copied.
  */
 const probeBytes = 16 * 1024;
 

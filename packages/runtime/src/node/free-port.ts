@@ -1,14 +1,15 @@
 import { createServer, type Server } from 'node:net';
 
 /**
- * Systems take the ports of outgoing connections from higher ranges (Linux from 32768, macOS from 49152). A client that keeps connecting to a
- * free port in these can end up connected to itself.
+ * Systems take the ports of outgoing connections from higher ranges (Linux from 32768, macOS from 49152). A client that
+ * keeps connecting to a free port in these can end up connected to itself.
  */
 const range = { from: 10_000, count: 20_000 };
 
 /**
- * Processes and threads that run side by side each take their ports from parts of their own: a server that has not started yet, or that is down
- * for a moment, does not lose its port to another one. A part belongs to the thread that listens on its first port, until that thread ends.
+ * Processes and threads that run side by side each take their ports from parts of their own: a server that has not
+ * started yet, or that is down for a moment, does not lose its port to another one. A part belongs to the thread that
+ * listens on its first port, until that thread ends.
  */
 const partSize = 20;
 const partCount = range.count / partSize;

@@ -24,8 +24,8 @@ export interface SharedListener extends Listener {
 }
 
 /**
- * Listens on an address for several child processes, which receive the connections with {@link withHandedConnections}. While there is none,
- * connections wait. This process reads nothing from them.
+ * Listens on an address for several child processes, which receive the connections with {@link withHandedConnections}.
+ * While there is none, connections wait. This process reads nothing from them.
  *
  * @param name - tells several listeners apart
  * @throws NetworkError
@@ -79,8 +79,8 @@ export async function listenForProcesses(address: SocketAddress, name = ''): Pro
 }
 
 /**
- * The same network, whose listener on one address also gets the connections that the parent process accepted with {@link listenForProcesses}, if
- * there are any.
+ * The same network, whose listener on one address also gets the connections that the parent process accepted with
+ * {@link listenForProcesses}, if there are any.
  *
  * @param address - as it is passed to `listen`
  * @param name - of the listener of the parent process

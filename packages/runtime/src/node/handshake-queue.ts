@@ -18,11 +18,12 @@ export interface QueuedHandshake {
 const turnsBetween = 8;
 
 /**
- * Begins handshakes in later turns of the event loop, one at a time, because each takes about a millisecond for its signature.
+ * Begins handshakes in later turns of the event loop, one at a time, because each takes about a millisecond for its
+ * signature.
  *
- * Hosts take turns, so that thousands of clients of one do not delay the others. Of each host the newest and the oldest client come alternately: while
- * more arrive than can be served, only the newest are still there, and afterwards the oldest have waited for longest. If too many are in progress, the
- * one that began first gives way.
+ * Hosts take turns, so that thousands of clients of one do not delay the others. Of each host the newest and the oldest
+ * client come alternately: while more arrive than can be served, only the newest are still there, and afterwards the
+ * oldest have waited for longest. If too many are in progress, the one that began first gives way.
  */
 export class HandshakeQueue {
   readonly #maxInProgress: number;

@@ -153,7 +153,8 @@ async function readHolder(path: string): Promise<Holder | undefined> {
 /** The process that a lock file names, if it is running and does not hold the operating-system lock. */
 async function livingHolder(path: string): Promise<number | undefined> {
   const holder = await readHolder(path);
-  // A holder with a host name also held the operating-system lock, which is free now: that process has ended, even if its id has been reused.
+  // A holder with a host name also held the operating-system lock, which is free now: that process has ended, even if
+  // its id has been reused.
   if (holder === undefined || holder.host !== undefined || holder.pid === process.pid) return undefined;
   const started = await startTime(holder.pid);
   if (started === 'dead') return undefined;

@@ -50,7 +50,10 @@ const bootIdFile = '/proc/sys/kernel/random/boot_id';
 
 const nowMs = (): number => performance.now();
 
-/** The time between the decision to send a part of a file and the call that sends it. The system evicts what was not used for longer. */
+/**
+ * The time between the decision to send a part of a file and the call that sends it. The system evicts what was not
+ * used for longer.
+ */
 const staysCachedMs = 100;
 
 /** Creates a {@link Disk} on the file system of the machine. */
@@ -124,8 +127,8 @@ export function createNodeDisk(): Disk {
 }
 
 /**
- * The event loop sends and reads cached parts of files. Without O_NOATIME that can update the access time, which waits for the
- * file system's journal. Only the owner of a file may use the flag.
+ * The event loop sends and reads cached parts of files. Without O_NOATIME that can update the access time, which waits
+ * for the file system's journal. Only the owner of a file may use the flag.
  */
 function openFile(path: string, mode: DiskOpenMode, done: Done<number>): void {
   const permissions = mode === 'secret' ? 0o600 : 0o644;
@@ -137,7 +140,8 @@ function openFile(path: string, mode: DiskOpenMode, done: Done<number>): void {
 
 async function readBootId(): Promise<string | undefined> {
   if (process.platform !== 'linux') return undefined;
-  // The kernel generates it at each boot (random(4)); a container sees that of its host. Some containers hide /proc/sys.
+  // The kernel generates it at each boot (random(4)); a container sees that of its host. Some containers hide
+  // /proc/sys.
   const text = await fs.promises.readFile(bootIdFile, 'utf8').catch(() => undefined);
   return text?.trim();
 }

@@ -15,7 +15,6 @@ import { networkError } from './node-errors.ts';
 import { createNameResolver, type ResolveName } from './resolve-name.ts';
 import { startListening } from './start-listening.ts';
 
-/** Options of {@link createNodeNetwork}. */
 export interface NodeNetworkOptions {
   /** Default: the resolver of the machine. */
   readonly resolve?: ResolveName;

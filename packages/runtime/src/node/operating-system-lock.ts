@@ -28,7 +28,8 @@ export interface OperatingSystemLock {
 export async function lockFile(path: string): Promise<OperatingSystemLock | undefined> {
   const lock = tryLock(path);
   if (lock !== undefined) return lock;
-  // SQLite also reports "busy" if the file system refuses all locks (ENOLCK). No other process can hold this probe file.
+  // SQLite also reports "busy" if the file system refuses all locks (ENOLCK). No other process can hold this probe
+  // file.
   const probe = `${path}.${Buffer.from(randomFillSync(new Uint8Array(8))).toString('hex')}`;
   try {
     const free = tryLock(probe);

@@ -15,11 +15,11 @@ interface SocketHandle {
 }
 
 /**
- * Makes a socket without unread data read into one buffer of this process, and passes each part of the data to the callback in place of `data`
- * events.
+ * Makes a socket without unread data read into one buffer of this process, and passes each part of the data to the
+ * callback in place of `data` events.
  *
- * Node offers this for `net.connect` (the option `onread`), but not for accepted sockets. This sets up the same for any socket, by properties that are
- * not documented.
+ * Node offers this for `net.connect` (the option `onread`), but not for accepted sockets. This sets up the same for any
+ * socket, by properties that are not documented.
  *
  * @param nextMemory - may name a better place for the next part of the data
  * @returns false where they are missing or the socket has unread data, so that the caller must listen to `data` events

@@ -8,7 +8,8 @@ export function startListening(server: net.Server, address: SocketAddress): Prom
     server.once('error', (error) => reject(networkError(`listen on ${formatAddress(address)}`, error)));
     server.listen({ host: address.host, port: address.port, backlog: 1024 }, () => {
       server.removeAllListeners('error');
-      // Accepting a connection may fail later, for example without free file descriptors. The listener stays open, because the next one may succeed.
+      // Accepting a connection may fail later, for example without free file descriptors. The listener stays open,
+      // because the next one may succeed.
       server.on('error', () => {});
       const bound = server.address() as net.AddressInfo;
       resolve({ host: bound.address, port: bound.port });

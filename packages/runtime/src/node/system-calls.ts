@@ -21,7 +21,8 @@ let calls: SystemCalls | undefined;
 let loading: Promise<void> | undefined;
 
 /**
- * Returns the system calls, if they are loaded. The first call of this function begins to load them, because most processes never need them.
+ * Returns the system calls, if they are loaded. The first call of this function begins to load them, because most
+ * processes never need them.
  *
  * @returns undefined until then, and where the system or the optional library `koffi` does not offer them
  */

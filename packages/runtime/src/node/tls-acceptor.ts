@@ -22,7 +22,8 @@ export class TlsAcceptor {
       requestCert: true,
       ...options,
       rejectUnauthorized: false,
-      // With this option a ticket contains only the id of a session that is not stored, so no session is resumed and every connection presents its certificate.
+      // With this option a ticket contains only the id of a session that is not stored, so no session is resumed and
+      // every connection presents its certificate.
       secureOptions: constants.SSL_OP_NO_TICKET,
       // The caller has its own timeout; Node's default is two minutes.
       handshakeTimeout: 2 ** 31 - 1,

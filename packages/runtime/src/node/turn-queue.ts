@@ -14,8 +14,8 @@ export interface TurnQueuePorts {
 /**
  * Calls functions in later rounds of the event loop, in order.
  *
- * Node runs all immediates of a round before it looks for I/O, however many there are: a hundred jobs that each work for a few milliseconds would
- * delay pending I/O for a second. Here a round ends when its time is used up.
+ * Node runs all immediates of a round before it looks for I/O, however many there are: a hundred jobs that each work
+ * for a few milliseconds would delay pending I/O for a second. Here a round ends when its time is used up.
  */
 export class TurnQueue {
   readonly #ports: TurnQueuePorts;

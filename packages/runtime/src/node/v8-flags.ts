@@ -12,7 +12,8 @@ export function setV8Flag(flag: ChangedFlag, value: number): void {
 }
 
 /**
- * Calls a function while V8 has the flags that this process started with. V8 refuses compiled code that was made under other flags.
+ * Calls a function while V8 has the flags that this process started with. V8 refuses compiled code that was made under
+ * other flags.
  *
  * @returns the result of the function
  */

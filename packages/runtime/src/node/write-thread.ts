@@ -26,8 +26,9 @@ interface WaitingWrite {
 }
 
 /**
- * Makes many small writes with one message to a thread. A write to the page cache takes a few microseconds, and a call through
- * libuv's pool several times as much. The event loop cannot make the write itself, because it blocks while the disk hangs.
+ * Makes many small writes with one message to a thread. A write to the page cache takes a few microseconds, and a call
+ * through libuv's pool several times as much. The event loop cannot make the write itself, because it blocks while the
+ * disk hangs.
  */
 export class WriteThread {
   #thread: { readonly worker: Worker; readonly memory: WriteMemory; readonly idle: NodeJS.Timeout } | undefined;

@@ -14,7 +14,10 @@ export interface WriteMemory {
 
 const { bytes, descriptors, positions, sizes, results } = workerData as WriteMemory;
 
-/** Each message is the number of writes in the memory. The first reply, without a request, says that the thread is ready. */
+/**
+ * Each message is the number of writes in the memory. The first reply, without a request, says that the thread is
+ * ready.
+ */
 parentPort?.on('message', (count: number) => {
   for (let index = 0, start = 0; index < count; index++) {
     const sizeBytes = sizes[index] as number;

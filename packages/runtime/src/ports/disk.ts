@@ -77,8 +77,9 @@ export interface DiskFile {
    * a file opened as `durable` it resolves when all of the data is durable; a failed write does not affect data that
    * was durable before.
    *
-   * @param mayBlock - whether the caller may be blocked until the system accepts the data. That is faster for small writes to a page cache, but a
-   * disk that hangs then stops the event loop: only where the user has chosen that risk. Default false
+   * @param mayBlock - whether the caller may be blocked until the system accepts the data. That is faster for small
+   * writes to a page cache, but a disk that hangs then stops the event loop: only where the user has chosen that risk.
+   * Default false
    */
   write(chunks: readonly Uint8Array[], position: number, mayBlock?: boolean): Promise<void>;
   /** Resolves when all data written so far is durable (fdatasync). If it rejects, the state of that data is unknown. */
@@ -88,12 +89,13 @@ export interface DiskFile {
   /** Current size in bytes. */
   size(): Promise<number>;
   /**
-   * Whether a connection could send this part of the file now without waiting for the disk, because the system has it in memory; see {@link FileRange}.
-   * Undefined if the system cannot send files, or is not ready to. Optional.
+   * Whether a connection could send this part of the file now without waiting for the disk, because the system has it
+   * in memory; see {@link FileRange}. Undefined if the system cannot send files, or is not ready to. Optional.
    */
   isSendable?(position: number, sizeBytes: number): boolean | undefined;
   /**
-   * Like {@link read}, without a wait: for few bytes of a part that {@link isSendable} has just found in memory. Returns 0 if that fails.
+   * Like {@link read}, without a wait: for few bytes of a part that {@link isSendable} has just found in memory.
+   * Returns 0 if that fails.
    */
   readNow?(target: Uint8Array, position: number): number;
   /** The system's number for the open file; undefined once it is closed. Optional. */
@@ -143,8 +145,8 @@ export interface Disk {
   /** Moves a file or directory atomically, replacing any file with the new name. */
   rename(from: string, to: string): Promise<void>;
   /**
-   * Like {@link rename} for a file, but refuses with `DISK_EXISTS` if the new name is taken. If the process ends meanwhile, the file may keep both names.
-   * Optional.
+   * Like {@link rename} for a file, but refuses with `DISK_EXISTS` if the new name is taken. If the process ends
+   * meanwhile, the file may keep both names. Optional.
    *
    * @returns false, without an effect, on a file system that cannot do this: it has no hard links
    */

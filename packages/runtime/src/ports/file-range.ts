@@ -4,7 +4,8 @@ import type { DiskFile } from './disk.ts';
 /**
  * A part of a file that a {@link Connection} sends without reading it into the memory of this process.
  *
- * The file stays open until the part is sent. The bytes must not be overwritten afterwards either: the system may still send them from its page cache.
+ * The file stays open until the part is sent. The bytes must not be overwritten afterwards either: the system may still
+ * send them from its page cache.
  */
 export interface FileRange {
   readonly file: DiskFile;

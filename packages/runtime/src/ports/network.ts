@@ -113,7 +113,6 @@ export interface Listener {
   close(): Promise<void>;
 }
 
-/** Options of {@link Network.connect}. */
 export interface ConnectOptions {
   readonly timeoutMs: number;
   /** Aborts the attempt. Its resources are released when the promise rejects. */

@@ -16,7 +16,6 @@ export interface TlsServerCredentials {
   readonly authorities?: string | undefined;
 }
 
-/** Options of a {@link TlsServer}. */
 export interface TlsServerOptions {
   readonly credentials: TlsServerCredentials;
   /**

@@ -83,7 +83,6 @@ export interface SecuredConnection {
   readonly protocol: string;
 }
 
-/** Options of {@link Tls.secure}. */
 export interface TlsSecureOptions {
   readonly role: TlsRole;
   readonly credentials: TlsCredentials;

@@ -4,7 +4,10 @@ import { programmingErrorMessage, reportIfProgrammingError } from '../base/progr
 /** A process that ends by an uncaught error writes this itself, because its log may not be flushed. */
 const crashMessage = ' by a bug of ';
 
-/** Returns a reader of a broker's stderr that reports the broker's programming errors in this process, where they fail the test. */
+/**
+ * Returns a reader of a broker's stderr that reports the broker's programming errors in this process, where they fail
+ * the test.
+ */
 export function forwardProgrammingErrors(source: string): (text: string) => void {
   let rest = '';
   return (text) => {

@@ -2,15 +2,15 @@ import { assert } from '../base/assert.ts';
 import { nodeClock } from '../node/node-clock.ts';
 import type { Clock, Timer } from '../ports/clock.ts';
 
-/** Options of {@link createManualClock}. */
 export interface ManualClockOptions {
   /** Unix time in milliseconds; default 2025-01-01T00:00Z. */
   readonly wallTimeMs?: number;
   /** Default 0. */
   readonly monotonicMs?: number;
   /**
-   * Milliseconds by which each call of {@link Clock.monotonicMs} advances the time; default 0. With 1, work that watches its time does a few steps in
-   * each turn of the event loop, and a test can count them with {@link ManualClock.turn}.
+   * Milliseconds by which each call of {@link Clock.monotonicMs} advances the time; default 0. With 1, work that
+   * watches its time does a few steps in each turn of the event loop, and a test can count them with
+   * {@link ManualClock.turn}.
    */
   readonly msPerLook?: number;
 }

@@ -18,7 +18,6 @@ import { MemoryDirectory, type MemoryNode } from './memory-directory.ts';
 import { MemoryFile } from './memory-file.ts';
 import { createSeededRandom } from './seeded-random.ts';
 
-/** Options of {@link createMemoryDisk}. */
 export interface MemoryDiskOptions {
   /** Determines what remains after a torn crash or a failed write. Default: seed 0. */
   readonly random?: Random;
@@ -423,7 +422,8 @@ class FileOfMemory implements DiskFile {
       },
       () => this.#put(chunks, position, this.#disk.random.below(lengthBytes + 1)),
     );
-    // A separate operation even if a system combines both in one call, so that either may fail, or the power in between.
+    // A separate operation even if a system combines both in one call, so that either may fail, or the power in
+    // between.
     if (isSynced) await this.#sync(to, from);
   }
 

@@ -103,7 +103,8 @@ export class MemoryFile {
   }
 
   #record(position: number, length: number, overwrittenEnd: number, sizeAfter: number): void {
-    // Repeated writes to the same range without a sync would fill the memory. A power failure leaves the original content or the last write.
+    // Repeated writes to the same range without a sync would fill the memory. A power failure leaves the original
+    // content or the last write.
     if (this.#repeatsLast(position, length)) return;
     this.#changes.push({
       sequence: this.#nextSequence++,

@@ -12,7 +12,6 @@ import type { Random } from '../ports/random.ts';
 import { MemoryConnection } from './memory-connection.ts';
 import { MemorySocket, type MemoryWire } from './memory-socket.ts';
 
-/** Options of {@link createMemoryNetwork}. */
 export interface MemoryNetworkOptions {
   /** Data moves once per turn of this clock, which also drives timeouts. */
   readonly clock: Clock;

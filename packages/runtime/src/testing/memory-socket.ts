@@ -143,7 +143,8 @@ export class MemorySocket {
     const peer = this.#peer;
     const room = this.#wire.transitBytes - this.#transitBytes;
     if (peer === undefined || peer.#queuedBytes === 0) return;
-    // Like TCP, which avoids the silly window syndrome (RFC 9293, section 3.8.6.2.2): otherwise segments would become ever smaller.
+    // Like TCP, which avoids the silly window syndrome (RFC 9293, section 3.8.6.2.2): otherwise segments would become
+    // ever smaller.
     if (room < Math.min(peer.#queuedBytes, this.#wire.transitBytes / 2)) return;
     const bytes = peer.#takeQueued(Math.min(room, peer.#queuedBytes));
     this.#transit.push(bytes);

@@ -18,7 +18,6 @@ import type { MemorySocket } from './memory-socket.ts';
 import { encodeHello, firstByteOfHello, HelloReader } from './memory-tls-hello.ts';
 import { problemOf } from './memory-tls-problem.ts';
 
-/** Options of {@link createMemoryTls}. */
 export interface MemoryTlsOptions {
   /** Used for the validity of certificates and for the handshake timeout. */
   readonly clock: Clock;

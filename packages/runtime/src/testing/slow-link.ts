@@ -4,7 +4,6 @@ import type { Connection, Network, SocketAddress } from '../ports/network.ts';
 import { SerialQueue } from '../tools/serial-queue.ts';
 import { delay } from '../tools/waiting.ts';
 
-/** Options of {@link startSlowLink}. */
 export interface SlowLinkOptions {
   readonly listen: SocketAddress;
   readonly target: SocketAddress;

@@ -13,7 +13,8 @@ const maxDoublings = 30;
  * How long to wait before the next attempt, in milliseconds: the shortest wait, doubled after each further failure.
  *
  * @param failures - in a row, from 1
- * @param random - shortens each wait by up to a half, so that many clients that fail together do not come back together. Default: no jitter
+ * @param random - shortens each wait by up to a half, so that many clients that fail together do not come back
+ * together. Default: no jitter
  */
 export function backoffMs(failures: number, { minMs, maxMs }: BackoffBounds, random?: Random): number {
   const fullMs = Math.min(maxMs, minMs * 2 ** Math.min(Math.max(failures - 1, 0), maxDoublings));

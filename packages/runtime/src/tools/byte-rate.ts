@@ -5,8 +5,8 @@
 const worthSeconds = 0.05;
 
 /**
- * A token bucket for bytes, with a capacity of one second or less. If the size is known only afterwards, it is charged then
- * and may overdraw the bucket; nothing is available until the deficit is refilled.
+ * A token bucket for bytes, with a capacity of one second or less. If the size is known only afterwards, it is charged
+ * then and may overdraw the bucket; nothing is available until the deficit is refilled.
  */
 export class ByteRate {
   #bytesPerSecond: number;

@@ -1,6 +1,9 @@
 import type { Connection, ConnectionHandlers, NetworkError, SocketAddress } from '../ports/network.ts';
 
-/** Creates two connected ends within this process. What one writes is copied, and arrives at the other in a later microtask. */
+/**
+ * Creates two connected ends within this process. What one writes is copied, and arrives at the other in a later
+ * microtask.
+ */
 export function createConnectionPair(
   client: SocketAddress,
   server: SocketAddress,

@@ -19,7 +19,10 @@ export function mayBeRounded(value: unknown, text: string): boolean {
   return typeof value === 'object' && value !== null && /\d{16}/.test(text);
 }
 
-/** Like `JSON.stringify`, for what {@link parseExactly} returns. @param indent - spaces of each level; 0: all on one line */
+/**
+ * Like `JSON.stringify`, for what {@link parseExactly} returns.
+ * @param indent - spaces of each level; 0: all on one line
+ */
 export function formatExactly(value: unknown, indent = 0): string {
   return JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? json.rawJSON(String(part)) : part), indent);
 }

@@ -39,8 +39,8 @@ export function copyMemory(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Gives back the memory of these views. Neither they nor other views of the same buffers may be used afterwards. Views of
- * memory from elsewhere are ignored, and so is memory that was given back before.
+ * Gives back the memory of these views. Neither they nor other views of the same buffers may be used afterwards. Views
+ * of memory from elsewhere are ignored, and so is memory that was given back before.
  */
 export function returnMemory(views: readonly Uint8Array[]): void {
   for (const { buffer } of views) {

@@ -18,7 +18,8 @@ const guidBytes = 17;
 /**
  * Reads which schema a key or a value has.
  *
- * @param header - the value of the record's last header `__key_schema_id` or `__value_schema_id`, which newer serializers can write
+ * @param header - the value of the record's last header `__key_schema_id` or `__value_schema_id`, which newer
+ * serializers can write
  * @returns undefined for content without a schema
  */
 export function readFrame(content: Uint8Array, header?: Uint8Array | null): SchemaFrame | undefined {

@@ -6,7 +6,9 @@ import { type IndexedClient, RuleIndex } from './rule-index.ts';
 
 /** ACLs, sorted by a key that consists of all their fields. */
 export interface AccessRules extends Iterable<readonly [key: string, rule: AccessRule]> {
-  /** A quick way to find the rules that were added and removed since earlier rules. Without it, all rules are compared. */
+  /**
+   * A quick way to find the rules that were added and removed since earlier rules. Without it, all rules are compared.
+   */
   changesSince?(before: AccessRules): Iterable<RuleChange>;
 }
 
@@ -17,7 +19,6 @@ export interface RuleChange {
   readonly value: AccessRule;
 }
 
-/** Options of {@link createAuthorizer}. */
 export interface AuthorizerOptions {
   /** Returns the rules in force. It has to return another object after every change, and the same one until then. */
   readonly rules: () => AccessRules;

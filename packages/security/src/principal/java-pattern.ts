@@ -1,7 +1,10 @@
 import { CharacterSets, type Flags, lineEnds } from './java-character-sets.ts';
 import { PatternReader } from './pattern-reader.ts';
 
-/** Matches a whole text. Returns the text of each group, with the whole match as group 0; undefined if the text does not match. */
+/**
+ * Matches a whole text. Returns the text of each group, with the whole match as group 0; undefined if the text does not
+ * match.
+ */
 export type MatchWhole = (text: string) => readonly (string | undefined)[] | undefined;
 
 /**
@@ -34,8 +37,8 @@ const lastLineEnd = `(?=(?:\\r\\n|${lineEnds})?$)`;
 const assertions: Readonly<Record<string, string>> = { b: '\\b', B: '\\B', A: '^', z: '$', Z: lastLineEnd };
 
 /**
- * Groups have names, `g1` and so on, because possessive quantifiers need groups of their own, which would shift the numbers: `a*+` is `(?=(?<p1>a*))\k<p1>`,
- * as JavaScript never returns into a lookahead.
+ * Groups have names, `g1` and so on, because possessive quantifiers need groups of their own, which would shift the
+ * numbers: `a*+` is `(?=(?<p1>a*))\k<p1>`, as JavaScript never returns into a lookahead.
  */
 class Translation {
   readonly #reader: PatternReader;

@@ -4,7 +4,9 @@ import type { Principal } from './principal.ts';
 /** Finds the principal of a client by the subject of its certificate; undefined if no rule applies. */
 export type PrincipalMapping = (subject: string) => Principal | undefined;
 
-/** `RULE:pattern/replacement/`, then L or U for lower or upper case. Slashes and backslashes are escaped by a backslash. */
+/**
+ * `RULE:pattern/replacement/`, then L or U for lower or upper case. Slashes and backslashes are escaped by a backslash.
+ */
 const rule = /\s*(?:(DEFAULT)|(RULE):((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))?\s*(?:,|$)/y;
 
 type Rule = (subject: string) => string | undefined;

@@ -2,7 +2,6 @@ import type { QuotaName } from './client-quota.ts';
 import { type ConfiguredQuotas, type QuotaLimit, type QuotaMeter, QuotaTable } from './quota-table.ts';
 import { RateLimiter } from './rate-limiter.ts';
 
-/** Options of {@link ClientQuotas}. */
 export interface ClientQuotasOptions {
   /**
    * The burst window: after being idle, a client may use this much of its quota (bytes, CPU time or connections) at
@@ -13,7 +12,10 @@ export interface ClientQuotasOptions {
   readonly mutationBurstMs?: number;
   /** The longest throttle time for CPU time and connection quotas. Default 1 s. */
   readonly longestShortWaitMs?: number;
-  /** The number of active clients whose usage is known, for each kind of quota. With more, those that used least are forgotten. Default 10,000. */
+  /**
+   * The number of active clients whose usage is known, for each kind of quota. With more, those that used least are
+   * forgotten. Default 10,000.
+   */
   readonly maxClients?: number;
 }
 
@@ -26,8 +28,9 @@ export interface ClientLimits {
   /** Returns the bytes that the client may fetch now, at least 1. */
   fetchableBytes(nowMs: number): number;
   /**
-   * Counts the bytes of a Fetch response. If they are beyond the quota, the response must have no records, and nothing is counted. A batch that is larger
-   * than the quota ever allows at once is sent nevertheless, and the client waits afterwards: it could never continue otherwise.
+   * Counts the bytes of a Fetch response. If they are beyond the quota, the response must have no records, and nothing
+   * is counted. A batch that is larger than the quota ever allows at once is sent nevertheless, and the client waits
+   * afterwards: it could never continue otherwise.
    */
   fetch(bytes: number, nowMs: number): { readonly waitMs: number; readonly mustBeEmpty: boolean };
   /** Records the CPU time of a request. @returns the client's throttle time */
@@ -39,8 +42,8 @@ export interface ClientLimits {
 }
 
 /**
- * The longest time that a consumer waits before it asks again. Some clients send the heartbeats of their group between two fetches, and would lose their
- * session in a longer one.
+ * The longest time that a consumer waits before it asks again. Some clients send the heartbeats of their group between
+ * two fetches, and would lose their session in a longer one.
  */
 const longestFetchWaitMs = 3_000;
 

@@ -1,11 +1,17 @@
 import { canonicalAddress } from './address.ts';
 import type { QuotaEntity, QuotaName } from './client-quota.ts';
 
-/** The configured quotas. They are looked up when a client needs them, so that a change costs nothing, however many there are. */
+/**
+ * The configured quotas. They are looked up when a client needs them, so that a change costs nothing, however many
+ * there are.
+ */
 export interface ConfiguredQuotas {
   /** The number of entities with quotas. */
   readonly size: number;
-  /** Returns the quotas of exactly this entity by {@link QuotaName}. The address of an entity is in the form of {@link canonicalAddress}. */
+  /**
+   * Returns the quotas of exactly this entity by {@link QuotaName}. The address of an entity is in the form of
+   * {@link canonicalAddress}.
+   */
   get(entity: QuotaEntity): ReadonlyMap<string, number> | undefined;
 }
 

@@ -14,7 +14,8 @@ const longestWaitMs = 2 ** 31 - 1;
 const sweepIntervalMs = 60_000;
 
 /**
- * The token buckets of all clients with one kind of quota. A client may take more tokens than its bucket has, and has to wait then until the debt is paid.
+ * The token buckets of all clients with one kind of quota. A client may take more tokens than its bucket has, and has
+ * to wait then until the debt is paid.
  */
 export class RateLimiter {
   readonly #burstMs: number;
@@ -75,7 +76,8 @@ export class RateLimiter {
     this.#nextSweepMs = nowMs + sweepIntervalMs;
     this.#drop(nowMs);
     if (this.#buckets.size < this.#maxClients) return;
-    // All are active. The half that will be idle first has used least of its quota, and none of the throttled clients is in it unless most are.
+    // All are active. The half that will be idle first has used least of its quota, and none of the throttled clients
+    // is in it unless most are.
     const fullAt = Float64Array.from(this.#buckets.values(), ({ fullAtMs }) => fullAtMs).sort();
     this.#drop(fullAt[fullAt.length >> 1] ?? nowMs);
   }
@@ -85,7 +87,10 @@ export class RateLimiter {
   }
 }
 
-/** Returns the time until a bucket is full. A higher quota shortens it; a lower one does not extend it, as the tokens were taken by the rules of then. */
+/**
+ * Returns the time until a bucket is full. A higher quota shortens it; a lower one does not extend it, as the tokens
+ * were taken by the rules of then.
+ */
 function missing({ fullAtMs, perSecond }: Bucket, newPerSecond: number, nowMs: number): number {
   return Math.max(0, fullAtMs - nowMs) * Math.min(1, perSecond / newPerSecond);
 }

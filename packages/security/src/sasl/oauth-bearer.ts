@@ -33,7 +33,10 @@ export function createOAuthBearerExchange(check: TokenCheck): SaslExchange {
   };
 }
 
-/** RFC 7628, section 3.1: a header as in SCRAM, then pairs of keys and values. Each part ends with 0x01, and so does the whole. */
+/**
+ * RFC 7628, section 3.1: a header as in SCRAM, then pairs of keys and values. Each part ends with 0x01, and so does the
+ * whole.
+ */
 function parseClientFirst(
   message: Uint8Array,
 ): { readonly authorizationId: string; readonly token: string } | undefined {

@@ -27,7 +27,9 @@ export function scramHash(mechanism: ScramMechanism): 'sha256' | 'sha512' {
 /** It runs on a thread of Node's pool. */
 const derive = promisify(pbkdf2);
 
-/** Hashes a password, as {@link scramKeys} takes it. More iterations take longer, also for those who guess passwords. */
+/**
+ * Hashes a password, as {@link scramKeys} takes it. More iterations take longer, also for those who guess passwords.
+ */
 export function saltPassword(
   password: string,
   {
@@ -40,7 +42,10 @@ export function saltPassword(
   return derive(password, salt, iterations, hash === 'sha256' ? 32 : 64, hash);
 }
 
-/** Derives the stored keys from `Hi(password, salt, iterations)`, which is PBKDF2 with the mechanism's hash and its length. */
+/**
+ * Derives the stored keys from `Hi(password, salt, iterations)`, which is PBKDF2 with the mechanism's hash and its
+ * length.
+ */
 export function scramKeys(mechanism: ScramMechanism, saltedPassword: Uint8Array): ScramKeys {
   const hash = scramHash(mechanism);
   const clientKey = createHmac(hash, saltedPassword).update('Client Key').digest();

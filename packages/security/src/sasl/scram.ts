@@ -12,7 +12,6 @@ export interface ScramUser {
   readonly expiresMs?: number | undefined;
 }
 
-/** Options of {@link createScramExchange}. */
 export interface ScramOptions {
   readonly mechanism: ScramMechanism;
   /** Printable ASCII without commas, at least 18 random bytes in base64. It must never repeat. */

@@ -34,7 +34,6 @@ export interface LoginConnection extends LoginClient {
   fail(thrown: unknown, firstBytes: Uint8Array | undefined): void;
 }
 
-/** Dependencies of {@link ConnectionLogin}. */
 export interface LoginDependencies {
   readonly service: LoginService;
   readonly clock: Clock;

@@ -14,7 +14,10 @@ export interface LoginService {
   readonly mechanisms: readonly string[];
   /** The delay before a client is told that authentication failed, which slows down password guessing. */
   readonly failureDelayMs: number;
-  /** Time after which a client has to log in again, or is disconnected (KIP-368). Default 0: none, unless its credentials expire. */
+  /**
+   * Time after which a client must reauthenticate, or is disconnected (KIP-368). Default 0: none, unless its
+   * credentials expire.
+   */
   readonly maxSessionMs?: number;
   /** Starts a SASL exchange. @param mechanism - one of {@link mechanisms} */
   start(mechanism: string, client: LoginClient): SaslExchange;

@@ -32,8 +32,8 @@ export interface SessionConnection extends LoginClient {
 const minIntervalMs = 1_000;
 
 /**
- * Routes for a client whose session ends (KIP-368): it can log in again on its connection, and after the end of the session its next request closes the
- * connection. Connections without such an end have no part in this.
+ * Routes for a client whose session ends (KIP-368): it can reauthenticate on its connection, and after the end of the
+ * session its next request closes the connection. Connections without such an end have no part in this.
  */
 export class SessionRoutes<Context extends { onSent(listener: () => void): void }, Route, Usage>
   implements Routes<Context, Route, Usage>

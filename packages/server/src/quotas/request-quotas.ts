@@ -9,12 +9,16 @@ import type { ClientLimits } from '@streambus/security';
 export interface RequestQuotas {
   /** Returns the bytes of records that the client may fetch now, at least 1. */
   fetchableBytes(): number;
-  /** Counts the records of a Fetch response. @returns whether the response must be sent without them, because they exceed the quota */
+  /**
+   * Counts the records of a Fetch response.
+   * @returns whether the response must be sent without them, because they exceed the quota
+   */
   fetch(bytes: number): boolean;
   /**
    * Counts partitions that the client creates or deletes.
    *
-   * @param isRefusable - whether the version of the API has the error THROTTLING_QUOTA_EXCEEDED; without it the client waits afterwards
+   * @param isRefusable - whether the version of the API has the error THROTTLING_QUOTA_EXCEEDED; without it the client
+   * waits afterwards
    * @returns whether they must be refused with that error
    */
   mutate(partitions: number, isRefusable: boolean): boolean;

@@ -1,6 +1,9 @@
 import { TransportError } from './errors.ts';
 
-/** Encodes and decodes the messages of a channel. It is a pure function: the same message has the same bytes on every node. */
+/**
+ * Encodes and decodes the messages of a channel. It is a pure function: the same message has the same bytes on every
+ * node.
+ */
 export interface Codec<Message> {
   /** The transport keeps the bytes: do not change them afterwards. */
   encode(message: Message): Uint8Array;
@@ -19,16 +22,17 @@ export interface Codec<Message> {
 /**
  * Priority of a channel on the connection.
  *
- * - `urgent`: before all others, and not limited by the bytes in flight. For small messages such as heartbeats and votes.
+ * - `urgent`: before all others, and not limited by the bytes in flight. For small messages such as heartbeats and
+ *   votes.
  * - `normal`: for most messages.
- * - `bulk`: for messages that may wait, such as snapshots. It gets one byte for every four of `normal` while both have messages, and the whole connection otherwise.
+ * - `bulk`: for messages that may wait, such as snapshots. It gets one byte for every four of `normal` while both have
+ *   messages, and the whole connection otherwise.
  */
 export type ChannelPriority = 'urgent' | 'normal' | 'bulk';
 
 /** Which message is dropped when a queue is full. */
 export type WhenFull = 'drop-newest' | 'drop-oldest';
 
-/** Options of a channel. */
 export interface ChannelOptions<Message> {
   /** 1 to 64 bytes of UTF-8. Both peers need a channel with the same name. */
   readonly name: string;
@@ -38,8 +42,8 @@ export interface ChannelOptions<Message> {
   /** Maximum number of queued messages per peer. Default 256. */
   readonly maxQueuedMessages?: number;
   /**
-   * Maximum of queued bytes per peer. Default 16 MiB. A larger message is accepted if the queue is empty and the message is within the transport's
-   * `maxMessageBytes`.
+   * Maximum of queued bytes per peer. Default 16 MiB. A larger message is accepted if the queue is empty and the
+   * message is within the transport's `maxMessageBytes`.
    */
   readonly maxQueuedBytes?: number;
   /** Default `drop-newest`. */
@@ -51,15 +55,16 @@ export interface ChannelOptions<Message> {
    */
   readonly whilePeerIsDown?: 'keep' | 'drop';
   /**
-   * For channels with many large messages. The sender needs the encoded bytes no more, and the receiver keeps nothing of a message after its handler has
-   * returned, so that the transport can use their memory again (`takeMemory` and `returnMemory` of @streambus/runtime). Default false.
+   * For channels with many large messages. The sender needs the encoded bytes no more, and the receiver keeps nothing
+   * of a message after its handler has returned, so that the transport can use their memory again (`takeMemory` and
+   * `returnMemory` of @streambus/runtime). Default false.
    */
   readonly reusesMemory?: boolean;
 }
 
 /**
- * A named stream of messages between peers. Messages of a channel arrive in order and at most once. Messages in flight are lost when a connection is lost; there are
- * no other gaps.
+ * A named stream of messages between peers. Messages of a channel arrive in order and at most once. Messages in flight
+ * are lost when a connection is lost; there are no other gaps.
  */
 export interface Channel<Message> extends Required<ChannelOptions<Message>> {}
 

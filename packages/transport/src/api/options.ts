@@ -15,39 +15,50 @@ export interface Peer {
 export interface TransportTlsOptions {
   /** The certificate must be valid for clients and servers, because every node dials and is dialled. */
   readonly credentials: TlsCredentials;
-  /** The name that the certificate of a node must have (a DNS or URI subject alternative name), or several of which one is enough. Default: `node-<id>`. */
+  /**
+   * The name that the certificate of a node must have (a DNS or URI subject alternative name), or several of which one
+   * is enough. Default: `node-<id>`.
+   */
   readonly certificateName?: (id: NodeId) => string | readonly string[];
   /**
-   * `preferred` is for the time in which a running cluster changes to TLS: peers without TLS are accepted, and dialled again without it when TLS fails.
-   * The option `plaintext` applies to these connections. Default `required`.
+   * `preferred` is for the time in which a running cluster changes to TLS: peers without TLS are accepted, and dialled
+   * again without it when TLS fails. The option `plaintext` applies to these connections. Default `required`.
    */
   readonly use?: 'required' | 'preferred';
 }
 
-/** Options of a transport. */
 export interface TransportOptions {
   /** Name of the cluster, 1 to 255 bytes of UTF-8. Nodes of different clusters reject each other. */
   readonly clusterId: string;
   readonly nodeId: NodeId;
   /**
-   * A number that grows with each start of this node, so that a restarted node replaces its own stale connections. Default: the time of
-   * {@link Transport.start} in milliseconds.
+   * A number that grows with each start of this node, so that a restarted node replaces its own stale connections.
+   * Default: the time of {@link Transport.start} in milliseconds.
    */
   readonly incarnation?: number;
-  /** Address for connections from peers; port 0 selects a free port. Without it this node only dials, so it cannot connect with peers of lower ids. */
+  /**
+   * Address for connections from peers; port 0 selects a free port. Without it this node only dials, so it cannot
+   * connect with peers of lower ids.
+   */
   readonly listen?: SocketAddress;
-  /** The list may include this node, which is skipped, so that all nodes can use the same list. Default: none. See {@link Transport.setPeers}. */
+  /**
+   * The list may include this node, which is skipped, so that all nodes can use the same list. Default: none. See
+   * {@link Transport.setPeers}.
+   */
   readonly peers?: readonly Peer[];
   /**
-   * 1 to 16,384 channels with different names. With more than 64, the ones from the 62nd on share a connection's order by priority, and reach only peers that
-   * have more than 64 as well.
+   * 1 to 16,384 channels with different names. With more than 64, the ones from the 62nd on share a connection's order
+   * by priority, and reach only peers that have more than 64 as well.
    */
   readonly channels: readonly AnyChannel[];
   /** Enables mutual TLS with every peer. */
   readonly tls?: TransportTlsOptions;
   /** The addresses on which connections without TLS are allowed. Default `loopback-only`: others are refused. */
   readonly plaintext?: 'loopback-only' | 'anywhere-without-encryption';
-  /** Feature bits of the application, 0 to 2^32-1. {@link PeerUp.features} has the bits that both peers have set. Default 0. */
+  /**
+   * Feature bits of the application, 0 to 2^32-1. {@link PeerUp.features} has the bits that both peers have set.
+   * Default 0.
+   */
   readonly features?: number;
   /** Largest message in bytes, 1 to 1 GiB. The smaller value of both peers applies. Default 10 MiB. */
   readonly maxMessageBytes?: number;
@@ -61,7 +72,10 @@ export interface TransportOptions {
   readonly pingIntervalMs?: number;
   /** A connection is closed if nothing arrives for so long. Default 5,000. */
   readonly idleTimeoutMs?: number;
-  /** Wait after the first failed attempt to connect. It doubles with each attempt, and is shortened at random by up to half. Default 100. */
+  /**
+   * Wait after the first failed attempt to connect. It doubles with each attempt, and is shortened at random by up to
+   * half. Default 100.
+   */
   readonly minBackoffMs?: number;
   /** Maximum wait between attempts. Default 30,000. */
   readonly maxBackoffMs?: number;

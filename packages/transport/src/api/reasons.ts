@@ -67,7 +67,8 @@ export const connectFailures = [
 export type ConnectFailure = (typeof connectFailures)[number];
 
 /**
- * Why an established connection ended. On the wire a reason is its position in this list plus one, so new reasons go to the end.
+ * Why an established connection ended. On the wire a reason is its position in this list plus one, so new reasons go to
+ * the end.
  *
  * - `stopped`: the peer is shutting down.
  * - `ended`: the peer closed the connection, as the system does when a process ends.
@@ -97,7 +98,8 @@ export type PeerDownReason = (typeof peerDownReasons)[number];
  *
  * - `queue-full`: `maxQueuedMessages` or `maxQueuedBytes` of the channel is reached.
  * - `too-large`: the message is larger than `maxMessageBytes` of this node or of the peer.
- * - `peer-down`: the peer is not connected, and has been away for `breakerOpensAfterMs` or the channel has `whilePeerIsDown: 'drop'`.
+ * - `peer-down`: the peer is not connected, and has been away for `breakerOpensAfterMs` or the channel has
+ *   `whilePeerIsDown: 'drop'`.
  * - `no-such-channel`: the peer does not have this channel.
  * - `unknown-peer`: no peer has this id. Counted for the transport, not for a peer.
  * - `stopped`: the transport is not running. Counted for the transport.

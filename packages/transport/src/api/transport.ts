@@ -4,7 +4,6 @@ import type { PeerFailure, TransportMetrics } from './metrics.ts';
 import type { NodeId, Peer } from './options.ts';
 import type { PeerDownReason, SendDropCause } from './reasons.ts';
 
-/** Dependencies of a transport. */
 export interface TransportDependencies {
   readonly clock: Clock;
   readonly random: Random;
@@ -29,31 +28,38 @@ export interface PeerUp {
 /** Events about peers. Listeners are called synchronously, in the order of their subscription. */
 export interface TransportListener {
   onPeerUp?(peer: PeerUp): void;
-  /** The connection has ended. `silent` means a network partition, a frozen process or a lost machine. {@link onPeerGone} follows when the process has ended. */
+  /**
+   * The connection has ended. `silent` means a network partition, a frozen process or a lost machine.
+   * {@link onPeerGone} follows when the process has ended.
+   */
   onPeerDown?(id: NodeId, reason: PeerDownReason): void;
   /**
-   * The peer's process has ended: its connection was closed, and its machine then refused a new one. Called at most once between two
-   * {@link onPeerUp}, typically within a round trip of {@link onPeerDown}.
+   * The peer's process has ended: its connection was closed, and its machine then refused a new one. Called at most
+   * once between two {@link onPeerUp}, typically within a round trip of {@link onPeerDown}.
    */
   onPeerGone?(id: NodeId): void;
   /**
-   * An attempt to connect with this peer failed, from either side. Called once per reason until the peer is connected. Some reasons pass, such as
-   * `refused` and `unreachable`. Others need an operator, such as `wrong-cluster`, `unknown-node` and `certificate`.
+   * An attempt to connect with this peer failed, from either side. Called once per reason until the peer is connected.
+   * Some reasons pass, such as `refused` and `unreachable`. Others need an operator, such as `wrong-cluster`,
+   * `unknown-node` and `certificate`.
    */
   onConnectFailed?(id: NodeId, failure: PeerFailure): void;
   /**
-   * Messages to this peer were dropped before they left. Called once per cause, until the peer's queues have been empty while it was connected. What was
-   * under way when a connection ended may be lost too: {@link onPeerDown} tells of that.
+   * Messages to this peer were dropped before they left. Called once per cause, until the peer's queues have been empty
+   * while it was connected. What was under way when a connection ended may be lost too: {@link onPeerDown} tells of
+   * that.
    *
-   * @param cause - `peer-down`: the peer is not connected. `queue-full`: it is connected, and takes messages more slowly than they are sent.
-   *   `no-such-channel`, `too-large`: it does not accept these messages.
+   * @param cause - `peer-down`: the peer is not connected. `queue-full`: it is connected, and takes messages more
+   *   slowly than they are sent. `no-such-channel`, `too-large`: it does not accept these messages.
    */
   onUnreachable?(id: NodeId, cause: SendDropCause): void;
   /** Half of a channel's queue is free again, after a message was dropped because it was full. */
   onRoom?(id: NodeId, channel: string): void;
 }
 
-/** Receives the messages of a channel one by one, in order. It must not block. An error that it throws is not caught. */
+/**
+ * Receives the messages of a channel one by one, in order. It must not block. An error that it throws is not caught.
+ */
 export type MessageHandler<Message> = (from: NodeId, message: Message) => void;
 
 /**
@@ -70,8 +76,8 @@ export interface Transport extends Startable, AsyncDisposable {
   /** The address that is bound; undefined without the option `listen`, and before {@link start}. */
   readonly address: SocketAddress | undefined;
   /**
-   * Listens, and starts to dial the peers. Resolves when it listens, without waiting for connections. Call it once; after an error it may be called
-   * again.
+   * Listens, and starts to dial the peers. Resolves when it listens, without waiting for connections. Call it once;
+   * after an error it may be called again.
    *
    * @throws TransportError `TRANSPORT_LISTEN`, after which it may be started again; `TRANSPORT_STATE`
    */
@@ -79,12 +85,13 @@ export interface Transport extends Startable, AsyncDisposable {
   /** Tells every peer that this node stops, and closes everything within a second. It may be called more than once. */
   stop(): Promise<void>;
   /**
-   * Encodes a message and queues it for a peer, or drops it by the channel's rules. It never blocks. It throws only for errors in the program: a channel that was
-   * not given at construction, or a codec that throws.
+   * Encodes a message and queues it for a peer, or drops it by the channel's rules. It never blocks. It throws only for
+   * errors in the program: a channel that was not given at construction, or a codec that throws.
    */
   send<Message>(to: NodeId, channel: Channel<Message>, message: Message): SendResult;
   /**
-   * Sets the handler of a channel; there is one per channel. Call it before {@link start}, because messages without a handler are dropped.
+   * Sets the handler of a channel; there is one per channel. Call it before {@link start}, because messages without a
+   * handler are dropped.
    *
    * @throws TransportError `TRANSPORT_STATE` when it has one
    */
@@ -92,10 +99,11 @@ export interface Transport extends Startable, AsyncDisposable {
   /** Subscribes to events. @returns a function that ends the subscription */
   subscribe(listener: TransportListener): () => void;
   /**
-   * Replaces the list of peers. Peers that are no longer on it are disconnected; the others keep their connections. A changed address is used for the next
-   * connection.
+   * Replaces the list of peers. Peers that are no longer on it are disconnected; the others keep their connections. A
+   * changed address is used for the next connection.
    *
-   * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; `TRANSPORT_STATE` while it does not run
+   * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; `TRANSPORT_STATE` while it does
+   * not run
    */
   setPeers(peers: readonly Peer[]): void;
   /** The connected peers, ordered by id. */

@@ -1,6 +1,5 @@
 import type { Clock, Timer } from '@streambus/runtime';
 
-/** Options of an {@link IdleWatch}. */
 export interface IdleWatchOptions {
   /** Interval of {@link IdleWatchHandlers.onTick}. */
   readonly tickMs: number;
@@ -18,8 +17,9 @@ export interface IdleWatchHandlers {
 const stalledAfterMs = 50;
 
 /**
- * Detects that nothing was received for too long. A stall of this process does not count: data that arrived meanwhile are read after the timer, so the
- * watch checks again before it decides; and the peer had no ping to answer in that time.
+ * Detects that nothing was received for too long. A stall of this process does not count: data that arrived meanwhile
+ * are read after the timer, so the watch checks again before it decides; and the peer had no ping to answer in that
+ * time.
  */
 export class IdleWatch {
   readonly #clock: Clock;

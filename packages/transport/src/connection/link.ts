@@ -5,12 +5,16 @@ export interface LinkHandlers {
   /** The chunk is overwritten after the call. */
   onData(chunk: Uint8Array): void;
   onDrain?(): void;
-  /** No more data will arrive: the peer has closed its side, or the connection has failed with this error. Called at most once. */
+  /**
+   * No more data will arrive: the peer has closed its side, or the connection has failed with this error. Called at
+   * most once.
+   */
   onGone(error: NetworkError | undefined): void;
 }
 
 /**
- * A started connection that can be passed from one reader to another, such as from the handshake to the frames, without losing data.
+ * A started connection that can be passed from one reader to another, such as from the handshake to the frames, without
+ * losing data.
  */
 export class Link {
   readonly remoteAddress: SocketAddress;

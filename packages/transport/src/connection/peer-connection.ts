@@ -22,7 +22,6 @@ const maxWriteBytes = 128 * 1024;
 /** Bytes that may be received before an acknowledgement is sent. */
 const acknowledgeEveryBytes = maxChunkBytes;
 
-/** Options of a {@link PeerConnection}. */
 export interface PeerConnectionOptions {
   readonly peerId: NodeId;
   /** The hello of the peer. */
@@ -49,7 +48,10 @@ export interface PeerConnectionDependencies {
   onSent(): void;
 }
 
-/** An established connection: sends the messages of the outbox as frames, delivers received messages, and detects a silent peer. */
+/**
+ * An established connection: sends the messages of the outbox as frames, delivers received messages, and detects a
+ * silent peer.
+ */
 export class PeerConnection implements FrameSink {
   readonly hello: Hello;
   readonly establishedMs: number;
@@ -219,7 +221,10 @@ export class PeerConnection implements FrameSink {
     this.requestFlush();
   }
 
-  /** An exception of a handler is passed on to the caller. The connection ends too, because the frame was not processed completely. */
+  /**
+   * An exception of a handler is passed on to the caller. The connection ends too, because the frame was not processed
+   * completely.
+   */
   #refuse(thrown: unknown): void {
     if (!(thrown instanceof ProtocolViolation)) {
       this.#fail('protocol', 'a message handler threw');

@@ -21,7 +21,6 @@ import { HandshakeLost, readHandshake, untilAnswered, writeHello, writeRefusal }
 import { describeTlsError, type LinkSecurity, type SecureLink, secureLink } from './secure-link.ts';
 import { judgeCertificate } from './verify-certificate.ts';
 
-/** Options of an {@link Acceptor}. */
 export interface AcceptorOptions {
   readonly handshakeTimeoutMs: number;
   readonly maxHandshakes: number;

@@ -9,7 +9,6 @@ import { readHandshake } from './handshake-link.ts';
 import type { LinkSecurity, SecureLink } from './secure-link.ts';
 import { judgeCertificate } from './verify-certificate.ts';
 
-/** Options of {@link ask}. */
 export interface AskOptions {
   /** Address of a node, whose id need not be known. */
   readonly address: SocketAddress;
@@ -27,7 +26,6 @@ export interface AskOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Dependencies of {@link ask}. */
 export interface AskDependencies {
   readonly clock: Clock;
   readonly network: Network;

@@ -38,7 +38,6 @@ export interface DialOptions extends ReachOptions {
   readonly certificateNames: readonly string[];
 }
 
-/** Dependencies of {@link dial}. */
 export interface DialDependencies {
   readonly clock: Clock;
   readonly network: Network;

@@ -38,8 +38,9 @@ export function judgeAnswer(hello: Hello, self: HelloJudge, meant: NodeId): Refu
 export type RivalVerdict = 'replace' | 'duplicate';
 
 /**
- * Decides about a hello from a peer that is already connected. It replaces the connection if the peer has restarted, or if the same process dials
- * again, because then it has lost the first connection. Another process with the same id is refused.
+ * Decides about a hello from a peer that is already connected. It replaces the connection if the peer has restarted, or
+ * if the same process dials again, because then it has lost the first connection. Another process with the same id is
+ * refused.
  */
 export function judgeRival(hello: Hello, connected: Hello): RivalVerdict {
   if (hello.incarnation > connected.incarnation) return 'replace';

@@ -19,7 +19,6 @@ export interface SecureLink {
   readonly peer: TlsPeer | undefined;
 }
 
-/** Options of {@link secureLink}. */
 export interface SecureLinkOptions {
   readonly role: TlsRole;
   readonly security: LinkSecurity | undefined;

@@ -51,8 +51,8 @@ export class Outage {
   }
 
   /**
-   * Whether to try again at once. A process that ends closes its connections before its listener, and until then the system still accepts
-   * connections for it. True once.
+   * Whether to try again at once. A process that ends closes its connections before its listener, and until then the
+   * system still accepts connections for it. True once.
    */
   mayBeEnding(failure: ConnectFailure): boolean {
     const may = this.#fresh && failure === 'lost';

@@ -37,7 +37,6 @@ export interface RemotePeerEvents {
   onRefused(refusal: Refusal, address: SocketAddress): void;
 }
 
-/** Dependencies of a {@link RemotePeer}. */
 export interface RemotePeerDependencies {
   readonly clock: Clock;
   readonly random: Random;
@@ -52,8 +51,8 @@ export interface RemotePeerDependencies {
 /**
  * A configured peer: its queues, its connection if there is one, and the attempts to connect.
  *
- * Both sides dial, but only the attempts of the lower id become the connection. An attempt of the higher id asks the other side to dial at once, and shows
- * whether the other side listens.
+ * Both sides dial, but only the attempts of the lower id become the connection. An attempt of the higher id asks the
+ * other side to dial at once, and shows whether the other side listens.
  */
 export class RemotePeer {
   readonly id: NodeId;
@@ -76,7 +75,10 @@ export class RemotePeer {
   #attemptDone: Promise<void> = Promise.resolve();
   /** The latest process that has asked to be dialled since the last connection. */
   #knocking: Hello | undefined;
-  /** A process with the id of the peer that is not the one at the peer's address. It is refused while that one is connected. */
+  /**
+   * A process with the id of the peer that is not the one at the peer's address. It is refused while that one is
+   * connected.
+   */
   #rival: { readonly hello: Hello; readonly address: SocketAddress } | undefined;
   /** The peer has asked to be dialled during an attempt. */
   #attemptAgain = false;
@@ -123,7 +125,10 @@ export class RemotePeer {
     this.#tryNow();
   }
 
-  /** Closes the connection and drops all messages; resolves when all is closed. @param reason - from the view of the peer */
+  /**
+   * Closes the connection and drops all messages; resolves when all is closed.
+   * @param reason - from the view of the peer
+   */
   async stop(reason: 'removed' | 'local-stop'): Promise<void> {
     this.#running = false;
     this.#retry?.cancel();
@@ -263,7 +268,10 @@ export class RemotePeer {
     } else this.#attemptFailed(result);
   }
 
-  /** Without this, a second process with the id of the peer would end the connection with the first one at each of its attempts. */
+  /**
+   * Without this, a second process with the id of the peer would end the connection with the first one at each of its
+   * attempts.
+   */
   #noteRival(answered: Hello): void {
     const knocking = this.#knocking;
     this.#knocking = undefined;
@@ -340,7 +348,10 @@ export class RemotePeer {
     this.#its.events.onDown(this.id, reason);
   }
 
-  /** Reconnects at once after a stable connection, which also shows soon whether the peer has ended. Otherwise uses the backoff. */
+  /**
+   * Reconnects at once after a stable connection, which also shows soon whether the peer has ended. Otherwise uses the
+   * backoff.
+   */
   #reconnect(lost: PeerConnection, reason: PeerDownReason): void {
     const { clock } = this.#its;
     this.#outage.begin(reason);

@@ -141,7 +141,10 @@ export class ChannelSender {
     return this.#queue.length < maxQueuedMessages && this.#queue.bytes + message.length <= maxQueuedBytes;
   }
 
-  /** Drops the oldest messages that are not partly sent. @returns false, without dropping any, if that would not free enough space */
+  /**
+   * Drops the oldest messages that are not partly sent.
+   * @returns false, without dropping any, if that would not free enough space
+   */
   #makeRoomFor(message: QueuedMessage): boolean {
     const underWay = this.#headSentBytes > 0;
     if (underWay && !this.#fitsBesideHead(message)) return false;

@@ -1,4 +1,6 @@
-/** The smallest window. A network that delivers less than this in three milliseconds is slower than that of any cluster. */
+/**
+ * The smallest window. A network that delivers less than this in three milliseconds is slower than that of any cluster.
+ */
 const minWindowBytes = 256 * 1024;
 const initialWindowBytes = 1024 * 1024;
 const maxWindowBytes = 16 * 1024 * 1024;
@@ -16,18 +18,19 @@ const markEveryMs = 1;
 const maxMarks = 512;
 
 /**
- * Growth of the window after its first reduction, as a share of the acknowledged bytes: an eighth per round trip. Before that it doubles, to find
- * the capacity quickly. Continued doubling would fill the buffers again and again, and delay other messages.
+ * Growth of the window after its first reduction, as a share of the acknowledged bytes: an eighth per round trip.
+ * Before that it doubles, to find the capacity quickly. Continued doubling would fill the buffers again and again, and
+ * delay other messages.
  */
 const laterGrowth = 1 / 8;
 
 /**
  * Limits the bytes in flight: sent, and not yet acknowledged by the peer.
  *
- * Urgent messages cannot overtake data in the system's buffers, which can grow to megabytes. So the window limits them to what the network delivers in
- * a few milliseconds. It grows while data arrive without additional delay, and shrinks when they begin to wait. This is the idea of LEDBAT
- * (RFC 6817) and TCP Vegas, applied where priorities are known. A busy receiver delays its acknowledgements, which reduces the window in the same
- * way.
+ * Urgent messages cannot overtake data in the system's buffers, which can grow to megabytes. So the window limits them
+ * to what the network delivers in a few milliseconds. It grows while data arrive without additional delay, and shrinks
+ * when they begin to wait. This is the idea of LEDBAT (RFC 6817) and TCP Vegas, applied where priorities are known. A
+ * busy receiver delays its acknowledgements, which reduces the window in the same way.
  */
 export class FlightWindow {
   #windowBytes = initialWindowBytes;
@@ -36,7 +39,9 @@ export class FlightWindow {
   /** Whether the window has delayed data since the last acknowledgement. */
   #wasLimit = false;
   #growth = 1;
-  /** The window is not reduced again until these bytes, which were in flight at the last reduction, are acknowledged. */
+  /**
+   * The window is not reduced again until these bytes, which were in flight at the last reduction, are acknowledged.
+   */
   #noCutUntilBytes = 0;
   #baseDelayMs = Number.POSITIVE_INFINITY;
   #lastBaseDelayMs = Number.POSITIVE_INFINITY;

@@ -7,8 +7,8 @@ const slabBytes = 65_536;
 const copyBelowBytes = 2048;
 
 /**
- * Collects the data of one write to the socket: headers and short messages are copied into a shared buffer, long ones are views. Memory that was
- * returned is never written again.
+ * Collects the data of one write to the socket: headers and short messages are copied into a shared buffer, long ones
+ * are views. Memory that was returned is never written again.
  */
 export class WriteBatch {
   #slab: Buffer = Buffer.allocUnsafeSlow(slabBytes);

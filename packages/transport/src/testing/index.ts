@@ -1,6 +1,6 @@
 /**
- * A twin of the transport made of memory, with faults, for tests of what is built on it; and the suite that the twin, the transport and
- * any other implementation pass.
+ * A twin of the transport made of memory, with faults, for tests of what is built on it; and the suite that the twin,
+ * the transport and any other implementation pass.
  *
  * @packageDocumentation
  */

@@ -16,7 +16,10 @@ export interface LinkOwner {
   readonly frozen: boolean;
   readonly idleTimeoutMs: number;
   onMessage(channelName: string, bytes: Uint8Array): void;
-  /** The link is over, once, and not by this owner's {@link LinkEnd.close}; with whether something that was sent is lost. */
+  /**
+   * The link is over, once, and not by this owner's {@link LinkEnd.close}; with whether something that was sent is
+   * lost.
+   */
   onClosed(reason: PeerDownReason, hasLost: boolean): void;
   /** Something that was sent has arrived. */
   onArrived(): void;
@@ -34,8 +37,8 @@ type Parcel = { readonly dueMs: number; readonly weight: number } & (
 );
 
 /**
- * One end of the connection between two nodes. What the other end sent is under way here, in order, until it is due and nothing is
- * in its way; what is under way when an end closes is lost, but for what left before a goodbye.
+ * One end of the connection between two nodes. What the other end sent is under way here, in order, until it is due and
+ * nothing is in its way; what is under way when an end closes is lost, but for what left before a goodbye.
  */
 export class LinkEnd {
   readonly #wire: LinkWire;
@@ -156,7 +159,9 @@ export class LinkEnd {
     return this.#wire.isCut(this.#other.#owner.nodeId, this.#owner.nodeId);
   }
 
-  /** Nothing is sent to keep a link alive: it dies of silence only when something keeps the other end from being heard. */
+  /**
+   * Nothing is sent to keep a link alive: it dies of silence only when something keeps the other end from being heard.
+   */
   #watchSilence(): void {
     // A frozen process has no timer that fires; when it goes on, it first reads what has arrived.
     const isSilent = this.#open && !this.#owner.frozen && (this.#isCutOff() || this.#other.#owner.frozen);

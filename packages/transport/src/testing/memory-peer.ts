@@ -59,7 +59,10 @@ export interface MemoryPeerHost {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Tries to connect: tells why that failed, or leads to {@link MemoryPeer.connect}. @returns what gives the attempt up */
+  /**
+   * Tries to connect: tells why that failed, or leads to {@link MemoryPeer.connect}.
+   * @returns what gives the attempt up
+   */
   dial(peer: Peer, onFailure: (failure: ConnectFailure) => void): () => void;
   /** @returns why the message was dropped, if it was */
   handle(from: NodeId, channel: AnyChannel, bytes: Uint8Array): ReceiveDropCause | undefined;
@@ -350,7 +353,9 @@ export class MemoryPeer implements LinkOwner {
     });
   }
 
-  /** Puts as much under way as may be. Not even `urgent` goes without bound: the process at the other end may be frozen. */
+  /**
+   * Puts as much under way as may be. Not even `urgent` goes without bound: the process at the other end may be frozen.
+   */
   #pump(): void {
     const connected = this.#connected;
     if (connected === undefined || this.frozen) return;

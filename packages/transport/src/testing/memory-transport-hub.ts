@@ -17,7 +17,9 @@ export interface MemoryTransportHubOptions {
   readonly logger?: Logger;
   /** How long a message takes at least; default 0: it arrives in a later turn of the same moment. */
   readonly minDelayMs?: number;
-  /** How long it takes at most, in whole milliseconds chosen at random; none overtakes another. Default: `minDelayMs`. */
+  /**
+   * How long it takes at most, in whole milliseconds chosen at random; none overtakes another. Default: `minDelayMs`.
+   */
   readonly maxDelayMs?: number;
 }
 
@@ -31,7 +33,10 @@ export interface MemoryTransportHubOptions {
 export interface MemoryTransportHub {
   /** @throws TransportError as the real one */
   createTransport(options: TransportOptions): Transport;
-  /** Nothing gets through between two nodes, either way, as when a cable is out. What is under way waits, and is lost if the connection is. */
+  /**
+   * Nothing gets through between two nodes, either way, as when a cable is out. What is under way waits, and is lost if
+   * the connection is.
+   */
   cut(one: NodeId, other: NodeId): void;
   /** Nothing gets through from one node to another; the other way it does. */
   cutOneWay(from: NodeId, to: NodeId): void;

@@ -13,7 +13,9 @@ export class LogLimit<Kind> {
     this.#quietMs = quietMs;
   }
 
-  /** @returns additional fields for the line, with the number of suppressed ones; undefined when this line is suppressed */
+  /**
+   * @returns additional fields for the line, with the number of suppressed ones; undefined when this line is suppressed
+   */
   admit(kind: Kind): { readonly unsaid?: number } | undefined {
     const nowMs = this.#clock.monotonicMs();
     const seen = this.#seen.get(kind);

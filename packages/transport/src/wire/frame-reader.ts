@@ -27,8 +27,8 @@ export interface FrameReaderOptions {
   /** The number of channels of the sender. A higher channel number is a violation. */
   readonly channelCount: number;
   /**
-   * Which of them this node has. Messages on other channels are a violation too, so that this node's own channels limit the memory
-   * for the sender. Default: all.
+   * Which of them this node has. Messages on other channels are a violation too, so that this node's own channels limit
+   * the memory for the sender. Default: all.
    */
   readonly isReceived?: (channel: number) => boolean;
   readonly maxMessageBytes: number;
@@ -48,8 +48,8 @@ const maxPrefixBytes = frameHeaderBytes + messageLengthBytes;
 const nothing = new Uint8Array(0);
 
 /**
- * Splits the received data into frames, and joins chunks to messages. It keeps at most one incomplete message per channel, and checks its
- * length before it allocates memory.
+ * Splits the received data into frames, and joins chunks to messages. It keeps at most one incomplete message per
+ * channel, and checks its length before it allocates memory.
  */
 export class FrameReader {
   readonly #sink: FrameSink;
@@ -170,7 +170,8 @@ export class FrameReader {
     }
     if (messageBytes > this.#options.maxMessageBytes) throw this.#tooLarge(messageBytes);
     const chunkBytes = length - messageLengthBytes;
-    // This also ensures that a message in chunks is longer than one chunk, so that no memory is allocated for an empty frame.
+    // This also ensures that a message in chunks is longer than one chunk, so that no memory is allocated for an empty
+    // frame.
     if (chunkBytes < 1 || chunkBytes >= messageBytes) {
       throw new ProtocolViolation(`a first chunk of ${chunkBytes} bytes for a message of ${messageBytes}`);
     }

@@ -1,6 +1,6 @@
 /**
- * The frames after the handshake; see docs/formats/transport.md. A frame has a header of five bytes (kind, channel, length of the payload in three bytes,
- * most significant first) and its payload.
+ * The frames after the handshake; see docs/formats/transport.md. A frame has a header of five bytes (kind, channel,
+ * length of the payload in three bytes, most significant first) and its payload.
  */
 export const frameHeaderBytes = 5;
 

@@ -12,7 +12,10 @@ export interface Hello {
   /** The node that the sender expects at the other end. */
   readonly meantNodeId: number;
   readonly incarnation: number;
-  /** Random for each process, 8 bytes. It distinguishes a process that dials again from another one with the same id and incarnation. */
+  /**
+   * Random for each process, 8 bytes. It distinguishes a process that dials again from another one with the same id and
+   * incarnation.
+   */
   readonly instance: Uint8Array;
   readonly features: number;
   readonly maxMessageBytes: number;

@@ -113,7 +113,7 @@ async function decryptData({ items }: BerElement, { password, pause }: Pkcs12Opt
     const { tag, encoded } = parseBer(plain);
     if (tag === sequenceTag && encoded.length === plain.length) return plain;
   } catch {
-    // As with any other content that is not what was encrypted.
+    // Decrypted content that cannot be parsed also means that the password is wrong.
   }
   throw wrongPassword();
 }

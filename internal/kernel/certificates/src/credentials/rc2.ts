@@ -13,7 +13,7 @@ const blockBytes = 8;
 
 /**
  * Decrypts RC2 in CBC mode (RFC 2268), which OpenSSL 3 no longer does by default. Older versions of Java, macOS and
- * OpenSSL encrypt the certificates of PKCS#12 files with it, which are no secrets.
+ * OpenSSL encrypt the certificates of PKCS#12 files with it; those are not secret.
  */
 export function decryptRc2(data: Uint8Array, key: Uint8Array, iv: Uint8Array): Uint8Array {
   const words = expandKey(key);

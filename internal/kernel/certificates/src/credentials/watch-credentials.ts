@@ -38,7 +38,7 @@ class CredentialWatch implements WatchedCredentials {
   readonly #paths: readonly string[];
   readonly #ports: WatchPorts;
   #current: StoredCredentials | undefined;
-  /** Of the files as they were read last. */
+  /** The digest of the files when they were last read. */
   #digest = '';
   #timer: { cancel(): void } | undefined;
   #isClosed = false;

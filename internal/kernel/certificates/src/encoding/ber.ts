@@ -1,4 +1,7 @@
-/** An element of a file in BER (ITU-T X.690), whose lengths may be indefinite and whose texts may be in parts. */
+/**
+ * An element of a file in BER (ITU-T X.690), whose lengths may be indefinite and whose strings may be split into
+ * parts.
+ */
 export interface BerElement {
   /** The first byte, without the bit for constructed elements. */
   readonly tag: number;

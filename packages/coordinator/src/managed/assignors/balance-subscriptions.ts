@@ -3,8 +3,8 @@ import type { Steps } from './steps.ts';
 import { AssignmentBuilder, type Subscriptions, sortedTopicIds } from './subscriptions.ts';
 
 /**
- * Spreads partitions over members with different subscriptions as evenly as the subscriptions allow, and keeps what it can
- * of the last assignment: no partition, nor a chain of them, could move to make the larger of two loads smaller.
+ * Spreads partitions over members with different subscriptions as evenly as the subscriptions allow, and keeps what it
+ * can of the last assignment: no partition, nor a chain of them, could move to make the larger of two loads smaller.
  */
 export function* balanceSubscriptions(subscriptions: Subscriptions): Steps<Assignment> {
   const balancer = new Balancer(subscriptions);

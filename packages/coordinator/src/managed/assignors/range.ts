@@ -2,9 +2,9 @@ import type { AssignmentMember, Assignor } from './assignor.ts';
 import { AssignmentBuilder, compareText, subscriptionsOf } from './subscriptions.ts';
 
 /**
- * Gives each subscriber of a topic a contiguous range of its partitions, in the order of the members; the first members get
- * one more if the count does not divide. Topics with equal partition counts and subscribers are assigned alike, so that a
- * member can join their records by key.
+ * Gives each subscriber of a topic a contiguous range of its partitions, in the order of the members; the first members
+ * get one more if the count does not divide. Topics with equal partition counts and subscribers are assigned alike, so
+ * that a member can join their records by key.
  */
 export const range: Assignor = function* (byId, partitionCounts) {
   const { members, topics } = subscriptionsOf(byId, partitionCounts);

@@ -3,9 +3,9 @@ import type { Steps } from './steps.ts';
 import { AssignmentBuilder, type SubscribedTopic, sortedTopicIds, subscriptionsOf } from './subscriptions.ts';
 
 /**
- * The assignor of share groups, whose members may share partitions. With more members than partitions, every partition gets
- * the same number of members, so that each member has at least one. Otherwise every partition has one member. The loads of
- * members differ by at most one. If their subscriptions differ, this holds for each topic.
+ * The assignor of share groups, whose members may share partitions. With more members than partitions, every partition
+ * gets the same number of members, so that each member has at least one. Otherwise every partition has one member. The
+ * loads of members differ by at most one. If their subscriptions differ, this holds for each topic.
  */
 export const simple: Assignor = function* (byId, partitionCounts) {
   const { members, topics, areEqual } = subscriptionsOf(byId, partitionCounts);

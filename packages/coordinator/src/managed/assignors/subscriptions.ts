@@ -31,8 +31,8 @@ export function subscriptionsOf(
 }
 
 /**
- * The members of each topic. A thousand members with a thousand topics have a million subscriptions, but few different ones:
- * members with the same list of topics are looked at together.
+ * The members of each topic. A thousand members with a thousand topics have a million subscriptions, but few different
+ * ones: members with the same list of topics are looked at together.
  */
 function findSubscribers(members: readonly AssignmentMember[]): ReadonlyMap<string, readonly number[]> {
   const sharing = new Map<AssignmentMember['topicIds'], number[]>();

@@ -20,8 +20,8 @@ export async function loadTopicPatterns(): Promise<void> {
 }
 
 /**
- * Compiles an expression in the syntax of RE2, which has neither look-ahead nor back-references. Undefined: not valid, or
- * too large.
+ * Compiles an expression in the syntax of RE2, which has neither look-ahead nor back-references. Undefined: not valid,
+ * or too large.
  */
 export function compileTopicPattern(source: string): TopicPattern | undefined {
   assert(library !== undefined, () => 'the library for topic patterns is not loaded');

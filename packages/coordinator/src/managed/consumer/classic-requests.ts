@@ -67,7 +67,9 @@ function checkSync(
   return 'REBALANCE_IN_PROGRESS';
 }
 
-/** Handles Heartbeat of a member that uses the classic protocol: it has to join again for every step towards its target. */
+/**
+ * Handles Heartbeat of a member that uses the classic protocol: it has to join again for every step towards its target.
+ */
 export function heartbeatOfClassicMember(
   turn: Turn,
   consumers: ConsumerGroup,

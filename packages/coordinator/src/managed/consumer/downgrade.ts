@@ -12,8 +12,8 @@ import type { ConsumerMember } from './member.ts';
 import { groupRecords } from './records.ts';
 
 /**
- * Removes a member. If only members of the classic protocol remain, the group uses that protocol again, unless the broker's
- * policy forbids it.
+ * Removes a member. If only members of the classic protocol remain, the group uses that protocol again, unless the
+ * broker's policy forbids it.
  */
 export function dismissMember(change: Change, member: ConsumerMember): void {
   removeMember(change, member);
@@ -57,8 +57,8 @@ export function downgradeGroup(change: Change): void {
 }
 
 /**
- * The epoch of most members. They know it as their generation: the next heartbeat tells them to join again, and they keep
- * their partitions until then. Members with another one lose them at once.
+ * The epoch of most members. They know it as their generation: the next heartbeat tells them to join again, and they
+ * keep their partitions until then. Members with another one lose them at once.
  */
 function commonEpoch({ members }: ConsumerGroup): number {
   const counts = new Map<number, number>();

@@ -20,8 +20,9 @@ interface ClassicConsumer {
 }
 
 /**
- * Turns a classic group with members into a consumer group, because a member of the consumer protocol joins. Its members
- * keep their partitions and continue with the requests of the classic protocol. Returns the records of the new state.
+ * Turns a classic group with members into a consumer group, because a member of the consumer protocol joins. Its
+ * members keep their partitions and continue with the requests of the classic protocol. Returns the records of the new
+ * state.
  *
  * Does nothing for other groups.
  */

@@ -83,7 +83,9 @@ export function settlePartitions(
   });
 }
 
-/** The state of deleted topics is deleted without the group. Those that may be created again are remembered until then. */
+/**
+ * The state of deleted topics is deleted without the group. Those that may be created again are remembered until then.
+ */
 function forgetDeletedTopics({ started, topics, subscriptions }: ShareGroup): void {
   const present = new Set<string>();
   for (const [topicId, { topicName }] of started.started)

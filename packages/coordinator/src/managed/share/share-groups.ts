@@ -30,7 +30,6 @@ import { handleHeartbeat, refusedHeartbeat } from './heartbeat.ts';
 import { ShareGroup } from './share-group.ts';
 import type { PartitionsOfTopics, TopicPartitions, ToStart } from './started-partitions.ts';
 
-/** Dependencies of {@link DrivenShareGroups}. */
 export interface ShareGroupsDependencies {
   readonly calls: GroupCalls;
   readonly topics: GroupTopics;
@@ -41,8 +40,9 @@ export interface ShareGroupsDependencies {
 const unserved = (error: Unserved): Refusal => new Refusal(error, 'the group has no coordinator here at present');
 
 /**
- * Share groups on top of the coordinator's partitions. The delivery state of a group's partitions is stored elsewhere. Each
- * group first notes which partitions it is about to change there, so that the next coordinator knows where to look.
+ * Share groups on top of the coordinator's partitions. The delivery state of a group's partitions is stored elsewhere.
+ * Each group first notes which partitions it is about to change there, so that the next coordinator knows where to
+ * look.
  */
 export class DrivenShareGroups implements ShareGroups {
   readonly #dependencies: ShareGroupsDependencies;
@@ -215,7 +215,9 @@ export class DrivenShareGroups implements ShareGroups {
   }
 }
 
-/** States that are changed at once. A topic may have thousands of partitions, too many for one turn of the event loop. */
+/**
+ * States that are changed at once. A topic may have thousands of partitions, too many for one turn of the event loop.
+ */
 const sliceLength = 200;
 
 async function inSlices<Item>(items: readonly Item[], change: (item: Item) => Promise<void>): Promise<void> {

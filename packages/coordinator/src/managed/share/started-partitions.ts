@@ -12,7 +12,9 @@ export type ToStart = ReadonlyMap<string, PartitionsToStart>;
 
 /** Partitions in which a share group has to start. */
 export interface PartitionsToStart extends TopicPartitions {
-  /** 0 if all records of these partitions are new to the group; -1 if `share.auto.offset.reset` says where it begins. */
+  /**
+   * 0 if all records of these partitions are new to the group; -1 if `share.auto.offset.reset` says where it begins.
+   */
   readonly startOffset: 0 | -1;
 }
 

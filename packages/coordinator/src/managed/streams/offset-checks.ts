@@ -33,7 +33,9 @@ export function checkFetch(group: StreamsState, { memberId, memberEpoch }: Offse
   return memberEpoch === member.current.memberEpoch ? 'NONE' : 'STALE_MEMBER_EPOCH';
 }
 
-/** Whether the member has had the tasks of all partitions since this epoch. A commit may be on its way while it changes. */
+/**
+ * Whether the member has had the tasks of all partitions since this epoch. A commit may be on its way while it changes.
+ */
 function hasHeldSince(
   group: StreamsState,
   { current: { assigned, revoking } }: StreamsMember,

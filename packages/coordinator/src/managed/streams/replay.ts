@@ -166,8 +166,8 @@ function replayCurrent(
 
 /**
  * Takes the active tasks of a member from others that seem to have them. This happens when the record in which another
- * member gave up its tasks could not be written, and the next one could. That member must join again, as it may have been
- * removed meanwhile; until then it keeps its other tasks.
+ * member gave up its tasks could not be written, and the next one could. That member must join again, as it may have
+ * been removed meanwhile; until then it keeps its other tasks.
  */
 function fenceFormerOwners(streams: StreamsGroup, member: StreamsMember, current: CurrentTasks): void {
   const taken = [current.assigned.active, current.revoking.active];

@@ -4,8 +4,8 @@ import type { StreamsTopologyDescription } from '../../api/streams-groups.ts';
 const askAgainAfterMs = 60_000;
 
 /**
- * How the application processes records, in the words of its developers. It is for people only, so it is not stored: each
- * coordinator asks a member for it.
+ * How the application processes records, in the words of its developers. It is for people only, so it is not stored:
+ * each coordinator asks a member for it.
  */
 export class TopologyDescription {
   /** Undefined until a member has sent it. */

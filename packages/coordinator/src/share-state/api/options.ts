@@ -3,20 +3,20 @@ import { CoordinatorError } from '../../api/errors.ts';
 /** Options of a share state coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface ShareStateCoordinatorOptions {
   /**
-   * Partitions of the log (`share.coordinator.state.topic.num.partitions`). It must not change during the life of a cluster.
-   * Default 50.
+   * Partitions of the log (`share.coordinator.state.topic.num.partitions`). It must not change during the life of a
+   * cluster. Default 50.
    */
   readonly partitionCount?: number;
   /**
-   * The number of records after a snapshot that have changes only (`share.coordinator.snapshot.update.records.per.snapshot`).
-   * Default 500; 0 writes snapshots only.
+   * The number of records after a snapshot that have changes only
+   * (`share.coordinator.snapshot.update.records.per.snapshot`). Default 500; 0 writes snapshots only.
    */
   readonly maxUpdatesPerSnapshot?: number;
   /** How long a call waits until its record is durable. Beyond it: COORDINATOR_NOT_AVAILABLE. Default 5000. */
   readonly appendTimeoutMs?: number;
   /**
-   * States per partition of the log: each share group has one for each partition of its topics. Beyond it, a group cannot
-   * start in more partitions: COORDINATOR_NOT_AVAILABLE. Default 1,000,000.
+   * States per partition of the log: each share group has one for each partition of its topics. Beyond it, a group
+   * cannot start in more partitions: COORDINATOR_NOT_AVAILABLE. Default 1,000,000.
    */
   readonly maxStatesPerPartition?: number;
   /** Waiting calls per partition of the log. Beyond it: COORDINATOR_NOT_AVAILABLE. Default 100,000. */

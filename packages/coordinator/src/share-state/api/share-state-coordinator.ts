@@ -25,8 +25,8 @@ export interface ShareStateStatistics {
 }
 
 /**
- * Stores the delivery states of share groups, for the partitions of `__share_group_state` that it has loaded. For others its
- * methods reject with `NOT_COORDINATOR` or `COORDINATOR_LOAD_IN_PROGRESS`.
+ * Stores the delivery states of share groups, for the partitions of `__share_group_state` that it has loaded. For
+ * others its methods reject with `NOT_COORDINATOR` or `COORDINATOR_LOAD_IN_PROGRESS`.
  */
 export interface ShareStateCoordinator extends ShareStateStore {
   /** The partition of a state: Kafka's hash over `partitionCount`. */
@@ -34,8 +34,8 @@ export interface ShareStateCoordinator extends ShareStateStore {
   /**
    * Loads a partition: replays its log, then serves its states.
    *
-   * Does nothing for a partition that is loaded or loading. Resolves early if the partition is unloaded meanwhile. Rejects
-   * if the log cannot be read; the partition is not loaded then.
+   * Does nothing for a partition that is loaded or loading. Resolves early if the partition is unloaded meanwhile.
+   * Rejects if the log cannot be read; the partition is not loaded then.
    */
   load(partition: number): Promise<void>;
   /** Unloads a partition: waiting calls reject with `NOT_COORDINATOR`, and nothing more is appended to its log. */

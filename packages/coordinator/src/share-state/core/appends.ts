@@ -40,8 +40,8 @@ export function append(turn: Turn, entry: Entry): PendingAppend {
 }
 
 /**
- * An update is smaller than a snapshot if little has changed in a large state. It is only enough if the log certainly has
- * everything before it.
+ * An update is smaller than a snapshot if little has changed in a large state. It is only enough if the log certainly
+ * has everything before it.
  */
 function recordsOf({ state: { options, counters }, moment }: Turn, entry: Entry): readonly OffsetsRecord[] {
   const { key, state, changed, isDurable } = entry;
@@ -70,8 +70,8 @@ export function onAppended(turn: Turn, appendId: AppendId): void {
 }
 
 /**
- * Handles an append that failed or whose result is unknown. The state is not taken back, because it may be in the log: the
- * next record of the entry has all of it.
+ * Handles an append that failed or whose result is unknown. The state is not taken back, because it may be in the log:
+ * the next record of the entry has all of it.
  */
 export function onAppendFailed(turn: Turn, appendId: AppendId, error: AppendFailure): void {
   turn.state.counters.failedAppends++;

@@ -50,7 +50,9 @@ export class ShareStatePartition {
     return this.#core;
   }
 
-  /** Reads the log once `after` has resolved, then serves calls. Also resolves if the partition is unloaded meanwhile. */
+  /**
+   * Reads the log once `after` has resolved, then serves calls. Also resolves if the partition is unloaded meanwhile.
+   */
   load(after?: Promise<void>): Promise<void> {
     this.#loading ??= this.#load(after);
     return this.#loading;

@@ -29,8 +29,8 @@ export function snapshotRecord(
 }
 
 /**
- * The record with everything that has changed since the last snapshot. Compaction keeps the latest one, which therefore has
- * the earlier changes too.
+ * The record with everything that has changed since the last snapshot. Compaction keeps the latest one, which therefore
+ * has the earlier changes too.
  */
 export function updateRecord(
   key: SharePartitionKey,

@@ -15,8 +15,8 @@ export interface TransactionCoordinatorOptions {
    */
   readonly transactionalIdExpirationMs?: number;
   /**
-   * The interval at which expired ids are deleted (`transaction.remove.expired.transaction.cleanup.interval.ms`). Default
-   * 1 hour.
+   * The interval at which expired ids are deleted (`transaction.remove.expired.transaction.cleanup.interval.ms`).
+   * Default 1 hour.
    */
   readonly expirationCheckIntervalMs?: number;
   /** How long a call waits until its record is durable. Beyond it: COORDINATOR_NOT_AVAILABLE. Default 5000. */

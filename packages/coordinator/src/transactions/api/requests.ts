@@ -49,7 +49,10 @@ export interface ProducerResponse {
   readonly producerEpoch: number;
 }
 
-/** AddPartitionsToTxn, versions 0 to 5, for one transaction; or AddOffsetsToTxn with the group's partition of the offsets topic. */
+/**
+ * AddPartitionsToTxn, versions 0 to 5, for one transaction; or AddOffsetsToTxn with the group's partition of the
+ * offsets topic.
+ */
 export interface AddPartitionsRequest extends ProducerOfTransaction {
   readonly partitions: readonly TransactionPartition[];
   /** Only checks that the partitions are part of the open transaction. */
@@ -58,7 +61,9 @@ export interface AddPartitionsRequest extends ProducerOfTransaction {
 
 /** The response to {@link AddPartitionsRequest}. */
 export interface AddPartitionsResponse {
-  /** The error of the transaction, which all partitions have then. Partitions fail one by one only with `verifyOnly`. */
+  /**
+   * The error of the transaction, which all partitions have then. Partitions fail one by one only with `verifyOnly`.
+   */
   readonly error: TransactionErrorName;
   /** In the order of the request. */
   readonly partitions: readonly (TransactionPartition & { readonly error: TransactionErrorName })[];
@@ -85,7 +90,9 @@ export interface DescribedTransaction {
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }
 
-/** ListTransactions, versions 0 to 2. Empty filters, a duration of -1 and a pattern of `null` or `''` match everything. */
+/**
+ * ListTransactions, versions 0 to 2. Empty filters, a duration of -1 and a pattern of `null` or `''` match everything.
+ */
 export interface ListTransactionsRequest extends kafka.ListTransactionsRequest {}
 
 /** A transactional id in a list. */

@@ -62,8 +62,8 @@ export interface TransactionCoordinator {
    * Does nothing for a partition that is loaded or loading with this epoch. Resolves early if the partition is unloaded
    * meanwhile. Rejects if the log cannot be read; the partition is not loaded then.
    *
-   * @param coordinatorEpoch - the leader epoch of the partition. Markers carry it, so that partitions refuse those of an
-   * earlier coordinator.
+   * @param coordinatorEpoch - the leader epoch of the partition. Markers carry it, so that partitions refuse those of
+   * an earlier coordinator.
    */
   load(partition: number, coordinatorEpoch: number): Promise<void>;
   /** Unloads a partition: waiting requests get NOT_COORDINATOR, and nothing more is appended to its log. */

@@ -25,8 +25,8 @@ export function decide(
 }
 
 /**
- * Aborts the open transaction with an epoch that its producer does not have, so that partitions refuse whatever it still
- * sends.
+ * Aborts the open transaction with an epoch that its producer does not have, so that partitions refuse whatever it
+ * still sends.
  *
  * @param mayContinue - whether the producer may get the new epoch by InitProducerId or EndTxn
  */

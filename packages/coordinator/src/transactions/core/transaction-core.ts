@@ -35,16 +35,16 @@ export interface TransactionFigures {
 }
 
 /**
- * The transactional ids of one partition of the transaction log: pure and synchronous. Each input returns effects, which
- * the driver executes in order. Every token is answered exactly once, unless it is cancelled.
+ * The transactional ids of one partition of the transaction log: pure and synchronous. Each input returns effects,
+ * which the driver executes in order. Every token is answered exactly once, unless it is cancelled.
  *
  * Invariants:
  * 1. A response is sent only once the state on which it is based is durable.
  * 2. Markers are written only once the decision is durable, and until all partitions have them.
  * 3. A transactional id begins its next transaction only after the markers of the last one.
  *
- * The state changes at once and is appended afterwards. An append that fails is repeated, never taken back: the record may
- * be in the log, and the next coordinator may already act upon it.
+ * The state changes at once and is appended afterwards. An append that fails is repeated, never taken back: the record
+ * may be in the log, and the next coordinator may already act upon it.
  */
 export class TransactionCore {
   readonly #state: PartitionState;

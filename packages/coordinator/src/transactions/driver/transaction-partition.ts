@@ -64,7 +64,10 @@ export class TransactionPartition {
     return this.#dependencies.coordinatorEpoch;
   }
 
-  /** Reads the log once `after` has resolved, then serves requests. Also resolves if the partition is unloaded meanwhile. */
+  /**
+   * Reads the log once `after` has resolved, then serves requests. Also resolves if the partition is unloaded
+   * meanwhile.
+   */
   load(after?: Promise<void>): Promise<void> {
     this.#loading ??= this.#load(after);
     return this.#loading;

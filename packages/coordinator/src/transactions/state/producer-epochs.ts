@@ -1,8 +1,8 @@
 import type { StoredTransaction } from './transaction.ts';
 
 /**
- * The last epoch that a producer gets. The one above it is left for the marker that ends or fences its last transaction.
- * The producer continues with another producer id.
+ * The last epoch that a producer gets. The one above it is left for the marker that ends or fences its last
+ * transaction. The producer continues with another producer id.
  */
 export const lastProducerEpoch: number = 2 ** 15 - 2;
 

@@ -30,7 +30,9 @@ export interface TransportComplianceContext {
 export interface TransportComplianceCase {
   /** The topic of the case, and the behavior that it checks. */
   readonly name: string;
-  /** The hook of {@link TransportComplianceContext} without which it cannot run; leave the case out where there is none. */
+  /**
+   * The hook of {@link TransportComplianceContext} without which it cannot run; leave the case out where there is none.
+   */
   readonly needs?: TransportFault;
   /** Rejects with what is wrong. Stops every transport that it made. */
   run(context: TransportComplianceContext): Promise<void>;

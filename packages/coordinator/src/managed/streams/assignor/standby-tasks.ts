@@ -11,8 +11,8 @@ interface Rack {
 /**
  * Gives each task to further processes, which follow its state.
  *
- * Processes in another rack than those that have the task come first, then members that have had it, then those with the
- * fewest tasks. A process never has a task twice, so that there can be fewer copies than asked for.
+ * Processes in another rack than those that have the task come first, then members that have had it, then those with
+ * the fewest tasks. A process never has a task twice, so that there can be fewer copies than asked for.
  */
 export function* assignStandbyTasks(
   tasks: readonly number[],

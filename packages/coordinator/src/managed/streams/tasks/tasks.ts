@@ -1,6 +1,6 @@
 /**
- * Tasks of one role: partitions by subtopology, with the assignment epoch since which the member has each. A task has the
- * number of the partitions that it reads. No subtopology is without partitions.
+ * Tasks of one role: partitions by subtopology, with the assignment epoch since which the member has each. A task has
+ * the number of the partitions that it reads. No subtopology is without partitions.
  */
 export type Tasks = ReadonlyMap<string, ReadonlyMap<number, number>>;
 

@@ -11,7 +11,8 @@ export class PartitioningError extends Error {
 /**
  * Finds how many partitions the internal topics need.
  *
- * 1. A repartition topic has the number that the topology asks for, or that of the largest topic from which it is filled.
+ * 1. A repartition topic has the number that the topology asks for, or that of the largest topic from which it is
+ *    filled.
  * 2. Topics that are joined need the same number: that of a topic which cannot change, or the largest.
  * 3. A changelog has one partition for each task.
  *
