@@ -32,16 +32,16 @@ export class NameLookups {
   }
 
   /**
-   * @param patience - rejects to end the wait; the lookup continues
-   * @throws the error of the resolver or of `patience` if no address is known
+   * @param deadline - rejects to end the wait; the lookup continues
+   * @throws the error of the resolver or of `deadline` if no address is known
    */
-  async find(host: string, patience: Promise<never>): Promise<FoundAddresses> {
+  async find(host: string, deadline: Promise<never>): Promise<FoundAddresses> {
     if (loadNet().isIP(host) !== 0) return { addresses: [host] };
     const known = this.#known.get(host);
     if (known !== undefined && this.#unused.delete(host)) return { addresses: known };
     this.#waiting.set(host, (this.#waiting.get(host) ?? 0) + 1);
     try {
-      return { addresses: await Promise.race([this.#lookUp(host), patience]) };
+      return { addresses: await Promise.race([this.#lookUp(host), deadline]) };
     } catch (thrown) {
       rethrowProgrammingError(thrown);
       const last = this.#known.get(host);

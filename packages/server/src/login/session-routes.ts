@@ -18,13 +18,13 @@ export interface Routes<Context, Route, Usage> {
 
 /** The connection of a client whose session ends. */
 export interface SessionConnection extends LoginClient {
-  /** The client has logged in again. */
+  /** The client has reauthenticated. */
   prolong(session: Session): void;
   /** It failed to: closes the connection. */
   refuse(refusal: LoginRefusal): void;
   /** The client sent a request that it may not send now: closes the connection. */
   refuseRequest(reason: string): void;
-  /** The client has not logged in again in time: closes the connection. */
+  /** The client did not reauthenticate in time. Closes the connection. */
   expire(): void;
 }
 
