@@ -53,7 +53,7 @@ describe('a broker that waits for others says for whom and why, and stops at onc
 
   it('one that it is to join, and that is not there', async () => {
     await using broker = start(1, '--join', `${network}.2:9093`);
-    const reason = `waits to join a cluster: ${network}.2:9093 does not answer`;
+    const reason = `waits to join a cluster: ${network}.2:9093 does not respond`;
     await reasonsOf(1, broker, reason, 'SIGTERM');
   });
 

@@ -186,7 +186,7 @@ describe('pieces that are no metadata state', () => {
       [[head, new Uint8Array(11).fill(0xff)], 'CODEC_MALFORMED', 'a varint has more than ten bytes'],
       [[head, Uint8Array.of(0x30, 1)], 'CODEC_MALFORMED', 'field 6 of a metadata state holds no message'],
       [[head, Uint8Array.of(0x32, 5, 1)], 'CODEC_MALFORMED', 'it ends 3 bytes after a field has begun'],
-      [[head, field(6, Uint8Array.of(0xff))], 'CODEC_MALFORMED', 'no metadata state'],
+      [[head, field(6, Uint8Array.of(0xff))], 'CODEC_MALFORMED', 'not a valid metadata state'],
       [[head, field(7, field(1, text.encode('a')))], 'CODEC_VALUE_INVALID', 'invariant 2: topic a has the id'],
       [[head, broker], 'CODEC_VALUE_INVALID', 'invariant 1: broker'],
     ];

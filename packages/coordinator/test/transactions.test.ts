@@ -1,5 +1,6 @@
 import { CoordinatorError, type GroupCoordinator } from '@streambus/coordinator';
 import { createMemoryOffsetsLog } from '@streambus/coordinator/testing';
+import { expectProgrammingErrors } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { commitErrorOf, commitRequest, committedOffset, createDriverFixture } from './driver-fixture.ts';
 
@@ -72,6 +73,7 @@ it('a partition that this broker does not serve asks the transaction coordinator
 });
 
 it('a log without markers takes no offsets that would stay pending forever', async () => {
+  using _reported = expectProgrammingErrors();
   const memory = createMemoryOffsetsLog();
   const offsetsLog = { append: memory.append.bind(memory), load: memory.load.bind(memory) };
   const { coordinator, until } = createDriverFixture({}, { offsetsLog });

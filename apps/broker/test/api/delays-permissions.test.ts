@@ -8,7 +8,7 @@ const [topicType, clusterType] = [2, 4];
 const operations = { all: 2, read: 3, clusterAction: 9 };
 const permissions = { deny: 2, allow: 3 };
 
-describe('delayed records and schedules on a broker where resources without ACLs are open', () => {
+describe('delayed records, schedules and dead letters on a broker where resources without ACLs are open', () => {
   const test = useBroker({
     config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true },
   });
@@ -39,6 +39,18 @@ describe('delayed records and schedules on a broker where resources without ACLs
     await addAcl(topicType, 'payroll', permissions.deny, operations.read);
     for (const action of ['list', 'pause', 'resume', 'run', 'delete'] as const)
       expect(await ask(action, 'payroll'), action).toMatchObject({ schedules: [{ key: null, value: null }] });
+  });
+
+  it('lets a group name a dead-letter queue only with Write on it', async () => {
+    await addAcl(topicType, 'dlq.payroll', permissions.allow, operations.read);
+    const nameQueue = async (value: string): Promise<number | undefined> => {
+      const configs = [{ name: 'errors.deadletterqueue.topic.name', configOperation: 0, value }];
+      const request = { resources: [{ resourceType: 32, resourceName: 'workers', configs }], validateOnly: false };
+      return (await test.client.call(apis.incrementalAlterConfigs, 1, request)).responses[0]?.errorCode;
+    };
+    expect(await nameQueue('dlq.payroll')).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    expect(await nameQueue(' dlq.payroll ')).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    expect(await nameQueue('dlq.workers')).toBe(0);
   });
 
   it('serves the internal topic only with an ACL for ClusterAction', async () => {

@@ -78,5 +78,12 @@ export const defaultGroupSettings: GroupSettings = {
     releaseDelayMaxMs: 24 * 60 * 60 * 1000,
     renewAcknowledgeEnable: true,
   },
-  streams: { ...times, initialRebalanceDelayMs: 3000, numStandbyReplicas: 0, rackAwareAssignmentTags: [] },
+  streams: {
+    ...times,
+    initialRebalanceDelayMs: 3000,
+    numStandbyReplicas: 0,
+    rackAwareAssignmentTags: [],
+    taskOffsetIntervalMs: 60_000,
+    acceptableRecoveryLag: 10_000,
+  },
 };

@@ -85,5 +85,5 @@ export function isBundled({ files }: Manifest): boolean {
 
 /** Whether a file is a test or serves tests alone. */
 export function isTestFile(path: string): boolean {
-  return path.endsWith('.test.ts') || /^[^/]+\/[^/]+\/test\//.test(path) || path.startsWith('testing/');
+  return path.endsWith('.test.ts') || /^(internal\/)?[^/]+\/[^/]+\/test\//.test(path) || path.startsWith('testing/');
 }

@@ -38,7 +38,10 @@ backup elsewhere, restart all brokers with the new backup.location, then run
 this command. The old location keeps its objects.
 
 Brokers refuse a location that lacks old records of remote topics. Use
-"streambus backup move" for those.`;
+"streambus backup move" for those.
+
+Examples:
+  streambus backup reset`;
 
 /** `streambus backup …`: how a cluster is saved, and what a location has. */
 export function define(command: Command, context: CliContext): void {

@@ -7,7 +7,7 @@ import { alterBrokerConfigs } from './broker-configs.ts';
 import { alterClientMetrics } from './client-metrics-configs.ts';
 import { resourceType, resourceTypes } from './config-codes.ts';
 import type { AlteredResource, AlterResource, ConfigChanges, ConfigServices, Resource } from './config-resource.ts';
-import { configRefusal } from './config-rights.ts';
+import { configRefusal, deadLetterRefusal } from './config-rights.ts';
 import { alterGroupConfigs } from './group-configs.ts';
 import { alterLoggerConfigs } from './logger-configs.ts';
 import { alterTopicConfigs } from './topic-configs.ts';
@@ -129,7 +129,10 @@ async function alter(
         `resource type ${resource.resourceType} has no settings; allowed are ${resourceTypes}`,
       );
     }
-    await alterResource(services, resource, changesOf(), validateOnly);
+    const changes = changesOf();
+    const denied = deadLetterRefusal(services, context, resource, changes);
+    if (denied !== undefined) return answered(resource, denied.error, denied.message);
+    await alterResource(services, resource, changes, validateOnly);
     return answered(resource, 'NONE', null);
   } catch (thrown) {
     const error = toError(thrown);

@@ -1,7 +1,7 @@
 import type { ErrorName } from '@streambus/kafka';
 import { type AccessClient, clusterResource } from '@streambus/security';
 import { resourceType } from './config-codes.ts';
-import type { ConfigServices, Resource } from './config-resource.ts';
+import type { ConfigChanges, ConfigServices, Resource } from './config-resource.ts';
 
 /** A refusal to describe or change the settings of a resource. */
 export interface ConfigRefusal {
@@ -35,4 +35,24 @@ export function configRefusal(
     default:
       return undefined;
   }
+}
+
+/**
+ * Refuses to name a dead-letter queue that the client may not write to. The broker writes there on the group's behalf, so the client could
+ * otherwise put records into any queue.
+ */
+export function deadLetterRefusal(
+  { authorizer }: Pick<ConfigServices, 'authorizer'>,
+  client: AccessClient,
+  { resourceType: type }: Resource,
+  { changes }: ConfigChanges,
+): ConfigRefusal | undefined {
+  if (type !== resourceType.group) return undefined;
+  const change = changes.find(({ key }) => key === 'errors.deadletterqueue.topic.name');
+  const queue = change?.operation === 'set' ? change.value.trim() : '';
+  if (queue === '' || authorizer.allows(client, 'write', 'topic', queue)) return undefined;
+  return {
+    error: 'TOPIC_AUTHORIZATION_FAILED',
+    message: `this user has no Write permission on the dead-letter queue ${queue}`,
+  };
 }
