@@ -54,11 +54,11 @@ it('lists delayed records, and delivers or deletes them', async () => {
   const consumed = await run('consume', 'mails', '--from-beginning', '--max-messages', '1', '--json');
   expect(JSON.parse(consumed.stdout)).toMatchObject({ value: 'two' });
   const again = await run('delayed', 'deliver', 'mails', second);
-  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining('the record does not wait any more') });
+  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining('the record is no longer waiting') });
 });
 
 it.each([
-  [['create', 'x', '--topic', 'jobs', '--cron', '0 0 30 2 *'], 'never comes true'],
+  [['create', 'x', '--topic', 'jobs', '--cron', '0 0 30 2 *'], 'never matches'],
   [['create', 'x', '--topic', 'nowhere', '--cron', '@daily'], 'there is no topic nowhere'],
   [['create', 'x', '--topic', 'jobs', '--cron', '@daily', '--partition', '7'], 'jobs has partitions 0 to 0'],
   [['create', 'x', '--topic', '__streambus_delays', '--cron', '@daily', '--key', 'a'], "is the broker's own"],

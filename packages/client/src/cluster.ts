@@ -165,8 +165,7 @@ export function createCluster(
   };
   const close = async ({ patienceMs }: { readonly patienceMs?: number } = {}): Promise<void> => {
     const finished = finish(patienceMs);
-    if (isCalledByWork(link))
-      finished.catch((thrown) => ports.logger.warn({ err: thrown }, 'the client is not closed'));
+    if (isCalledByWork(link)) finished.catch((thrown) => ports.logger.warn({ err: thrown }, 'cannot close the client'));
     else await finished;
   };
   return {

@@ -303,10 +303,10 @@ describe('locations', () => {
   });
 
   it.each([
-    ['/mnt/backup', 'use s3://BUCKET/PREFIX or file:/FOLDER'],
+    ['/mnt/backup', 'use s3://BUCKET/PREFIX or file:/DIRECTORY'],
     ['s3://b?endpont=x', 'there is no option "endpont", only endpoint, region, addressing, instance'],
-    ['s3://bucket?endpoint=minio:9000', '"minio:9000" is no address of a store'],
-    ['s3://-', '"-" is no name of a bucket'],
+    ['s3://bucket?endpoint=minio:9000', '"minio:9000" is not an endpoint URL'],
+    ['s3://-', '"-" is not a valid bucket name'],
   ])('%s is refused', (location, message) => {
     expect(() => openObjectStore(location, ports)).toThrow(message);
   });

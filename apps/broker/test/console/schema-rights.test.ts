@@ -104,7 +104,7 @@ describe('rights on schemas, at each of three brokers', () => {
 
   it('decide who registers a schema, also with a broker that does not lead', async () => {
     await allow('subject', 'bonuses', 'read');
-    const refusal = { error_code: 40301, message: 'the client is not allowed WRITE on subject "bonuses"' };
+    const refusal = { error_code: 40301, message: 'the client has no WRITE permission on subject "bonuses"' };
     for (const id of cluster.ids) expect(await register(id, 'alice', 'bonuses', '"int"')).toEqual(refusal);
     const rule = await allow('subject', 'bonuses', 'write');
     for (const id of cluster.ids) {

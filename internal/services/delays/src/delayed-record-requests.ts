@@ -50,7 +50,7 @@ export class DelayedRecordRequests {
     const { topic, queue, limit } = request;
     if (!store.state.topics.has(topic)) return failed('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`);
     if (limit < 1 || limit > maxListed)
-      return failed('INVALID_REQUEST', `the limit is ${limit}; allowed are 1 to ${maxListed} records`);
+      return failed('INVALID_REQUEST', `the limit is ${limit}; it must be 1 to ${maxListed} records`);
     const partitions = store.state.topics.get(delaysTopicName)?.partitions ?? [];
     const isList = delayedRecordActions[request.action] === 'list';
     if (!isList && partitions[queue] === undefined) return gone();
@@ -103,5 +103,5 @@ function loading(): DelayedRecordResponse {
 }
 
 function gone(): DelayedRecordResponse {
-  return failed('RESOURCE_NOT_FOUND', 'the record does not wait any more');
+  return failed('RESOURCE_NOT_FOUND', 'the record is no longer waiting');
 }

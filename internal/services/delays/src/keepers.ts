@@ -66,7 +66,7 @@ export class Keepers<A extends Api> {
       return await callPeer(peers, leader, { api, version: 0 }, request, signal, client);
     } catch (thrown) {
       rethrowProgrammingError(thrown);
-      return failed('COORDINATOR_NOT_AVAILABLE', `broker ${leader} does not answer`);
+      return failed('COORDINATOR_NOT_AVAILABLE', `broker ${leader} does not respond`);
     }
   }
 

@@ -146,7 +146,7 @@ export class ScheduleRequests {
     }
     if (action === 'preview') return undefined;
     if (name === '' || name.length > maxNameLength)
-      return failed('INVALID_REQUEST', `the name has ${name.length} characters; allowed are 1 to ${maxNameLength}`);
+      return failed('INVALID_REQUEST', `the name has ${name.length} characters; it must have 1 to ${maxNameLength}`);
     const count = this.#dependencies.store.state.topics.get(topic)?.partitions.length;
     if (count === undefined) return failed('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`);
     if (partition < -1 || partition >= count)

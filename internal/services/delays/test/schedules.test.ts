@@ -128,7 +128,7 @@ describe('a schedule', () => {
     expect(await ask(world, 'delete')).toMatchObject({ errorCode: 0 });
     expect(await ask(world, 'list', { name: '' })).toMatchObject({ schedules: [] });
     expect(await ask(world, 'create', { cron: '0 0 30 2 *' })).toMatchObject({
-      errorMessage: '"0 0 30 2 *" never comes true: no such month has such a day',
+      errorMessage: '"0 0 30 2 *" never matches: none of its months has such a day',
     });
     expect(await ask(world, 'preview')).toMatchObject({ schedules: [{ nextTimes: { length: 10 } }] });
     await world.clock.until(world.close());

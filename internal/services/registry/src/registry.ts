@@ -202,7 +202,7 @@ export class Registry implements Startable {
     }
     this.options.logger.error(
       { method, path, error: error.stack ?? error.message },
-      'cannot answer a request to the schema registry',
+      'cannot handle a request to the schema registry',
     );
     return { code: 'STORE_FAILED', message: `the request failed: ${error.message}` };
   }

@@ -44,7 +44,7 @@ export interface AccessRule {
 export type AccessRuleFilter = Partial<AccessRule>;
 
 export async function listAccessRules(link: ClusterLink, filter: AccessRuleFilter): Promise<readonly AccessRule[]> {
-  const what = 'list access rules';
+  const what = 'list ACLs';
   return link.retry(what, async () => {
     const { errorCode, errorMessage, resources } = await link.call('any', apis.describeAcls, toFilter(filter));
     if (errorCode !== 0) throw protocolError(`cannot ${what}`, errorCode, errorMessage);
@@ -62,7 +62,7 @@ export async function addAccessRules(link: ClusterLink, rules: readonly AccessRu
     operation: codeOf(operations, 'operation', rule.operation),
     permissionType: codeOf(permissions, 'permission', rule.permission),
   }));
-  const what = 'add access rules';
+  const what = 'add ACLs';
   await link.retry(what, async () => {
     const { results } = await link.call('controller', apis.createAcls, { creations });
     for (const { errorCode, errorMessage } of results) {
@@ -72,7 +72,7 @@ export async function addAccessRules(link: ClusterLink, rules: readonly AccessRu
 }
 
 export async function deleteAccessRules(link: ClusterLink, filter: AccessRuleFilter): Promise<readonly AccessRule[]> {
-  const what = 'delete access rules';
+  const what = 'delete ACLs';
   return link.retry(what, async () => {
     const { filterResults } = await link.call('controller', apis.deleteAcls, { filters: [toFilter(filter)] });
     return filterResults.flatMap(({ errorCode, errorMessage, matchingAcls }) => {
@@ -121,7 +121,7 @@ function codeOf<Table extends Readonly<Record<string, number>>>(table: Table, wh
   const code = table[name];
   if (code !== undefined) return code;
   const allowed = Object.keys(table).join(', ');
-  throw new ClientError('CLIENT_INVALID', `${what} of an access rule is ${String(name)}; allowed: ${allowed}`);
+  throw new ClientError('CLIENT_INVALID', `${what} of an ACL is ${String(name)}; it must be one of ${allowed}`);
 }
 
 function nameOf<Table extends Readonly<Record<string, number>>>(table: Table, code: number): keyof Table & string {

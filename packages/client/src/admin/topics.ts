@@ -65,7 +65,10 @@ export async function createTopic(
   await change(link, `create the topic ${name}`, 'TOPIC_ALREADY_EXISTS', async () => {
     const connection = await link.connect('controller');
     if ((connection.versionOf(apis.createTopics) ?? 0) < defaultsVersion && (partitions < 0 || replicas < 0))
-      throw new ClientError('CLIENT_INVALID', `the cluster has no defaults: give partitions and replicas of ${name}`);
+      throw new ClientError(
+        'CLIENT_INVALID',
+        `the cluster has no defaults: specify partitions and replicas for ${name}`,
+      );
     const { topics } = await connection.call(apis.createTopics, request);
     return topics[0];
   });
@@ -85,7 +88,7 @@ export async function deleteTopic(link: ClusterLink, name: string): Promise<void
 export async function growTopic(link: ClusterLink, name: string, total: number): Promise<void> {
   const topics = [{ name, count: total, assignments: null }];
   const request = { topics, timeoutMs: link.settings.requestTimeoutMs, validateOnly: false };
-  await change(link, `give the topic ${name} ${total} partitions`, 'INVALID_PARTITIONS', async () => {
+  await change(link, `grow the topic ${name} to ${total} partitions`, 'INVALID_PARTITIONS', async () => {
     const { results } = await link.call('controller', apis.createPartitions, request);
     return results[0];
   });

@@ -47,6 +47,6 @@ function combine(addresses: readonly SocketAddress[], failures: readonly ClientE
   // The addresses come in any order. The same problem has the same words each time.
   const [first] = failures.toSorted((one, other) => (one.message < other.message ? -1 : 1));
   if (first !== undefined && failures.length === 1) return first;
-  const message = `no broker answers at ${addresses.map(formatAddress).toSorted().join(', ')}: ${first?.message}`;
+  const message = `no broker responds at ${addresses.map(formatAddress).toSorted().join(', ')}: ${first?.message}`;
   return new ClientError(first?.code ?? 'CLIENT_UNREACHABLE', message, { cause: first, retriable: true });
 }

@@ -232,7 +232,7 @@ export class ClusterLink {
     this.#loadedMs = nowMs;
     this.refresh().catch((thrown) => {
       reportIfProgrammingError(thrown);
-      this.ports.logger.warn({ err: thrown }, 'the metadata cannot be loaded again');
+      this.ports.logger.warn({ err: thrown }, 'cannot refresh the metadata');
     });
   }
 

@@ -121,7 +121,7 @@ export class BrokerConnection {
     if (this.#login !== undefined) await this.#login;
     const version = limits.version ?? this.versionOf(api, limits.maxVersion);
     if (version === undefined) {
-      const message = `${this.address} has no version of ${api.name} that this client speaks`;
+      const message = `${this.address} supports no version of ${api.name} that this client supports`;
       throw new ClientError('CLIENT_UNSUPPORTED', message);
     }
     const body = typeof request === 'function' ? (request as (version: number) => RequestInputOf<A>)(version) : request;
@@ -149,10 +149,10 @@ export class BrokerConnection {
     if (thrown instanceof KafkaError && thrown.code === 'KAFKA_INVALID_VALUE')
       return new ClientError('CLIENT_INVALID', `${api.name}: ${thrown.message}`, { cause: thrown });
     if (!this.#isTrusted && this.#settings.sasl === undefined) {
-      const message = `${this.address} closed the connection at the first request; it may require a login (option sasl)`;
+      const message = `${this.address} closed the connection at the first request; it may require authentication (option sasl)`;
       return new ClientError('CLIENT_LOGIN', message, { cause: thrown, outcome: 'unknown', retriable: true });
     }
-    const message = `${this.address} did not answer ${api.name}: ${toError(thrown).message}`;
+    const message = `${this.address} did not respond to ${api.name}: ${toError(thrown).message}`;
     return new ClientError('CLIENT_UNREACHABLE', message, { cause: thrown, outcome: 'unknown', retriable: true });
   }
 
@@ -182,7 +182,7 @@ export class BrokerConnection {
       this.#login = this.#logIn()
         .catch((thrown) => {
           reportIfProgrammingError(thrown);
-          this.#ports.logger.warn({ broker: this.address, err: thrown }, 'the login cannot be renewed');
+          this.#ports.logger.warn({ broker: this.address, err: thrown }, 're-authentication failed');
           this.close();
         })
         .finally(() => {

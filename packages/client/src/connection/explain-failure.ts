@@ -6,7 +6,7 @@ import type { ForeignAnswer } from './first-bytes.ts';
 /** Explains why no connection could be opened. */
 export function explainDial(address: string, thrown: unknown): ClientError {
   if (thrown instanceof TlsError) return explainTls(address, thrown);
-  const message = `no broker answers at ${address}: ${reasonOf(thrown)}`;
+  const message = `no broker responds at ${address}: ${reasonOf(thrown)}`;
   return new ClientError('CLIENT_UNREACHABLE', message, { cause: thrown, retriable: true });
 }
 
@@ -17,7 +17,7 @@ export function explainSilence(address: string, answer: ForeignAnswer, cause: un
     const message = `${address} does not speak the Kafka protocol${answer === 'http' ? ', but HTTP' : ''}`;
     return new ClientError('CLIENT_UNREACHABLE', message, { cause });
   }
-  const message = `${address} accepts connections and does not answer: ${toError(cause).message}; it may require TLS (option tls)`;
+  const message = `${address} accepts connections and does not respond: ${toError(cause).message}; it may require TLS (option tls)`;
   return new ClientError('CLIENT_UNREACHABLE', message, { cause, retriable: true });
 }
 
@@ -34,7 +34,7 @@ function explainTls(address: string, error: TlsError): ClientError {
 function reasonOf(thrown: unknown): string {
   const code = thrown instanceof NetworkError ? thrown.code : undefined;
   if (code === 'NETWORK_REFUSED') return 'the connection was refused, so nothing listens on the port';
-  if (code === 'NETWORK_ADDRESS_UNAVAILABLE') return 'the name of the host is not known';
+  if (code === 'NETWORK_ADDRESS_UNAVAILABLE') return 'the host name cannot be resolved';
   return toError(thrown).message;
 }
 

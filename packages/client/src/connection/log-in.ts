@@ -59,7 +59,7 @@ async function readToken(token: () => string | Promise<string>, address: string)
   try {
     return await token();
   } catch (thrown) {
-    const message = `no login at ${address}: sasl.token threw: ${toError(thrown).message}`;
+    const message = `cannot authenticate at ${address}: sasl.token threw: ${toError(thrown).message}`;
     // The service that issues tokens may be back soon.
     throw new ClientError('CLIENT_LOGIN', message, { cause: thrown, retriable: true });
   }
@@ -70,10 +70,10 @@ function explainHandshake(
   mechanism: string,
 ): string {
   if (errorCode === errorCodes.ILLEGAL_SASL_STATE || mechanisms.length === 0)
-    return 'this port has no logins; leave out the option sasl, or use a port with SASL';
+    return 'this port does not use authentication; omit the option sasl, or use a port with SASL';
   return `the mechanism ${mechanism} is not enabled; it has ${mechanisms.join(', ')}`;
 }
 
 function refused(address: string, why: string, cause?: unknown): ClientError {
-  return new ClientError('CLIENT_LOGIN', `${address} refused the login: ${why}`, { cause });
+  return new ClientError('CLIENT_LOGIN', `${address} refused authentication: ${why}`, { cause });
 }

@@ -135,7 +135,7 @@ export class Fetcher {
     const endWatch = watchBroker(this.#link, { broker, lane: this.#lane, led });
     const answers = await sendFetch(this.#parts, action, session);
     endWatch();
-    if (answers instanceof ClientError) this.#log(answers, 'records cannot be fetched; trying again');
+    if (answers instanceof ClientError) this.#log(answers, 'records cannot be fetched; retrying');
     if (this.#isClosed) return;
     this.#core.answerFetch(action, answers, this.#link.ports.clock.monotonicMs());
     this.wake();
@@ -219,7 +219,7 @@ export class Fetcher {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       if (this.#link.isClosed) this.#core.fail(closedError());
-      this.#log(thrown, 'no broker answers; trying again');
+      this.#log(thrown, 'no broker responds; retrying');
       await delay(this.#link.ports.clock, this.#refreshBackoff.next());
     } finally {
       this.#isRefreshing = false;

@@ -132,7 +132,7 @@ export class ClassicMembership implements Membership {
       return 0;
     }
     if (!thrown.retriable) throw thrown;
-    this.#link.ports.logger.debug({ err: thrown }, 'the coordinator of the group does not answer; trying again');
+    this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
     this.#link.forgetCoordinator('group', this.#settings.groupId);
     return this.#backoff.next();
   }

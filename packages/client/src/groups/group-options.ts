@@ -27,9 +27,9 @@ const isText = (value: unknown): boolean => typeof value === 'string' && value !
 /** What each option allows. */
 export const groupRules: { readonly [Name in keyof GroupReadOptions]-?: OptionRule } = {
   ...limitRules,
-  group: { allowed: 'a text that is not empty', isAllowed: isText },
+  group: { allowed: 'a non-empty string', isAllowed: isText },
   from: fromRule,
-  instanceId: { allowed: 'a text that is not empty', isAllowed: isText },
+  instanceId: { allowed: 'a non-empty string', isAllowed: isText },
   assign: { allowed: 'a function', isAllowed: (value) => typeof value === 'function' },
   rebalanceTimeoutMs: {
     allowed: 'a number of milliseconds from 1 to 2147483647',

@@ -90,7 +90,7 @@ export class ModernMembership implements Membership {
       return this.#heed(answer);
     } catch (thrown) {
       if (!(thrown instanceof ClientError) || !thrown.retriable || this.#link.isClosed) throw thrown;
-      this.#link.ports.logger.debug({ err: thrown }, 'the coordinator of the group does not answer; trying again');
+      this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
       // It may have heard the last heartbeat or not.
       this.#news = 'all';
       this.#link.forgetCoordinator('group', this.#settings.groupId);

@@ -26,6 +26,9 @@ export async function tellLeaving(
   };
   await link.retry(what, attempt, { patienceMs, onRetry }).catch((thrown) => {
     reportIfProgrammingError(thrown);
-    link.ports.logger.debug({ err: thrown }, 'the group notices later that this member has left');
+    link.ports.logger.debug(
+      { err: thrown },
+      'cannot leave the group; the coordinator removes this member when its session times out',
+    );
   });
 }

@@ -32,7 +32,7 @@ const timeout: Rule = {
 };
 
 const rules: { readonly [Name in keyof ConnectOptions]-?: Rule } = {
-  clientId: { allowed: 'a text that is not empty', isAllowed: isText },
+  clientId: { allowed: 'a non-empty string', isAllowed: isText },
   tls: {
     allowed: 'true, false, or an object such as { ca }',
     isAllowed: (value) => typeof value === 'boolean' || isObject(value),

@@ -18,7 +18,7 @@ export function parseBrokers(brokers: string | readonly string[]): readonly Sock
     .map((text) => text.trim())
     .filter((text) => text !== '')
     .map(parseOne);
-  if (addresses.length === 0) throw invalid(typeof brokers === 'string' ? JSON.stringify(brokers) : 'an empty list');
+  if (addresses.length === 0) throw invalid(typeof brokers === 'string' ? JSON.stringify(brokers) : 'an empty array');
   return addresses;
 }
 

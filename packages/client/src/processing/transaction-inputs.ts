@@ -69,6 +69,6 @@ export class TransactionInputs {
 }
 
 function lostPartitions(groupId: string, cause: unknown): ClientError {
-  const message = `the group ${groupId} has given the partitions to another member; what it reads next are the records of this transaction`;
+  const message = `the group ${groupId} has given the partitions to another member; that member will read the records of this transaction again`;
   return new ClientError('CLIENT_ABORTED', message, { cause, retriable: true });
 }

@@ -336,7 +336,7 @@ export class Producer {
       this.#failMissing();
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      logger.debug({ err: thrown }, 'no broker answers; trying again');
+      logger.debug({ err: thrown }, 'no broker responds; retrying');
       await delay(clock, this.#refreshBackoff.next());
     } finally {
       this.#isRefreshing = false;

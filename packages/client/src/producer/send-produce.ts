@@ -94,6 +94,6 @@ function match<Receipt>(
 }
 
 function unanswered<Receipt>({ topic, partition }: Batch<Receipt>): ClientError {
-  const message = `the broker did not answer for ${topic}-${partition}`;
+  const message = `the broker sent no response for ${topic}-${partition}`;
   return new ClientError('CLIENT_UNREACHABLE', message, { outcome: 'unknown', retriable: true });
 }

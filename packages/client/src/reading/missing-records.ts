@@ -15,6 +15,6 @@ export function reportMissing({ source, missing }: FetchedBatch, { onMissing }: 
     deleted: 'were deleted before they were read',
     replaced: 'were lost by the cluster, and others may take their place',
   }[reason];
-  const message = `the records from offset ${from} to ${to - 1} of partition ${partition} of ${topic} ${why}; set onMissing to continue behind them`;
+  const message = `the records from offset ${from} to ${to - 1} of partition ${partition} of ${topic} ${why}; set onMissing to skip them`;
   throw new ClientError('CLIENT_RECORDS_MISSING', message);
 }

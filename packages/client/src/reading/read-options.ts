@@ -61,7 +61,7 @@ export const limitRules: { readonly [Name in keyof ReadLimits]-?: OptionRule } =
     allowed: 'a number of bytes from 1024',
     isAllowed: (value) => isCount(value) && Number(value) >= 1024,
   },
-  rack: { allowed: 'a text', isAllowed: (value) => typeof value === 'string' },
+  rack: { allowed: 'a string', isAllowed: (value) => typeof value === 'string' },
   signal: { allowed: 'an AbortSignal', isAllowed: (value) => value instanceof AbortSignal },
 };
 
@@ -80,7 +80,7 @@ const readRules: { readonly [Name in keyof ReadOptions]-?: OptionRule } = {
   from: fromRule,
   until: { allowed: "'end'", isAllowed: (value) => value === 'end' },
   partitions: {
-    allowed: 'a list of integers from 0, each once',
+    allowed: 'an array of distinct integers from 0',
     isAllowed: (value) =>
       Array.isArray(value) && value.length > 0 && value.every(isCount) && new Set(value).size === value.length,
   },

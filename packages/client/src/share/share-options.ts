@@ -47,9 +47,9 @@ const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
   clientId: unchecked,
   tls: unchecked,
   sasl: unchecked,
-  groupId: { allowed: 'a text that is not empty', isAllowed: isText },
+  groupId: { allowed: 'a non-empty string', isAllowed: isText },
   topics: {
-    allowed: "a list of names such as ['orders']",
+    allowed: "an array of names such as ['orders']",
     isAllowed: (value) => Array.isArray(value) && value.length > 0 && value.every(isText),
   },
   fromBeginning: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },

@@ -41,7 +41,7 @@ export class TransactionCoordinator {
    */
   initialize(current: ProducerIdentity = { producerId: -1, producerEpoch: -1 }): Promise<ProducerIdentity> {
     const { transactionalId } = this;
-    return this.#retry('begin to use the transactional id', async (what) => {
+    return this.#retry('initialize the transactional id', async (what) => {
       const connection = await this.#link.connect(this.#target);
       this.#isImplicit = connection.levelOf('transaction.version') >= implicitLevel;
       const request = { transactionalId, transactionTimeoutMs: this.timeoutMs, ...current };

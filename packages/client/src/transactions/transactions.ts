@@ -27,7 +27,7 @@ export class Transactions {
     options: TransactionOptions = {},
   ): Promise<T> {
     if (typeof id !== 'string' || id === '') {
-      const message = `the transactional id is ${JSON.stringify(id)}; it must be a text that is not empty`;
+      const message = `the transactional id is ${JSON.stringify(id)}; it must be a non-empty string`;
       throw new ClientError('CLIENT_INVALID', message);
     }
     const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, options.timeoutMs ?? 60_000);

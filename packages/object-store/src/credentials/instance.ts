@@ -15,7 +15,7 @@ const sessionSeconds = '60';
 export async function fromInstance({ send }: Pick<CredentialPorts, 'send'>, endpoint: URL): Promise<Credentials> {
   const ask = async (method: string, path: string, headers: Readonly<Record<string, string>>): Promise<string> => {
     const answer = await send({ method, url: new URL(path, endpoint), headers });
-    if (answer.status !== 200) throw new Error(`${path} was answered with status ${answer.status}`);
+    if (answer.status !== 200) throw new Error(`${path} returned status ${answer.status}`);
     return textOf(answer).trim();
   };
   try {
@@ -37,7 +37,7 @@ function credentialsIn(text: string): Credentials {
   const { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, Token: sessionToken } = value;
   const expiresMs = Date.parse(String(value['Expiration']));
   if (typeof accessKeyId !== 'string' || typeof secretAccessKey !== 'string') {
-    throw new Error('its answer has no credentials');
+    throw new Error('its response has no credentials');
   }
   return {
     accessKeyId,

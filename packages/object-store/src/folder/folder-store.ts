@@ -222,7 +222,7 @@ class FolderStore implements ObjectStore {
     const seen = this.#seenDirectory;
     if (seen !== undefined && (await disk.stat(seen)) !== undefined) return;
     if ((await disk.stat(this.#folder))?.kind !== 'directory')
-      throw new ObjectStoreError('STORE_MISSING', `the folder ${this.#folder} does not exist; create or mount it`);
+      throw new ObjectStoreError('STORE_MISSING', `the directory ${this.#folder} does not exist; create or mount it`);
     const entries = await disk.list(this.#folder);
     if (seen !== undefined && entries.length === 0) {
       const message = `the directory ${this.#folder} had objects and is empty now; mount it again, or restart if it was emptied on purpose`;

@@ -93,7 +93,9 @@ function send(
     let timer: Timer | undefined;
     const progress = (): void => {
       timer?.cancel();
-      timer = clock.setTimer(silenceMs, () => request.destroy(new Error(`nothing happened for ${silenceMs / 1000} s`)));
+      timer = clock.setTimer(silenceMs, () =>
+        request.destroy(new Error(`the connection was idle for ${silenceMs / 1000} s`)),
+      );
     };
     const end = (settle: () => void): void => {
       timer?.cancel();

@@ -7,7 +7,7 @@ import type { ObjectStore } from '../store/object-store.ts';
 import { quoteWithoutSecrets } from '../store/without-secrets.ts';
 
 const parameters = ['endpoint', 'region', 'addressing', 'instance'] as const;
-const forms = 's3://BUCKET/PREFIX or file:/FOLDER';
+const forms = 's3://BUCKET/PREFIX or file:/DIRECTORY';
 
 /**
  * Opens the store that a text names: `s3://BUCKET/PREFIX` or `file:/FOLDER`. Options of S3 may follow as in a URL:
@@ -52,5 +52,8 @@ export function parseLocation(location: string): string | S3Options {
 }
 
 function invalid(location: string, why: string): ObjectStoreError {
-  return new ObjectStoreError('STORE_INVALID', `${quoteWithoutSecrets(location)} is no location of a store: ${why}`);
+  return new ObjectStoreError(
+    'STORE_INVALID',
+    `${quoteWithoutSecrets(location)} is not an object store location: ${why}`,
+  );
 }

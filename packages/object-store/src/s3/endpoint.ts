@@ -18,7 +18,7 @@ function isOn(environment: Environment, name: string): boolean {
 export function bucketUrl({ bucket, addressing, endpoint }: S3Options, environment: Environment, region: string): URL {
   if (!/^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$/i.test(bucket)) {
     const rule = '3 to 63 letters, digits, dots and hyphens';
-    throw new ObjectStoreError('STORE_INVALID', `${quoteWithoutSecrets(bucket)} is no name of a bucket: ${rule}`);
+    throw new ObjectStoreError('STORE_INVALID', `${quoteWithoutSecrets(bucket)} is not a valid bucket name: ${rule}`);
   }
   const custom = endpoint || environment['AWS_ENDPOINT_URL_S3'] || environment['AWS_ENDPOINT_URL'];
   const url = parseEndpoint(custom || awsEndpoint(environment, region));
@@ -50,5 +50,5 @@ export function parseEndpoint(text: string): URL {
     throw invalid('contains credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY instead');
   const url = URL.parse(text);
   if (url !== null && ['http:', 'https:'].includes(url.protocol)) return url;
-  throw invalid('is no address of a store; it begins with https:// or http://');
+  throw invalid('is not an endpoint URL; it must begin with https:// or http://');
 }

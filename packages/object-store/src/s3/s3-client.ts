@@ -100,7 +100,7 @@ export class S3Client {
     } catch (thrown) {
       rethrowProgrammingError(thrown);
       const error = toError(thrown);
-      const reason = `${url.origin} does not answer: ${error.message || ('code' in error ? String(error.code) : error.name)}`;
+      const reason = `${url.origin} does not respond: ${error.message || ('code' in error ? String(error.code) : error.name)}`;
       return { error: this.#error('STORE_UNREACHABLE', call, reason, true, thrown) };
     }
     if (answer.status >= 300 && !call.expected?.includes(answer.status))

@@ -107,8 +107,8 @@ it.each([
   ['is overloaded', () => failure(503, 'SlowDown'), /503 SlowDown/],
   ['reports conflicts', () => failure(409, 'ConditionalRequestConflict'), /409 ConditionalRequestConflict/],
   ['has other objects', () => failure(412, 'PreconditionFailed'), /its condition is not met/],
-  ['cuts its answers', () => 'cut', /does not answer/],
-  ['is away', () => 'away', /does not answer/],
+  ['cuts its answers', () => 'cut', /does not respond/],
+  ['is away', () => 'away', /does not respond/],
 ] satisfies [string, Fault, RegExp][])('a bucket that %s hinders no client', async (name, fault, problem) => {
   bucket.ignoresConditions = name === 'ignores conditions';
   answerWith(fault);

@@ -71,9 +71,9 @@ it.each<[what: string, port: keyof typeof ports, options: ConnectOptions, code: 
   ['no TLS on a port with TLS', 'tls', {}, 'CLIENT_UNREACHABLE', 'it may require TLS (option tls)'],
   ['TLS on a port without', 'plain', { tls: { ca } }, 'CLIENT_TLS', 'the port may have no TLS'],
   ['an authority that is not trusted', 'tls', { tls: true }, 'CLIENT_TLS', 'certificate'],
-  ['no login', 'login', {}, 'CLIENT_LOGIN', 'it may require a login (option sasl)'],
-  ['a login on a port without', 'plain', { sasl: login }, 'CLIENT_LOGIN', 'leave out the option sasl'],
-  ['a wrong password', 'login', { sasl: { ...login, password: 'x' } }, 'CLIENT_LOGIN', 'refused the login'],
+  ['no login', 'login', {}, 'CLIENT_LOGIN', 'it may require authentication (option sasl)'],
+  ['a login on a port without', 'plain', { sasl: login }, 'CLIENT_LOGIN', 'omit the option sasl'],
+  ['a wrong password', 'login', { sasl: { ...login, password: 'x' } }, 'CLIENT_LOGIN', 'refused authentication'],
   ['another mechanism', 'login', { sasl: { ...login, mechanism: 'SCRAM-SHA-512' } }, 'CLIENT_LOGIN', 'SCRAM-SHA-256'],
 ])('names the cause: %s', async (_what, port, options, code, message) => {
   const error: unknown = await send(port, options).catch((thrown) => thrown);

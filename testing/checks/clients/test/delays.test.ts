@@ -92,7 +92,7 @@ describe('records that are due later', () => {
       recordErrors: [{ batchIndex: 1, batchIndexErrorMessage: expect.stringContaining(message) }],
     });
     expect(await produce({ 'streambus.delay-ms': 'soon' })).toMatchObject(
-      refused('header streambus.delay-ms is "soon"; allowed are milliseconds as decimal text'),
+      refused('header streambus.delay-ms is "soon"; it must be a decimal number of milliseconds'),
     );
     expect(await produce({ 'streambus.delay-ms': '60001' })).toMatchObject(
       refused('header streambus.delay-ms is 60001; streambus.delay.max.ms of the topic allows at most 60000'),

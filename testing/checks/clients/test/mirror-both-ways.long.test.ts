@@ -43,7 +43,9 @@ it('two clusters that mirror each other copy each topic once, and none comes bac
   expect([await there(...read), await here(...read)]).toEqual(['first\nsecond\n', 'first\nsecond\n']);
   await there('topics', 'delete', 'eastern', '--yes');
   // The other cluster compares the topics every 5 seconds.
-  await expect.poll(() => here('mirror', 'status', 'east'), patience).toContain('eastern does not exist in the other');
+  await expect
+    .poll(() => here('mirror', 'status', 'east'), patience)
+    .toContain('eastern no longer exists in the source');
   await there('topics', 'create', 'later', '--partitions', '1');
   await send(source.bootstrap, 'later', 'third');
   await expectSameBatches(source.bootstrap, target.bootstrap, 'later', [0]);
@@ -51,7 +53,7 @@ it('two clusters that mirror each other copy each topic once, and none comes bac
 
   // Another mirror would let the copies lead in a circle.
   const again = await there('mirror', 'create', 'circle', '--from', target.bootstrap, '--topics', '*er*');
-  expect(again).toContain('later is still copied from here (stop the mirror of the other cluster to let it follow)');
+  expect(again).toContain('later is still copied from here (stop the mirror of the source cluster to let it follow)');
   expect(again).toContain('western is copied by the mirror west');
   expect(await there('mirror', 'stop', 'west')).toContain('eastern: not copied: it is a copy itself');
   await here('topics', 'delete', 'eastern', '--yes');

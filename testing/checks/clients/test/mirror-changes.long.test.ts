@@ -130,10 +130,10 @@ it('a cluster that has lost records is noticed, and the copy keeps them', async 
   await rm(dataDir, { recursive: true });
   await cp(`${dataDir}-before`, dataDir, { recursive: true });
   await using _third = await startBrokerProcess({ dataDir, kafkaPort: port });
-  await expect.poll(() => status('forgetful'), patience).toContain('the other cluster has lost records');
+  await expect.poll(() => status('forgetful'), patience).toContain('the source cluster has lost records');
   // The offsets of the copy are there again, with other records.
   await withoutBroker(2, () => send('other c', 'other d', 'other e'));
-  await expect.poll(() => status('forgetful'), patience).toContain('the other cluster has lost records');
+  await expect.poll(() => status('forgetful'), patience).toContain('the source cluster has lost records');
   expect(await here('consume', 'lost', '--from-beginning', '--exit-on-end')).toBe('a\nb\nc\nd\n');
   expect(await here('mirror', 'stop', 'forgetful')).toContain('forgetful is not stopped');
   expect(await here('mirror', 'stop', 'forgetful', '--accept-loss')).toContain('stopped 1 of 1 partitions');

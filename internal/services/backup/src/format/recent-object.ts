@@ -89,7 +89,7 @@ export async function readRecentIndex(
   const indexBytes = indexSize(key, tail);
   if (indexBytes + footerBytes <= tail.length) return decodeIndex(key, tail, indexBytes);
   const start = sizeBytes - footerBytes - indexBytes;
-  if (start < 0) throw damaged(key, 'its description is longer than the object');
+  if (start < 0) throw damaged(key, 'its index is longer than the object');
   return decodeIndex(key, (await store.get(key, { from: start, to: sizeBytes })).bytes, indexBytes);
 }
 
@@ -108,7 +108,7 @@ export function partBytes(key: string, object: Uint8Array, part: RecentPart): Ui
 function indexSize(key: string, tail: Uint8Array): number {
   if (tail.length < footerBytes) throw damaged(key, 'it is too short');
   const footer = Buffer.from(tail.buffer, tail.byteOffset + tail.length - footerBytes, footerBytes);
-  if (footer.readUInt32BE(12) !== magic) throw damaged(key, 'it does not end as an object of a backup');
+  if (footer.readUInt32BE(12) !== magic) throw damaged(key, 'it does not end with the footer of a backup object');
   const found = footer.readUInt32BE(8);
   if (found === version) return footer.readUInt32BE(0);
   const message = `the object ${key} has format ${found}; this version of StreamBus reads ${version}`;
@@ -119,7 +119,7 @@ async function decodeIndex(key: string, tail: Uint8Array, indexBytes: number): P
   const end = tail.length - footerBytes;
   const index = tail.subarray(end - indexBytes, end);
   const checksum = Buffer.from(tail.buffer, tail.byteOffset + end, footerBytes).readUInt32BE(4);
-  if (indexBytes > end || crc32(index) !== checksum) throw damaged(key, 'the checksum of its description is wrong');
+  if (indexBytes > end || crc32(index) !== checksum) throw damaged(key, 'the checksum of its index is wrong');
   const { parts, positions, ...head } = JSON.parse((await decompress(index)).toString()) as Omit<
     RecentIndex,
     'parts' | 'positions'

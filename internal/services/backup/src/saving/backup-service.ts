@@ -292,7 +292,7 @@ export class BackupService {
     const isLate = this.status.lagMs > allowedMs;
     if (!isLate && clock.monotonicMs() - (this.#passBeganMs ?? Number.POSITIVE_INFINITY) <= allowedMs) return;
     throw new Error(
-      `${isLate ? 'records' : 'requests'} have waited for more than ${allowedMs / 1000} s: ${store.location} does not answer or is slow, or backup.max.bytes.per.second is too low`,
+      `${isLate ? 'records' : 'requests'} have waited for more than ${allowedMs / 1000} s: ${store.location} does not respond or is slow, or backup.max.bytes.per.second is too low`,
     );
   }
 

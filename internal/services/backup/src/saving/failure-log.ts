@@ -37,7 +37,7 @@ export class FailureLog {
     this.#failures.set(what, { what, error, sinceMs, loggedMs: isNews ? nowMs : known.loggedMs });
     if (!isNews) return;
     const since = new Date(sinceMs).toISOString();
-    this.#logger.warn({ err: error, since }, `the backup cannot ${what}; clients are served, and it tries again`);
+    this.#logger.warn({ err: error, since }, `the backup cannot ${what}; clients are served, and the backup retries`);
   }
 
   succeeded(what: string): void {

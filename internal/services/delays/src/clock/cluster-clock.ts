@@ -110,7 +110,10 @@ export class ClusterClock implements Clock {
     const { logger } = this.#dependencies;
     this.#wasOff = isOff;
     if (isOff)
-      logger.error({ aheadMs }, 'the clock differs from that of most brokers, which delayed records follow: set it');
+      logger.error(
+        { aheadMs },
+        'the clock differs from that of most brokers, which delayed records follow; synchronize it',
+      );
     // All clocks may have been set.
     void this.compare();
   }

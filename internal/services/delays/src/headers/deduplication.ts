@@ -32,7 +32,7 @@ export function deduplicationOf(
   if (value === undefined) return undefined;
   const bytes = value?.length ?? 0;
   if (value === null || bytes === 0 || bytes > maxIdBytes)
-    return { problem: `header ${deduplicateHeader} has ${bytes} bytes; allowed are 1 to ${maxIdBytes}` };
+    return { problem: `header ${deduplicateHeader} has ${bytes} bytes; it must have 1 to ${maxIdBytes}` };
   const read = time === undefined ? { number: defaultMs } : readMilliseconds(time);
   if ('problem' in read) return read;
   if (read.number > 0 && read.number <= maxMs) return { id: Buffer.from(value).toString('latin1'), forMs: read.number };

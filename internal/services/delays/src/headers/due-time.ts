@@ -44,7 +44,7 @@ export function readMilliseconds({
 }: RecordHeader): { readonly number: number; readonly text: string } | { readonly problem: string } {
   const text = value === null ? '' : decoder.decode(value.subarray(0, maxShownBytes + 1)).trim();
   if (decimal.test(text)) return { number: Number(text), text };
-  return { problem: `header ${key} is ${shown(text)}; allowed are milliseconds as decimal text` };
+  return { problem: `header ${key} is ${shown(text)}; it must be a decimal number of milliseconds` };
 }
 
 function shown(text: string): string {

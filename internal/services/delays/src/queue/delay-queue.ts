@@ -274,7 +274,7 @@ export class DelayQueue {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       if (this.#ending.signal.aborted) return;
-      logger.warn({ err: thrown }, 'delayed records are late: trying again');
+      logger.warn({ err: thrown }, 'delayed records are late: retrying');
       await delay(clock, retryMs, this.#ending.signal).catch(() => {});
     }
     this.#schedule();
@@ -307,7 +307,7 @@ export class DelayQueue {
         reportIfProgrammingError(thrown);
         for (const record of due) this.#waiting.add(record);
         if (this.#ending.signal.aborted) break;
-        logger.warn({ err: thrown }, 'delayed records are late: trying again');
+        logger.warn({ err: thrown }, 'delayed records are late: retrying');
         await delay(clock, retryMs, this.#ending.signal).catch(() => {});
       }
     }

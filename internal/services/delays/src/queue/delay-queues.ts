@@ -72,7 +72,7 @@ export class DelayQueues {
           reportIfProgrammingError(thrown);
           await led.queue.end();
           if (this.#led.get(partition) !== led) return;
-          logger.error({ err: thrown, partition }, 'cannot load delayed records: trying again');
+          logger.error({ err: thrown, partition }, 'cannot load delayed records: retrying');
         }
       }
       await delay(clock, backoff.next());

@@ -119,7 +119,7 @@ export class Outbox {
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (signal.aborted) return;
-        logger.warn({ err: thrown, ...this.target }, 'delayed records are late: trying again');
+        logger.warn({ err: thrown, ...this.target }, 'delayed records are late: retrying');
         await delay(clock, backoff.next(), signal).catch(() => {});
       }
     }
@@ -226,7 +226,7 @@ export class Outbox {
       () => this.add(offsets),
       () => {},
     );
-    const message = 'a topic refuses a delayed record: trying again every minute';
+    const message = 'a topic refuses a delayed record: retrying every minute';
     logger.error({ ...this.target, offset: records[0]?.record.offset, error }, message);
   }
 

@@ -59,14 +59,14 @@ describe('a cron expression', () => {
   });
 
   it.each([
-    ['0 0 30 2 *', 'UTC', 'never comes true'],
-    ['0 0 31 4,6,9,11 *', 'UTC', 'never comes true'],
+    ['0 0 30 2 *', 'UTC', 'never matches'],
+    ['0 0 31 4,6,9,11 *', 'UTC', 'never matches'],
     ['0 7 * *', 'UTC', 'has 4 fields'],
-    ['60 7 * * *', 'UTC', 'the minute is "60"; allowed are numbers from 0 to 59'],
+    ['60 7 * * *', 'UTC', 'the minute is "60"; it must consist of numbers from 0 to 59'],
     ['0 7-5 * * *', 'UTC', 'the hour is "7-5"'],
     ['0 7 L * *', 'UTC', 'the day of the month is "L"'],
     ['*/0 7 * * *', 'UTC', 'the minute is "*/0"'],
-    ['0 7 * * *', 'Europe/Bärlin', 'is no time zone'],
+    ['0 7 * * *', 'Europe/Bärlin', 'is not a time zone'],
   ])('is refused with the reason: %s in %s', (expression, timeZone, message) => {
     expect(() => parseCron(expression, timeZone)).toThrow(message);
   });

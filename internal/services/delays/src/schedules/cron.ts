@@ -81,7 +81,7 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
     readZone(timeZone),
   );
   if (cron.next(Date.UTC(2024, 0, 1)) === undefined)
-    throw new CronError(`${JSON.stringify(expression)} never comes true: no such month has such a day`);
+    throw new CronError(`${JSON.stringify(expression)} never matches: none of its months has such a day`);
   return cron;
 }
 
@@ -101,7 +101,7 @@ function readZone(timeZone: string): Zone {
   try {
     return zoneOf(timeZone);
   } catch {
-    throw new CronError(`${JSON.stringify(timeZone)} is no time zone; allowed are names such as Europe/Berlin or UTC`);
+    throw new CronError(`${JSON.stringify(timeZone)} is not a time zone; use a name such as Europe/Berlin or UTC`);
   }
 }
 
@@ -133,7 +133,7 @@ function numberOf(field: Field, text: string, part: string): number {
 function invalid({ name, min, max, names }: Field, part: string): CronError {
   const examples = names === undefined ? '' : `, names such as ${names[1]}`;
   return new CronError(
-    `the ${name} is ${JSON.stringify(part)}; allowed are numbers from ${min} to ${max}${examples}, ranges (1-5), lists (1,3) and steps (*/2)`,
+    `the ${name} is ${JSON.stringify(part)}; it must consist of numbers from ${min} to ${max}${examples}, ranges (1-5), lists (1,3) and steps (*/2)`,
   );
 }
 

@@ -220,7 +220,7 @@ export class Schedules {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       if (signal.aborted) return;
-      logger.warn({ err: thrown }, 'the records of schedules are late: trying again');
+      logger.warn({ err: thrown }, 'the records of schedules are late: retrying');
       await delay(clock, retryMs, signal).catch(() => {});
     }
     this.#arm();

@@ -167,7 +167,7 @@ export class Collector {
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (this.isOver) break;
-        logger.warn({ err: thrown, ...this.#source }, 'delayed records are late: trying again');
+        logger.warn({ err: thrown, ...this.#source }, 'delayed records are late: retrying');
         await delay(clock, backoff.next(), signal).catch(() => {});
         this.#hasChanged = true;
       }

@@ -213,15 +213,14 @@ export class Copier {
 
   #hear(): void {
     this.#answeredMs = this.#parts.clock.monotonicMs();
-    if (this.#problem !== '' && !this.#isClosed) this.#parts.logger.info({}, 'the mirrored cluster answers again');
+    if (this.#problem !== '' && !this.#isClosed) this.#parts.logger.info({}, 'the source cluster responds again');
     this.#problem = '';
   }
 
   #note(thrown: unknown): void {
     if (!(thrown instanceof ClientError)) throw thrown;
     if (this.#isClosed) return;
-    if (this.#problem === '')
-      this.#parts.logger.warn({ err: thrown }, 'the mirrored cluster cannot be read; trying again');
+    if (this.#problem === '') this.#parts.logger.warn({ err: thrown }, 'the source cluster cannot be read; retrying');
     this.#problem = thrown.message;
   }
 }

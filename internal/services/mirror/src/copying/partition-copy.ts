@@ -124,7 +124,7 @@ export class PartitionCopy {
     if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) return 'find ends';
     if (errorCode !== 0) {
       this.fail(
-        protocolError(`the other cluster sends no records from offset ${this.fetchOffset} on`, errorCode).message,
+        protocolError(`the source cluster sends no records from offset ${this.fetchOffset} on`, errorCode).message,
       );
       return 'find leader';
     }
@@ -203,7 +203,7 @@ export class PartitionCopy {
     this.#silentSinceMs ??= askedMs;
     if (askedMs - this.#silentSinceMs < maxSilenceMs) return;
     this.fail(
-      `the other cluster has records up to offset ${this.#stableOffset - 1}, and sends none from offset ${this.fetchOffset} on`,
+      `the source cluster has records up to offset ${this.#stableOffset - 1}, and sends none from offset ${this.fetchOffset} on`,
     );
   }
 
@@ -250,7 +250,7 @@ export class PartitionCopy {
     const { topic, logEndOffset } = this.partition;
     const from = endOffset >= 0 ? `from offset ${endOffset} on` : `before offset ${logEndOffset}`;
     this.fail(
-      `the other cluster has lost records ${from} that were copied; stop the mirror of ${topic} to keep them, or delete ${topic} here to copy it again`,
+      `the source cluster has lost records ${from} that were copied; stop the mirror of ${topic} to keep them, or delete ${topic} here to copy it again`,
     );
   }
 

@@ -75,7 +75,7 @@ export function isSameWork(one: MirrorDefinition, other: MirrorDefinition): bool
 export function definitionProblem(name: string, settings: ConfigValues): string | undefined {
   const known: readonly string[] = Object.values(mirrorSettings);
   if (!/^[\w.-]{1,249}$/.test(name))
-    return `the name of the mirror is ${JSON.stringify(name)}; allowed are 1 to 249 letters, digits, dots, underscores and hyphens`;
+    return `the name of the mirror is ${JSON.stringify(name)}; it must have 1 to 249 letters, digits, dots, underscores and hyphens`;
   const unknown = [...settings.keys()].find((key) => !known.includes(key));
   if (unknown !== undefined) return `there is no setting ${JSON.stringify(unknown)}; allowed: ${known.join(', ')}`;
   const { topics } = readDefinition(name, settings);

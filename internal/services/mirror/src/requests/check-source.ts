@@ -70,7 +70,7 @@ export async function requireReturning(
   const uncopied = await describeUncopied(dependencies, returning);
   const names = nameSome(returning.map(({ topic }) => topic.name));
   const loss = uncopied === '' ? '; nothing would be removed now' : `, and to remove ${uncopied}`;
-  const message = `the other cluster has copied topics from this one: ${names}. Add --truncate to let them follow it${loss}`;
+  const message = `the source cluster has copied topics from this one: ${names}. Add --truncate to let them follow it${loss}`;
   throw new Refusal('TOPIC_ALREADY_EXISTS', message);
 }
 

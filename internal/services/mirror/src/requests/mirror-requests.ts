@@ -185,7 +185,7 @@ function describeMirror(mirror: MirrorDefinition, own: readonly Topic[], report:
 }
 
 function unknownPartition({ name }: Topic, partition: number): DescribedPartition {
-  const problem = 'its leader does not answer';
+  const problem = 'its leader does not respond';
   return { topic: name, partition, state: 'unknown', endOffset: -1, sourceEndOffset: -1, lagMs: -1, problem };
 }
 

@@ -95,7 +95,7 @@ export class PartitionReports {
     const late = new AbortController();
     const ended = new AbortController();
     delay(clock, answerWithinMs, ended.signal).then(
-      () => late.abort(new Error(`no answer within ${answerWithinMs} ms`)),
+      () => late.abort(new Error(`no response within ${answerWithinMs} ms`)),
       () => {},
     );
     try {
@@ -104,7 +104,7 @@ export class PartitionReports {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       // Its partitions are missing in the result, and may have other leaders soon.
-      return { problem: `broker ${broker} does not answer`, partitions: [] };
+      return { problem: `broker ${broker} does not respond`, partitions: [] };
     } finally {
       ended.abort();
     }

@@ -61,10 +61,10 @@ function problemOf({ topicId, configs, partitions }: Topic, there: ReadonlyMap<s
   const mirror = configs.get(topicMarks.name);
   if (mirror !== undefined) return `is copied by the mirror ${mirror}`;
   if (there.get(topicMarks.name) && there.get(topicMarks.topicId) === topicId)
-    return 'is still copied from here (stop the mirror of the other cluster to let it follow)';
+    return 'is still copied from here (stop the mirror of the source cluster to let it follow)';
   const copied = copiedOffsetsOf(there);
-  if (copied?.topicId !== topicId) return 'has records of its own (delete it here to copy the other one)';
+  if (copied?.topicId !== topicId) return 'has records of its own (delete it here to copy the source topic)';
   if (copied.ends.length < partitions.length)
-    return 'has more partitions than were copied (delete it here to copy the other one)';
+    return 'has more partitions than were copied (delete it here to copy the source topic)';
   return undefined;
 }

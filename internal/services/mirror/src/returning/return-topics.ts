@@ -36,7 +36,7 @@ export async function returnTopics(dependencies: Dependencies): Promise<string> 
       .map(({ name }): ConfigureTopicCommand => ({ kind: 'configureTopic', name, changes: withoutReturn }));
     if (commands.length > 0) await submitEach(dependencies, commands);
   }
-  return 'some partitions have no leader that answers';
+  return 'some partitions have no leader that responds';
 }
 
 const withoutReturn: ConfigureTopicCommand['changes'] = [

@@ -71,8 +71,7 @@ export async function copyRules(
   dependencies: Pick<MirrorDependencies, 'clock' | 'store'>,
 ): Promise<string> {
   const there = await source.accessRules();
-  if (there.length > maxRules)
-    return `the other cluster has ${there.length} access rules; up to ${maxRules} can be copied`;
+  if (there.length > maxRules) return `the source cluster has ${there.length} ACLs; up to ${maxRules} can be copied`;
   const { accessRules, resourceConfigs } = dependencies.store.state;
   const settings = resourceConfigs.mirror.get(name);
   // The mirror was stopped meanwhile.

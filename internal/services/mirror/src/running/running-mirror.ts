@@ -190,7 +190,7 @@ export class RunningMirror {
     } catch (thrown) {
       if (reportIfProgrammingError(thrown) || this.#closed.signal.aborted) return;
       const { logger } = this.#dependencies;
-      const message = 'topics or groups of the mirrored cluster cannot be compared; trying again';
+      const message = 'topics or groups of the source cluster cannot be compared; retrying';
       if (thrown instanceof ClientError) logger.debug({ err: thrown }, message);
       else logger.error({ err: thrown, mirror: this.definition.name }, message);
     }

@@ -47,9 +47,9 @@ export function identityProblem(
   { name, id }: { readonly name: string; readonly id: string },
   source: SourceTopic | undefined,
 ): string | undefined {
-  if (source === undefined) return `${name} does not exist in the other cluster any more; the copy keeps its records`;
+  if (source === undefined) return `${name} no longer exists in the source cluster; the copy keeps its records`;
   if (id === '' || source.id === '' || id === source.id) return undefined;
-  return `${name} was deleted and created again in the other cluster; delete it here to copy the new one`;
+  return `${name} was deleted and created again in the source cluster; delete it here to copy the new one`;
 }
 
 /** Whether a setting is about one of the clusters alone: its mirrors, and where it keeps old records. */

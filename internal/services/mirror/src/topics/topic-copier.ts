@@ -42,7 +42,7 @@ export class TopicCopier {
         await change();
       } catch (thrown) {
         if (!(thrown instanceof MetadataError)) throw thrown;
-        logger.warn({ err: thrown, topic, mirror }, 'a topic cannot be mirrored; trying again');
+        logger.warn({ err: thrown, topic, mirror }, 'a topic cannot be mirrored; retrying');
         failures.push(`${topic}: ${thrown.message}`);
       }
     };

@@ -7,7 +7,7 @@ export class Body {
 
   /** @throws RegistryError BAD_REQUEST */
   constructor(fields: unknown, place: string = 'the body') {
-    this.fields = isObject(fields) ? fields : refuse('BAD_REQUEST', `${place} has to be a JSON object`);
+    this.fields = isObject(fields) ? fields : refuse('BAD_REQUEST', `${place} must be a JSON object`);
   }
 
   static parse(text: string): Body {
@@ -43,14 +43,14 @@ export class Body {
     if (value === undefined) return undefined;
     const number = typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : value;
     if (Number.isInteger(number) && Math.abs(number as number) <= 0x7fffffff) return number as number;
-    return refuse('BAD_REQUEST', `${name} has to be an integer, not ${JSON.stringify(value)?.slice(0, 60)}`);
+    return refuse('BAD_REQUEST', `${name} must be an integer, not ${JSON.stringify(value)?.slice(0, 60)}`);
   }
 
   boolean(name: string): boolean | undefined {
     const value = this.value(name);
     if (value === undefined || typeof value === 'boolean') return value;
     if (value === 'true' || value === 'false') return value === 'true';
-    return refuse('BAD_REQUEST', `${name} has to be true or false`);
+    return refuse('BAD_REQUEST', `${name} must be true or false`);
   }
 
   object(name: string): Body | undefined {
@@ -61,7 +61,7 @@ export class Body {
   list<T>(name: string, read: (item: unknown) => T): readonly T[] | undefined {
     const value = this.value(name);
     if (value === undefined) return undefined;
-    return Array.isArray(value) ? value.map(read) : refuse('BAD_REQUEST', `${name} has to be a list`);
+    return Array.isArray(value) ? value.map(read) : refuse('BAD_REQUEST', `${name} must be an array`);
   }
 }
 
@@ -69,5 +69,5 @@ export class Body {
 export function readText(value: unknown, name: string): string {
   if (typeof value === 'string') return value;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  return refuse('BAD_REQUEST', `${name} has to be a text`);
+  return refuse('BAD_REQUEST', `${name} must be a string`);
 }

@@ -18,10 +18,10 @@ export function readContent(body: Body): SchemaContent {
   const text = body.text('schema') ?? '';
   const type = types.find((one) => one === schemaType);
   if (type === undefined)
-    refuse('INVALID_SCHEMA', `the schemaType "${schemaType}" is unknown; allowed are ${types.join(', ')}`);
+    refuse('INVALID_SCHEMA', `the schemaType "${schemaType}" is unknown; it must be one of ${types.join(', ')}`);
   if (text.trim() === '') refuse('INVALID_SCHEMA', 'the schema is empty');
   if (text.length > maxCharacters)
-    refuse('TOO_LARGE', `the schema has ${text.length} characters; allowed are ${maxCharacters}`);
+    refuse('TOO_LARGE', `the schema has ${text.length} characters; the maximum is ${maxCharacters}`);
   return {
     type,
     text,
@@ -58,7 +58,7 @@ export function readMetadata(body: Body | undefined): Metadata | undefined {
 function readTexts(value: unknown, name: string): readonly string[] {
   return Array.isArray(value)
     ? value.map((item) => readText(item, name))
-    : refuse('BAD_REQUEST', `${name} have to be a list`);
+    : refuse('BAD_REQUEST', `${name} must be an array`);
 }
 
 function readMap<T>(body: Body, name: string, read: (value: unknown, key: string) => T): Readonly<Record<string, T>> {
@@ -77,7 +77,7 @@ export function readRuleSet(body: Body | undefined): RuleSet | undefined {
 }
 
 function readRule(value: unknown): Rule {
-  if (!isObject(value)) refuse('BAD_REQUEST', 'a rule has to be a JSON object');
+  if (!isObject(value)) refuse('BAD_REQUEST', 'a rule must be a JSON object');
   const rule = Object.fromEntries(Object.entries(value).filter(([, item]) => item !== null));
   const { name } = rule;
   return typeof name === 'string' && name !== ''

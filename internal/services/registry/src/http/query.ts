@@ -30,6 +30,6 @@ export class Query {
   private integer(name: string, otherwise: number): number {
     const value = this.parameters.get(name);
     if (value === null || value === '') return otherwise;
-    return /^-?\d+$/.test(value) ? Number(value) : refuse('NOT_FOUND', `${name} has to be an integer, not "${value}"`);
+    return /^-?\d+$/.test(value) ? Number(value) : refuse('NOT_FOUND', `${name} must be an integer, not "${value}"`);
   }
 }

@@ -51,7 +51,7 @@ export class Router {
     const fitting = found.find(({ route }) => route.method === (method === 'HEAD' ? 'GET' : method));
     if (fitting !== undefined) return fitting;
     if (found.length === 0) refuse('NOT_FOUND', `there is no ${path}`);
-    return refuse('METHOD_NOT_ALLOWED', `${path} does not allow ${method}, but ${this.methodsOf(path).join(', ')}`);
+    return refuse('METHOD_NOT_ALLOWED', `${path} does not allow ${method}, only ${this.methodsOf(path).join(', ')}`);
   }
 
   /** The methods that a path allows. */

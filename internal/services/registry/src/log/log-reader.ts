@@ -120,7 +120,7 @@ export class LogReader {
     } catch (error) {
       reportIfProgrammingError(error);
       if (!this.isLoaded) refuse('NO_LEADER', `the topic _schemas cannot be read yet: ${toError(error).message}`);
-      this.logger.debug({ error: toError(error).message }, 'the leader of _schemas cannot be asked for its end');
+      this.logger.debug({ error: toError(error).message }, 'cannot get the end offset of _schemas from its leader');
       return;
     }
     // The first time takes seconds if there are 100,000 schemas.
@@ -153,7 +153,7 @@ export class LogReader {
       } catch (error) {
         reportIfProgrammingError(error);
         if (signal.aborted) return;
-        this.logger.warn({ error: toError(error).message }, 'reading _schemas failed, trying again');
+        this.logger.warn({ error: toError(error).message }, 'reading _schemas failed, retrying');
         await delay(this.clock, retryMs, signal).catch(() => {});
       }
       this.state = new RegistryState();
@@ -172,7 +172,7 @@ export class LogReader {
       } catch (error) {
         this.logger.warn(
           { offset: record.offset, error: toError(error).message },
-          'ignored a record of _schemas that is none of a registry',
+          'ignored a record of _schemas that is not a schema registry record',
         );
       }
     }

@@ -46,7 +46,7 @@ function deleteSubject(services: Services, request: RouteRequest): Promise<reado
   return reader.write(() => {
     const subject = findSubject(services, name, true);
     if (!isPermanent && subject.isDeleted)
-      refuse('SUBJECT_SOFT_DELETED', `subject "${name}" is already deleted; permanent=true removes it for good`);
+      refuse('SUBJECT_SOFT_DELETED', `subject "${name}" is already deleted; permanent=true removes it permanently`);
     if (isPermanent && !subject.isDeleted)
       refuse('SUBJECT_NOT_SOFT_DELETED', `subject "${name}" has to be deleted without permanent=true first`);
     const versions = subject.versions.filter(({ isDeleted }) => isPermanent || !isDeleted);
@@ -70,7 +70,7 @@ function deleteVersion(services: Services, request: RouteRequest): Promise<numbe
     const version = findVersion(services, subject, text, true);
     const name = `version ${version.version} of subject "${subject}"`;
     if (!isPermanent && version.isDeleted)
-      refuse('VERSION_SOFT_DELETED', `${name} is already deleted; permanent=true removes it for good`);
+      refuse('VERSION_SOFT_DELETED', `${name} is already deleted; permanent=true removes it permanently`);
     if (isPermanent && !version.isDeleted)
       refuse('VERSION_NOT_SOFT_DELETED', `${name} has to be deleted without permanent=true first`);
     checkDeletable(services, subject, [version]);

@@ -37,7 +37,7 @@ async function findGuid({ reader, clock }: Services, guid: string): Promise<read
 /** Who may read one of its subjects may read a schema. @throws RegistryError FORBIDDEN */
 function checkReadable({ versions }: Registered, { caller }: RouteRequest): void {
   if (![...versions].some(({ subject }) => caller.allows('READ', subject)))
-    refuse('FORBIDDEN', 'the client is not allowed READ on any subject with this schema');
+    refuse('FORBIDDEN', 'the client has no READ permission on any subject with this schema');
 }
 
 function versionsOf({ versions }: Registered, { query, caller }: RouteRequest): readonly Version[] {

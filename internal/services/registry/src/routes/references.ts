@@ -15,7 +15,7 @@ const maxReferences = 10_000;
 export function readSchema({ reader }: Services, subject: string, { body, caller }: RouteRequest): SchemaContent {
   const content = readContent(body);
   if (content.references.length > maxReferences)
-    refuse('TOO_LARGE', `the schema has ${content.references.length} references; allowed are ${maxReferences}`);
+    refuse('TOO_LARGE', `the schema has ${content.references.length} references; the maximum is ${maxReferences}`);
   const { context } = parseSubject(subject);
   for (const reference of content.references) checkAccess(caller, 'READ', subjectInContext(reference.subject, context));
   if (!content.references.some(({ version }) => version === -1)) return content;

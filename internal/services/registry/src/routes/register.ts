@@ -63,7 +63,7 @@ class Registrations {
         const done = await this.tryToRegister(registration);
         if (done !== outdated) return done;
       }
-      return refuse('TIMED_OUT', `subject "${registration.subject}" is being changed by others all the time`);
+      return refuse('TIMED_OUT', `subject "${registration.subject}" keeps being changed by concurrent requests`);
     });
   }
 
@@ -96,7 +96,7 @@ class Registrations {
       if (bytes > maxSchemaRecordBytes)
         refuse(
           'TOO_LARGE',
-          `the schema takes ${bytes} bytes with all that belongs to it; allowed are ${maxSchemaRecordBytes}`,
+          `the schema takes ${bytes} bytes with its references, metadata and rules; the maximum is ${maxSchemaRecordBytes}`,
         );
       return { records: [record], result: { ...added, timestampMs: 0 } };
     });

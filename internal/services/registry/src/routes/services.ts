@@ -30,7 +30,7 @@ export function checkAccess(caller: RegistryCaller, operation: RegistryOperation
   const subject = parseSubject(name).name === '' ? undefined : name;
   if (caller.allows(operation, subject)) return;
   const resource = subject === undefined ? 'the registry' : `subject "${subject}"`;
-  refuse('FORBIDDEN', `the client is not allowed ${operation} on ${resource}`);
+  refuse('FORBIDDEN', `the client has no ${operation} permission on ${resource}`);
 }
 
 /** @throws RegistryError INVALID_SUBJECT */
@@ -65,7 +65,7 @@ export function readVersion(text: string): number {
   if (text === 'latest' || text === '-1') return -1;
   const number = Number(text);
   if (/^\d+$/.test(text) && number >= 1 && number <= 0x7fffffff) return number;
-  return refuse('INVALID_VERSION', `"${text}" is no version; allowed are 1 to 2147483647 and "latest"`);
+  return refuse('INVALID_VERSION', `"${text}" is not a valid version; it must be 1 to 2147483647 or "latest"`);
 }
 
 /** @throws RegistryError SUBJECT_NOT_FOUND, VERSION_NOT_FOUND, INVALID_VERSION */

@@ -23,7 +23,10 @@ function readConfig(body: Body): { readonly config: Config; readonly removed: re
   const level = body.text('compatibility') ?? body.text('compatibilityLevel');
   const compatibilityLevel = level?.toUpperCase() as CompatibilityLevel | undefined;
   if (compatibilityLevel !== undefined && !compatibilityLevels.includes(compatibilityLevel))
-    refuse('INVALID_LEVEL', `"${level}" is no compatibility level; allowed are ${compatibilityLevels.join(', ')}`);
+    refuse(
+      'INVALID_LEVEL',
+      `"${level}" is not a compatibility level; it must be one of ${compatibilityLevels.join(', ')}`,
+    );
   const fields = {
     alias: body.text('alias'),
     normalize: body.boolean('normalize'),
@@ -85,10 +88,10 @@ async function putMode({ reader }: Services, request: RouteRequest): Promise<obj
   const place = placeOf(request);
   const given = request.body.text('mode') ?? '';
   const mode = modes.find((one) => one === given.toUpperCase());
-  if (mode === undefined) refuse('INVALID_MODE', `"${given}" is no mode; allowed are ${modes.join(', ')}`);
+  if (mode === undefined) refuse('INVALID_MODE', `"${given}" is not a mode; it must be one of ${modes.join(', ')}`);
   return reader.write(() => {
     if (mode === 'IMPORT' && !request.query.flag('force') && hasVersions(reader.state.subjects.values(), place))
-      refuse('NOT_PERMITTED', `schemas are imported where there are none yet; force=true allows it all the same`);
+      refuse('NOT_PERMITTED', `mode IMPORT requires that no schemas exist yet; force=true overrides this check`);
     return { records: [modeRecord(place, mode)], result: { mode } };
   });
 }

@@ -103,7 +103,7 @@ export function parseRecord({ key, value }: SchemaRecord): Change | undefined {
 
 function parse(bytes: Uint8Array): Readonly<Record<string, unknown>> {
   const value: unknown = JSON.parse(decoder.decode(bytes));
-  if (!isObject(value)) throw new Error('the record is no JSON object');
+  if (!isObject(value)) throw new Error('the record is not a JSON object');
   return value;
 }
 
@@ -118,7 +118,7 @@ function parseVersion(
   value: Readonly<Record<string, unknown>>,
 ): Omit<Version, 'timestampMs'> {
   const { id, guid, schemaType, references, metadata, ruleSet, schema, deleted } = value;
-  if (typeof schema !== 'string') throw new Error('the schema is no text');
+  if (typeof schema !== 'string') throw new Error('the schema is not a string');
   return {
     subject,
     version,

@@ -529,7 +529,7 @@ function expired<Receipt>(batch: Batch<Receipt>, patienceMs: number, isUnknown: 
   const { topic, partition, lastError } = batch;
   const state = isUnknown ? 'it may have been written' : 'it was not written';
   const reason = lastError === undefined ? '' : `: ${lastError.message}`;
-  const message = `a record for ${topic}-${partition} has no answer after ${patienceMs} ms, and ${state}${reason}`;
+  const message = `a record for ${topic}-${partition} has no response after ${patienceMs} ms, and ${state}${reason}`;
   return new ClientError('CLIENT_TIMEOUT', message, {
     cause: lastError,
     outcome: isUnknown ? 'unknown' : 'rejected',
