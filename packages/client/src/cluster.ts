@@ -140,10 +140,14 @@ export interface Cluster extends AsyncDisposable {
    * Waits for handlers, sends what waits, then closes all connections. In a handler, a loop over a group or a transaction, it resolves
    * at once, and the client is closed when that has ended.
    *
-   * @param options - `patienceMs`: how long to wait for a cluster that is away, until the records that are left are given up. Default:
+   * @param options - `timeoutMs`: how long to wait for a cluster that is away, until the records that are left are given up. Default:
    * as long as each record may take
    */
-  close(options?: { readonly patienceMs?: number }): Promise<void>;
+  close(options?: {
+    readonly timeoutMs?: number;
+    /** @deprecated Use `timeoutMs`, which takes precedence if both are set. */
+    readonly patienceMs?: number;
+  }): Promise<void>;
 }
 
 /** Makes a client with ports of its own, for simulations. */
@@ -158,13 +162,13 @@ export function createCluster(
   const transactions = new Transactions(link);
   const processing = new ProcessingTransactions(link, transactions);
   const readings = new Readings(link);
-  const finish = async (patienceMs?: number): Promise<void> => {
-    await Promise.all([readings.close(patienceMs), processing.close(patienceMs)]);
-    await Promise.all([producer.close(patienceMs), transactions.close()]);
+  const finish = async (timeoutMs?: number): Promise<void> => {
+    await Promise.all([readings.close(timeoutMs), processing.close(timeoutMs)]);
+    await Promise.all([producer.close(timeoutMs), transactions.close()]);
     link.close();
   };
-  const close = async ({ patienceMs }: { readonly patienceMs?: number } = {}): Promise<void> => {
-    const finished = finish(patienceMs);
+  const close: Cluster['close'] = async (options = {}) => {
+    const finished = finish(options.timeoutMs ?? options.patienceMs);
     if (isCalledByWork(link)) finished.catch((thrown) => ports.logger.warn({ err: thrown }, 'cannot close the client'));
     else await finished;
   };

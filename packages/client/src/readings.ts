@@ -22,8 +22,8 @@ export interface Reading<Item> extends AsyncIterable<Item>, AsyncDisposable {
 
 /** Something that reads until it is closed. */
 interface Closable {
-  /** @param patienceMs - how long to wait for the application and the cluster */
-  close(patienceMs?: number): void | Promise<void>;
+  /** @param timeoutMs - how long to wait for the application and the cluster */
+  close(timeoutMs?: number): void | Promise<void>;
 }
 
 /** Everything that one client reads. */
@@ -77,8 +77,8 @@ export class Readings {
     }
   }
 
-  async close(patienceMs?: number): Promise<void> {
-    await Promise.all(Array.from(this.#open, (source) => source.close(patienceMs)));
+  async close(timeoutMs?: number): Promise<void> {
+    await Promise.all(Array.from(this.#open, (source) => source.close(timeoutMs)));
   }
 
   #start(source: RecordSource, closable: Closable): Reading<RecordOf<AnyCodec, AnyCodec>> {

@@ -4,7 +4,7 @@ import { FakeCluster } from './support/fake-cluster.ts';
 import { startFake } from './support/start-fake.ts';
 
 it('sends within seconds what has waited for an hour', async () => {
-  const { clock, network, broker, send, values } = await startFake({ patienceMs: Number.POSITIVE_INFINITY });
+  const { clock, network, broker, send, values } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });
   await clock.until(send(0, 10));
   await broker.close();
   let isAway = true;
@@ -40,7 +40,7 @@ it('sends more records than fit into its memory, and takes none after one that i
 });
 
 it('stays patient with what has begun before the first answer of a broker', async () => {
-  const { clock, broker, cluster } = await startFake({ patienceMs: 60_000 });
+  const { clock, broker, cluster } = await startFake({ timeoutMs: 60_000 });
   let later: Promise<unknown> | undefined;
   broker.override(apis.metadata, () => {
     if (later !== undefined) return 'drop';

@@ -43,7 +43,7 @@ it('divides a batch that is too large for the broker, and fails only the record 
 });
 
 it('says of a record without an answer that it may be written, and continues afterwards', async () => {
-  const { clock, broker, send } = await startFake({ patienceMs: 2000 });
+  const { clock, broker, send } = await startFake({ timeoutMs: 2000 });
   await clock.until(send(0, 1));
   let isAway = true;
   broker.override(apis.produce, () => (isAway ? 'drop' : undefined));
@@ -54,10 +54,27 @@ it('says of a record without an answer that it may be written, and continues aft
   expect(broker.partitions[0]).toEqual(['0', '2', '3']);
 });
 
+it.each([
+  { options: { timeoutMs: 2000 }, expectedMs: 2000 },
+  { options: { patienceMs: 3000 }, expectedMs: 3000 },
+  { options: { timeoutMs: 2000, patienceMs: 3000 }, expectedMs: 2000 },
+])('fails a record after $expectedMs ms with $options', async ({ options, expectedMs }) => {
+  const { clock, broker, send } = await startFake(options);
+  await clock.until(send(0, 1));
+  broker.override(apis.produce, () => 'drop');
+  const results = await clock.until(Promise.allSettled([send(1, 2)]));
+  const message = expect.stringContaining(`after ${expectedMs} ms`);
+  expect(results).toMatchObject([{ reason: { code: 'CLIENT_TIMEOUT', message } }]);
+});
+
+it.each(['timeoutMs', 'patienceMs'])('refuses an invalid %s under that name', (option) => {
+  expect(() => connect('localhost:9092', { [option]: 0 })).toThrow(`${option} is 0; allowed: a number`);
+});
+
 it('keeps the memory of waiting records within its limit', async () => {
   const { clock, broker, cluster, send } = await startFake({
     maxBufferedBytes: 10_000,
-    patienceMs: Number.POSITIVE_INFINITY,
+    timeoutMs: Number.POSITIVE_INFINITY,
   });
   await clock.until(send(0, 1));
   let isAway = true;
@@ -87,7 +104,7 @@ it('compresses also the first records of a topic that is known already', async (
 });
 
 it('gives up the records of a topic that was deleted', async () => {
-  const { clock, broker, cluster, send } = await startFake({ patienceMs: Number.POSITIVE_INFINITY });
+  const { clock, broker, cluster, send } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });
   await clock.until(send(0, 1));
   const missing = { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: 'orders', partitions: [] };
   broker.override(apis.metadata, () => ({
@@ -107,13 +124,13 @@ it('gives up the records of a topic that was deleted', async () => {
   });
 });
 
-it('closes in time although the cluster is away', async () => {
-  const { clock, broker, cluster, send } = await startFake({ patienceMs: Number.POSITIVE_INFINITY });
+it.each(['timeoutMs', 'patienceMs'])('closes after %s although the cluster is unreachable', async (option) => {
+  const { clock, broker, cluster, send } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });
   await clock.until(send(0, 1));
   broker.override(apis.produce, () => 'drop');
   const late = cluster.send('orders', { value: '1' });
   late.catch(() => {});
-  await clock.until(cluster.close({ patienceMs: 1000 }));
+  await clock.until(cluster.close({ [option]: 1000 }));
   await expect(late).rejects.toMatchObject({ code: 'CLIENT_CLOSED', outcome: 'unknown' });
   await expect(cluster.send('orders', { value: '2' })).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
 });

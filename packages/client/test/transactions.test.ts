@@ -22,7 +22,7 @@ it('adds partitions and groups to the transactions of clusters before Kafka 4', 
 });
 
 it('aborts and gets another epoch when a record may arrive late', async () => {
-  const { clock, broker, cluster } = await startFake({ patienceMs: 1000 });
+  const { clock, broker, cluster } = await startFake({ timeoutMs: 1000 });
   await clock.until(cluster.transaction('shipping', (transaction) => transaction.send('orders', { value: 'a' })));
   let isAway = true;
   broker.override(apis.produce, () => (isAway ? 'drop' : undefined));

@@ -27,8 +27,8 @@ export interface CallOptions extends CallLimits {
 
 /** Options of {@link ClusterLink.retry}. */
 export interface RetryOptions {
-  /** Default: `patienceMs` of the client. */
-  readonly patienceMs?: number | undefined;
+  /** Default: `timeoutMs` of the client. */
+  readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onRetry?: (error: ClientError) => void;
   /** How long a missing topic is taken for a new one, which some brokers do not know yet. Default 3000. */
@@ -162,15 +162,15 @@ export class ClusterLink {
   retry<T>(what: string, attempt: () => Promise<T>, options: RetryOptions = {}): Promise<T> {
     const { clock, random } = this.ports;
     const { signal, onRetry, newTopicMs = defaultNewTopicMs } = options;
-    const patience = this.patience(options.patienceMs);
+    const patience = this.#deadline(options.timeoutMs);
     return withPatience(what, { clock, random, patience, signal, onRetry, newTopicMs }, attempt);
   }
 
   /** When something that begins now has to be over. */
-  patience(patienceMs: number = this.settings.patienceMs): Patience {
-    const first = Math.min(patienceMs, this.settings.connectTimeoutMs);
+  #deadline(timeoutMs: number = this.settings.timeoutMs): Patience {
+    const first = Math.min(timeoutMs, this.settings.connectTimeoutMs);
     // A broker may answer somebody else meanwhile.
-    return patienceFrom(this.ports.clock, () => (this.#hasContact ? patienceMs : first));
+    return patienceFrom(this.ports.clock, () => (this.#hasContact ? timeoutMs : first));
   }
 
   /**

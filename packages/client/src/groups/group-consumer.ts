@@ -139,10 +139,10 @@ export class GroupConsumer implements PartitionOwner {
   }
 
   /** Takes no further records, waits for those in work, commits, and leaves the group. */
-  close(patienceMs: number = closeMs): Promise<void> {
+  close(timeoutMs: number = closeMs): Promise<void> {
     this.#closing ??= this.#close();
     const { clock } = this.#link.ports;
-    const waitMs = Math.min(patienceMs, closeMs);
+    const waitMs = Math.min(timeoutMs, closeMs);
     const timers = [
       clock.setTimer(waitMs, () => {
         for (const held of this.#held.values()) held.lose();

@@ -4,7 +4,7 @@ import type { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 
 /** Enough for a change of the coordinator. */
-const patienceMs = 2000;
+const leaveTimeoutMs = 2000;
 /** The coordinator, and one broker that may know its successor. A program whose cluster is gone ends at once. */
 const maxSilentAttempts = 2;
 
@@ -24,7 +24,7 @@ export async function tellLeaving(
     link.forgetCoordinator('group', groupId);
     if (error.kafkaError === undefined && ++silentAttempts >= maxSilentAttempts) throw error;
   };
-  await link.retry(what, attempt, { patienceMs, onRetry }).catch((thrown) => {
+  await link.retry(what, attempt, { timeoutMs: leaveTimeoutMs, onRetry }).catch((thrown) => {
     reportIfProgrammingError(thrown);
     link.ports.logger.debug(
       { err: thrown },

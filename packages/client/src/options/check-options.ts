@@ -30,6 +30,10 @@ const timeout: Rule = {
   allowed: `a number of milliseconds from 1 to ${maxTimerMs}`,
   isAllowed: (value) => isNumber(value, 1, maxTimerMs),
 };
+const overallTimeout: Rule = {
+  allowed: 'a number of milliseconds from 1, or Infinity',
+  isAllowed: (value) => isNumber(value, 1, Number.POSITIVE_INFINITY),
+};
 
 const rules: { readonly [Name in keyof ConnectOptions]-?: Rule } = {
   clientId: { allowed: 'a non-empty string', isAllowed: isText },
@@ -43,10 +47,8 @@ const rules: { readonly [Name in keyof ConnectOptions]-?: Rule } = {
     isAllowed: isLogin,
     isSecret: true,
   },
-  patienceMs: {
-    allowed: 'a number of milliseconds from 1, or Infinity',
-    isAllowed: (value) => isNumber(value, 1, Number.POSITIVE_INFINITY),
-  },
+  timeoutMs: overallTimeout,
+  patienceMs: overallTimeout,
   connectTimeoutMs: timeout,
   requestTimeoutMs: timeout,
   maxBufferedBytes: {
@@ -74,7 +76,7 @@ export function readOptions(options: ConnectOptions): ClientSettings {
     clientId: options.clientId ?? 'streambus',
     tls: options.tls === true ? {} : options.tls || undefined,
     sasl: options.sasl,
-    patienceMs: options.patienceMs ?? 120_000,
+    timeoutMs: options.timeoutMs ?? options.patienceMs ?? 120_000,
     connectTimeoutMs: options.connectTimeoutMs ?? 5000,
     requestTimeoutMs: options.requestTimeoutMs ?? 30_000,
     maxBufferedBytes: options.maxBufferedBytes ?? 128 * 1024 * 1024,

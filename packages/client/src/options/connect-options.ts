@@ -51,6 +51,8 @@ export interface ConnectOptions {
    * How long a request that needs several attempts, or a record, may take until it fails with `CLIENT_TIMEOUT`, in milliseconds.
    * `Infinity` waits until the cluster is back. Default 120,000.
    */
+  readonly timeoutMs?: number;
+  /** @deprecated Use `timeoutMs`, which takes precedence if both are set. */
   readonly patienceMs?: number;
   /** How long to look for a first broker, in milliseconds. Default 5000. */
   readonly connectTimeoutMs?: number;
@@ -71,7 +73,7 @@ export interface ClientSettings {
   readonly clientId: string;
   readonly tls: TlsOptions | undefined;
   readonly sasl: Login | undefined;
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly connectTimeoutMs: number;
   readonly requestTimeoutMs: number;
   readonly maxBufferedBytes: number;

@@ -105,12 +105,10 @@ export class ProcessingTransactions {
     }
   }
 
-  async close(patienceMs?: number): Promise<void> {
+  async close(timeoutMs?: number): Promise<void> {
     this.#isClosed = true;
     const consumers = await Promise.allSettled(this.#consumers.values());
-    await Promise.all(
-      consumers.map((each) => (each.status === 'fulfilled' ? each.value.close(patienceMs) : undefined)),
-    );
+    await Promise.all(consumers.map((each) => (each.status === 'fulfilled' ? each.value.close(timeoutMs) : undefined)));
   }
 
   #extend(id: string, transaction: Transaction, inputs: TransactionInputs): ProcessingTransaction {

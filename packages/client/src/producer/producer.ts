@@ -135,8 +135,8 @@ export class Producer {
     await new Promise<void>((resolve) => this.#idle.add(resolve));
   }
 
-  /** Sends what waits, and refuses further records. @param patienceMs - after which the others are given up */
-  async close(patienceMs: number = Number.POSITIVE_INFINITY): Promise<void> {
+  /** Sends what waits, and refuses further records. @param timeoutMs - after which the others are given up */
+  async close(timeoutMs: number = Number.POSITIVE_INFINITY): Promise<void> {
     this.#isClosed = true;
     const { clock } = this.#link.ports;
     const giveUp = (): void => {
@@ -145,7 +145,7 @@ export class Producer {
       // Requests that are on their way end with their connections.
       this.#link.close();
     };
-    const timer = patienceMs < Number.POSITIVE_INFINITY ? clock.setTimer(patienceMs, giveUp) : undefined;
+    const timer = timeoutMs < Number.POSITIVE_INFINITY ? clock.setTimer(timeoutMs, giveUp) : undefined;
     await this.flush();
     timer?.cancel();
     this.#timer?.cancel();

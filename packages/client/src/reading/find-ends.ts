@@ -63,7 +63,7 @@ export async function findPlaces(
     if (failure !== undefined) throw failure;
   };
   const onRetry = (): void => void link.refresh().catch(fallbackTo(undefined));
-  const options = { patienceMs: partialAfterMs, onRetry, newTopicMs: deletedMs };
+  const options = { timeoutMs: partialAfterMs, onRetry, newTopicMs: deletedMs };
   await link.retry(`find offsets of ${topic}`, attempt, options).catch((thrown) => {
     if (partialAfterMs === undefined || places.size === 0) throw thrown;
   });

@@ -6,7 +6,7 @@ import { ShareError, type ShareErrorCode } from './share-error.ts';
 import type { ShareRecord } from './share-record.ts';
 
 /** A failover takes less, and concerns nobody. */
-const patienceMs = 5000;
+const reportAfterMs = 5000;
 /** The same problem is a new one after this time without it. */
 const forgetMs = 30_000;
 
@@ -46,7 +46,7 @@ export class ErrorReports {
     this.#problems.set(error.message, problem);
     problem.lastMs = nowMs;
     const isCorrupt = error.cause instanceof ClientError && error.cause.code === 'CLIENT_CORRUPT';
-    if (problem.isReported || (this.#wasReached && !isCorrupt && nowMs - problem.sinceMs < patienceMs)) return;
+    if (problem.isReported || (this.#wasReached && !isCorrupt && nowMs - problem.sinceMs < reportAfterMs)) return;
     problem.isReported = true;
     this.#report(error);
   }

@@ -58,10 +58,10 @@ export async function runSeed(seed: number): Promise<void> {
   const brokers = new SimulatedBrokers({ clock, random, network }, 1 + random.below(4));
   const { topic, partitions, addresses } = brokers;
   await clock.until(brokers.start());
-  const open = (patienceMs: number): Cluster =>
+  const open = (timeoutMs: number): Cluster =>
     createCluster(
       addresses,
-      { patienceMs, requestTimeoutMs: 5000, maxBatchBytes: 1024 },
+      { timeoutMs, requestTimeoutMs: 5000, maxBatchBytes: 1024 },
       {
         clock,
         random,

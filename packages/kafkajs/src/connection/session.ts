@@ -28,7 +28,7 @@ export interface SessionParts {
 }
 
 /** Timeouts for an application that sets no retry or timeout options. */
-const defaults = { patienceMs: 120_000, contactMs: 10_000, connectionMs: 5000, requestMs: 30_000 } as const;
+const defaults = { timeoutMs: 120_000, contactMs: 10_000, connectionMs: 5000, requestMs: 30_000 } as const;
 /** Added to the configured backoffs, to leave time for the connection attempts themselves. */
 const minContactMs = 1000;
 /** The longest delay that `setTimeout` supports. */
@@ -83,7 +83,7 @@ export class Session {
     const backoffMs = totalPause(retry);
     const settings = readOptions({
       clientId: this.#clientId,
-      patienceMs: retry === undefined ? defaults.patienceMs : backoffMs + requestTimeout,
+      timeoutMs: retry === undefined ? defaults.timeoutMs : backoffMs + requestTimeout,
       connectTimeoutMs: Math.min(maxTimerMs, retry === undefined ? defaults.contactMs : backoffMs + minContactMs),
       requestTimeoutMs: requestTimeout,
       ...(sasl && { sasl: loginOf(sasl, logger) }),

@@ -2,7 +2,7 @@ import { type Clock, type Disk, DiskError, delay } from '@streambus/runtime';
 import { ObjectStoreError } from '../store/errors.ts';
 
 const retryMs = 20;
-const patienceMs = 10_000;
+const lockTimeoutMs = 10_000;
 
 /** Does some work while no other process, and no other call in this one, has the lock. The system releases it if the process ends. */
 export async function withLock<Result>(
@@ -21,8 +21,8 @@ export async function withLock<Result>(
       }
     } catch (thrown) {
       if (!(thrown instanceof DiskError && thrown.code === 'DISK_LOCKED')) throw thrown;
-      if (clock.monotonicMs() - beganMs > patienceMs) {
-        const message = `another process has held the lock ${path} for ${patienceMs / 1000} s`;
+      if (clock.monotonicMs() - beganMs > lockTimeoutMs) {
+        const message = `another process has held the lock ${path} for ${lockTimeoutMs / 1000} s`;
         throw new ObjectStoreError('STORE_BUSY', message, { retriable: true, cause: thrown });
       }
     }

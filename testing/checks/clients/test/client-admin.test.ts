@@ -31,7 +31,7 @@ it('creates, grows, configures and deletes topics', async () => {
 });
 
 it('says that a topic is missing, however long the client may wait for the cluster', async () => {
-  await using patient = connect(broker.bootstrap, { patienceMs: Number.POSITIVE_INFINITY });
+  await using patient = connect(broker.bootstrap, { timeoutMs: Number.POSITIVE_INFINITY });
   const { admin } = patient;
   const calls = [admin.deleteTopic('order'), admin.growTopic('order', 3), admin.config({ topic: 'order' })];
   for (const call of await Promise.allSettled(calls))

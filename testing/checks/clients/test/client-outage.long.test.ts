@@ -9,8 +9,8 @@ const maxBufferedBytes = 500_000;
 it('everything goes on after all brokers were away, and memory stays within its limit meanwhile', async () => {
   await using brokers = await startCluster({ brokers: 3, config });
   const bootstrap = brokers.ids.map((id) => brokers.bootstrapOf(id));
-  await using sender = connect(bootstrap, { patienceMs: Number.POSITIVE_INFINITY, maxBufferedBytes });
-  await using hasty = connect(bootstrap, { patienceMs: 2000 });
+  await using sender = connect(bootstrap, { timeoutMs: Number.POSITIVE_INFINITY, maxBufferedBytes });
+  await using hasty = connect(bootstrap, { timeoutMs: 2000 });
   await using reader = connect(bootstrap);
   await sender.admin.createTopic('orders');
   await hasty.send('orders', { value: 'hasty' });

@@ -16,7 +16,7 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
   };
   await run(source.bootstrap, 'topics', 'create', 'orders', '--partitions', String(partitionCount));
   await run(source.bootstrap, 'topics', 'create', 'others', '--partitions', '994');
-  const client = connect(source.bootstrap, { patienceMs: 2000 });
+  const client = connect(source.bootstrap, { timeoutMs: 2000 });
   const first = connect(source.bootstrap);
   await Promise.all(Array.from({ length: 994 }, (_, partition) => first.send('others', { partition, value: 'one' })));
   await first.close();

@@ -61,5 +61,5 @@ it('a mirror stops with round trips of 300 ms, and a new leader commits what the
   await target.of(payments?.partitions[0]?.leader ?? -1).kill();
   await expect.poll(() => mirror('stop', 'far', '--accept-loss'), patience).toContain('stopped 1 of 1 partitions');
   expect(await committedValues(target.bootstrap, 'payments')).toEqual(['committed']);
-  void there.close({ patienceMs: 1 }).catch(() => {});
+  void there.close({ timeoutMs: 1 }).catch(() => {});
 }, 600_000);

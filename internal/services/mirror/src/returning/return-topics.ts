@@ -5,8 +5,8 @@ import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts'
 import { topicMarks } from '../topics/topic-marks.ts';
 
 /** How long one call waits for leaders that are removing records. */
-const patienceMs = 5000;
-const pauseMs = 100;
+const timeoutMs = 5000;
+const pollIntervalMs = 100;
 
 /** Dependencies of {@link returnTopics}. */
 interface Dependencies extends Pick<MirrorDependencies, 'clock' | 'store'> {
@@ -22,7 +22,11 @@ interface Dependencies extends Pick<MirrorDependencies, 'clock' | 'store'> {
  */
 export async function returnTopics(dependencies: Dependencies): Promise<string> {
   const { clock, store, topics, ask } = dependencies;
-  for (const untilMs = clock.monotonicMs() + patienceMs; clock.monotonicMs() < untilMs; await delay(clock, pauseMs)) {
+  for (
+    const untilMs = clock.monotonicMs() + timeoutMs;
+    clock.monotonicMs() < untilMs;
+    await delay(clock, pollIntervalMs)
+  ) {
     const returning = topics().filter(({ configs }) => isReturning(configs));
     if (returning.length === 0) return '';
     const coordinators = coordinatorsIn(store);

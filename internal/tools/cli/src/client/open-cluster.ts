@@ -16,7 +16,7 @@ const newTopicMs = 500;
 /** Opens a cluster to send and read records. @param connection - from `requireBroker` */
 export async function openCluster(
   { clientId, bootstrapBrokers, connectTimeout, requestTimeout, security = {} }: ClientConnection,
-  options: Pick<ConnectOptions, 'compression' | 'patienceMs'> = {},
+  options: Pick<ConnectOptions, 'compression' | 'timeoutMs'> = {},
 ): Promise<ClusterLink> {
   // Other commands do not load the client.
   const { ClusterLink: Link, nodePorts, parseBrokers, readOptions } = await import('@streambus/client/tools');
@@ -56,7 +56,7 @@ export async function findTopic(
   const { clock } = link.ports;
   const endMs = clock.monotonicMs() + electionMs;
   for (;;) {
-    const view = await link.topic(topic, { mayCreate, newTopicMs, patienceMs: electionMs });
+    const view = await link.topic(topic, { mayCreate, newTopicMs, timeoutMs: electionMs });
     const count = view.partitions.length;
     if (partition !== undefined && partition >= count) {
       const message = `--partition is ${partition}, and ${topic} has ${count}; allowed: 0 to ${count - 1}`;

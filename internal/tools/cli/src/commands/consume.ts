@@ -74,7 +74,7 @@ interface ConsumeOptions extends TextOptions, TopicOption, ConnectionOptions {
 }
 
 /** How long to wait for the leader of a partition at the start: longer than an election takes after a broker has crashed. */
-const patienceMs = 15_000;
+const timeoutMs = 15_000;
 
 /** The protocol's numbers. */
 const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
@@ -226,7 +226,7 @@ async function openSource(
   const isolationLevel = isolationLevels[options.isolationLevel];
   const exitOnEnd = options.exitOnEnd === true;
   const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
-  const cluster = await openCluster(reached, { patienceMs });
+  const cluster = await openCluster(reached, { timeoutMs });
   try {
     await findTopic(cluster, topic, { partition });
     const common = { cluster, topic, isolationLevel, checkCrcs, exitOnEnd, stop, notice };

@@ -54,7 +54,7 @@ const typingHint = 'each line that you type becomes a record; Ctrl-D ends\n';
 
 const maxLineBytes = 64 * 1024 * 1024;
 /** How long a record may wait for its partition: longer than an election takes after a broker has crashed. */
-const patienceMs = 15_000;
+const timeoutMs = 15_000;
 
 interface ProduceOptions extends TextOptions, TopicOption, ConnectionOptions, EncodingOptions {
   readonly fromJson?: true;
@@ -132,7 +132,7 @@ async function produce(
   const encode = await openEncoder(options, connection, what);
   const stop = context.stopSignal();
   const { compression, partition } = options;
-  const cluster = await openCluster(connection, { compression, patienceMs });
+  const cluster = await openCluster(connection, { compression, timeoutMs });
   const { Producer } = await import('@streambus/client/tools');
   // The leader answers also those who do not want to wait for it, so that refused records are reported.
   const acks = options.acks === 'all' ? -1 : 1;

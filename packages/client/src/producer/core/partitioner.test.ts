@@ -6,7 +6,7 @@ import { ProducerCore } from './producer-core.ts';
 
 it('spreads records without a key in full batches while more arrive than brokers take', () => {
   const random = createSeededRandom(1);
-  const limits = { maxBatchBytes: 10_000, maxBufferedBytes: 100_000_000, patienceMs: 5000 };
+  const limits = { maxBatchBytes: 10_000, maxBufferedBytes: 100_000_000, timeoutMs: 5000 };
   const core = new ProducerCore<number>(limits, { leaderOf: () => ({ id: 1, epoch: 0 }) }, random);
   const partitioner = new Partitioner(core, random);
   const partitions = Array.from({ length: 6 }, (_, index) => ({ index, leader: { id: 1, epoch: 0 } }));

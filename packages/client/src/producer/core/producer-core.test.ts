@@ -5,7 +5,7 @@ import { ClientError } from '../../errors/client-error.ts';
 import type { Batch } from './batch.ts';
 import { type BatchAnswer, ProducerCore } from './producer-core.ts';
 
-const limits = { maxBatchBytes: 500, maxBufferedBytes: 1_000_000, patienceMs: 5000 };
+const limits = { maxBatchBytes: 500, maxBufferedBytes: 1_000_000, timeoutMs: 5000 };
 const lost = new ClientError('CLIENT_UNREACHABLE', 'lost', { outcome: 'unknown', retriable: true });
 const codes = [
   ...[errorCodes.NOT_LEADER_OR_FOLLOWER, errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.MESSAGE_TOO_LARGE],

@@ -20,7 +20,7 @@ export interface ProducerLimits {
   readonly maxBatchBytes: number;
   readonly maxBufferedBytes: number;
   /** How long a record may wait for its answer. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   /** Writes nothing to a partition behind a record that failed, as long as that waits. Default false. */
   readonly endsAtFailure?: boolean;
 }
@@ -172,7 +172,7 @@ export class ProducerCore<Receipt> {
     queue.waiting.push(batch);
     this.#active.add(queue);
     if (queue.inFlight === undefined) this.#ready.add(queue);
-    this.#expiryMs = Math.min(this.#expiryMs, onGrid(nowMs + this.#limits.patienceMs));
+    this.#expiryMs = Math.min(this.#expiryMs, onGrid(nowMs + this.#limits.timeoutMs));
     this.#bufferedBytes += batch.bufferedBytes;
   }
 
@@ -476,17 +476,17 @@ export class ProducerCore<Receipt> {
 
   /** Tells the callers of batches that have waited for too long. @returns when to look again */
   #expire(queue: PartitionQueue<Receipt>, nowMs: number): number {
-    const { patienceMs } = this.#limits;
+    const { timeoutMs } = this.#limits;
     const { inFlight, waiting } = queue;
-    const isOver = (batch: Batch<Receipt>): boolean => nowMs >= batch.createdMs + patienceMs;
+    const isOver = (batch: Batch<Receipt>): boolean => nowMs >= batch.createdMs + timeoutMs;
     // The batch stays on its way: only its answer says how the sequence continues.
-    if (inFlight !== undefined && isOver(inFlight)) this.#settleFailed(inFlight, expired(inFlight, patienceMs, true));
+    if (inFlight !== undefined && isOver(inFlight)) this.#settleFailed(inFlight, expired(inFlight, timeoutMs, true));
     while (waiting[0] !== undefined && isOver(waiting[0])) {
       const batch = waiting.shift();
-      if (batch !== undefined) this.#fail(queue, batch, expired(batch, patienceMs, batch.isMaybeWritten));
+      if (batch !== undefined) this.#fail(queue, batch, expired(batch, timeoutMs, batch.isMaybeWritten));
     }
     const next = inFlight !== undefined && inFlight.receipts.length > 0 ? inFlight : waiting[0];
-    return next === undefined ? Number.POSITIVE_INFINITY : next.createdMs + patienceMs;
+    return next === undefined ? Number.POSITIVE_INFINITY : next.createdMs + timeoutMs;
   }
 
   #queueOf(topic: string, partition: number): PartitionQueue<Receipt> {
@@ -525,11 +525,11 @@ function asUnknown(error: ClientError): ClientError {
   });
 }
 
-function expired<Receipt>(batch: Batch<Receipt>, patienceMs: number, isUnknown: boolean): ClientError {
+function expired<Receipt>(batch: Batch<Receipt>, timeoutMs: number, isUnknown: boolean): ClientError {
   const { topic, partition, lastError } = batch;
   const state = isUnknown ? 'it may have been written' : 'it was not written';
   const reason = lastError === undefined ? '' : `: ${lastError.message}`;
-  const message = `a record for ${topic}-${partition} has no response after ${patienceMs} ms, and ${state}${reason}`;
+  const message = `a record for ${topic}-${partition} has no response after ${timeoutMs} ms, and ${state}${reason}`;
   return new ClientError('CLIENT_TIMEOUT', message, {
     cause: lastError,
     outcome: isUnknown ? 'unknown' : 'rejected',

@@ -26,7 +26,7 @@ export class Application {
 
   constructor(parts: ApplicationParts) {
     this.#parts = parts;
-    this.#cluster = connectProgram(parts, { patienceMs: parts.patienceMs, maxBatchBytes: 4096 });
+    this.#cluster = connectProgram(parts, { timeoutMs: parts.patienceMs, maxBatchBytes: 4096 });
   }
 
   /** Resolves when it was stopped and every record has its answer. */

@@ -46,7 +46,7 @@ export function connectProgram(
 ): Cluster {
   const { client, name } = parts;
   const { requestTimeoutMs } = client.parts.traits;
-  const times = { requestTimeoutMs, connectTimeoutMs: requestTimeoutMs, patienceMs: 3 * requestTimeoutMs };
+  const times = { requestTimeoutMs, connectTimeoutMs: requestTimeoutMs, timeoutMs: 3 * requestTimeoutMs };
   return createCluster(brokersOf(client), { clientId: name, ...times, ...options }, portsOf(parts));
 }
 

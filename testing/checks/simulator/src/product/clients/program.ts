@@ -58,7 +58,7 @@ export class Program {
 
   /** A new `@streambus/client`. */
   connect(site: Site, ports: ClientPorts = this.ports): Cluster {
-    return createCluster(site.bootstrap, { clientId: this.process.name, requestTimeoutMs, patienceMs: 30_000 }, ports);
+    return createCluster(site.bootstrap, { clientId: this.process.name, requestTimeoutMs, timeoutMs: 30_000 }, ports);
   }
 
   /** Its `@streambus/client` for a cluster. */
