@@ -15,14 +15,12 @@ export function withoutMarks({ replace, changes }: ConfigChanges, present: Confi
     const value = change.operation === 'delete' ? undefined : change.value;
     requireUnmarked(change.key, value, present.get(change.key));
   }
-  const kept = replace ? marks.flatMap((key) => ({ key, value: present.get(key) })) : [];
-  return {
-    replace,
-    changes: [
-      ...changes.filter(({ key }) => !marks.includes(key)),
-      ...kept.flatMap(({ key, value }) => (value === undefined ? [] : [{ operation: 'set', key, value } as const])),
-    ],
-  };
+  const own = changes.filter(({ key }) => !marks.includes(key));
+  if (!replace || !marks.some((key) => present.has(key))) return { replace, changes: own };
+  // This broker's metadata may lag, so writing the marks back could undo what the mirror has stored since.
+  const kept = new Set([...marks, ...own.map(({ key }) => key)]);
+  const removed = [...present.keys()].filter((key) => !kept.has(key));
+  return { replace: false, changes: [...removed.map((key) => ({ operation: 'delete', key }) as const), ...own] };
 }
 
 /** The settings of a new topic without those of a mirror. @throws MetadataError if they have a value */
