@@ -1,12 +1,12 @@
 import { connect } from '@streambus/client';
-import { apis } from '@streambus/kafka';
+import { apis, delaysTopicName } from '@streambus/kafka';
 import { startBroker } from 'streambus';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createTemporaryFolder } from '../../src/processes/temporary-folder.ts';
 import { patience } from '../patience.ts';
 import { endOffsetOf, mirrorCalls } from './mirror-calls.ts';
 import { connectClient } from './protocol-client.ts';
-import { createTopic, produceValues, useBroker, valuesFrom } from './test-broker.ts';
+import { createTopic, produce, produceValues, useBroker, valuesFrom } from './test-broker.ts';
 
 const authorization = {
   authorizerClassName: 'StandardAuthorizer',
@@ -64,6 +64,20 @@ describe('permissions', () => {
       "hidden: the mirror's user has no Describe permission on it",
       "groups are not copied: secret (the mirror's user has no Describe permission on it)",
     );
+  });
+
+  it('finds waiting delayed records although the source hides their internal topic', async () => {
+    await createTopic(source.client, 'mails', 1, { 'streambus.delay.enable': 'true' });
+    await createTopic(source.client, 'mails-at-once');
+    await deny('topic', delaysTopicName, 'all');
+    const mirror = mirrorCalls(target.client, 'mails');
+    await mirror.create(source.broker.bootstrap, 'mails*');
+    await mirror.whenMissing();
+    const headers = [{ key: 'streambus.delay-ms', value: '600000' }];
+    await produce(source.client, { topic: 'mails' }, [{ value: 'later', headers }]);
+    await using there = connect(source.broker.bootstrap);
+    await there.admin.configure({ topic: 'mails' }, { 'streambus.delay.enable': undefined });
+    await mirror.whenMissing('mails: delayed records are waiting in the source cluster');
   });
 
   it('copies the last changes of ACLs before it stops', async () => {

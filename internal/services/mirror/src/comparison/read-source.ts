@@ -47,8 +47,9 @@ export async function readSource(
   // Only StreamBus has this setting. Other brokers would close the connection at a request for delayed records.
   const isStreamBus = [...settings.values()].some(({ effective }) => effective.has(delaySetting));
   // Records keep waiting when the setting is removed.
+  const mayHaveDelays = isStreamBus && (await source.mayHaveDelaysTopic());
   const delaying = [...topics.values()].filter(
-    ({ name }) => isStreamBus && (source.hasDelaysTopic || settings.get(name)?.configured.has(delaySetting)),
+    ({ name }) => mayHaveDelays || settings.get(name)?.configured.has(delaySetting),
   );
   const [delayed, schedules] = await Promise.all([
     readDelayed(source, delaying),

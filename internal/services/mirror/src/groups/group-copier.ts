@@ -40,6 +40,8 @@ export class GroupCopier {
     await groups.ready();
     // The groups of a broker that is missing in old metadata would go unnoticed.
     await this.#source.refresh();
+    // Groups that are named without a pattern are looked up one by one.
+    const unlisted = this.#definition.groups.includes('*') ? await this.#source.unlistedGroups() : [];
     const found = await readGroups(this.#source.link, (id) => this.#isWanted(id) && groups.coordinates(id));
     const selected = new Set(only);
     const isCopied = ({ topic: name, partition }: OffsetToCommit): boolean => {
@@ -58,7 +60,7 @@ export class GroupCopier {
       const problem = await this.#copy(group, ends);
       return problem === undefined ? [] : [`${group.groupId.slice(0, shownIdLength)} (${problem})`];
     });
-    return [...problems.flat(), ...(await this.#denied(found))];
+    return [...problems.flat(), ...unlisted, ...(await this.#denied(found))];
   }
 
   /**

@@ -1,5 +1,12 @@
 import { type ClusterLink, listAccessRules, protocolError } from '@streambus/client/parts';
-import { apis, delaysTopicName, errorCodes, type FetchResponse } from '@streambus/kafka';
+import {
+  apis,
+  delaysTopicName,
+  errorCodes,
+  type FetchResponse,
+  type MetadataResponse,
+  offsetsTopicName,
+} from '@streambus/kafka';
 import type { AccessRule } from '@streambus/metadata';
 
 /** A topic of the other cluster. */
@@ -60,7 +67,7 @@ export class SourceCluster {
   readonly #lane: ReturnType<ClusterLink['openLane']>;
   #topics: ReadonlyMap<string, SourceTopic> = new Map();
   #unreadable: ReadonlyMap<string, string> = new Map();
-  #hasDelaysTopic = false;
+  #metadata: Pick<MetadataResponse, 'brokers' | 'topics'> = { brokers: [], topics: [] };
   #refreshing: Promise<void> | undefined;
 
   constructor(link: ClusterLink) {
@@ -78,9 +85,36 @@ export class SourceCluster {
     return this.#unreadable;
   }
 
-  /** Whether the last {@link refresh} showed the topic in which StreamBus keeps delayed records. */
-  get hasDelaysTopic(): boolean {
-    return this.#hasDelaysTopic;
+  /** Whether StreamBus has its topic for delayed records, or hides it from the user. @throws ClientError */
+  async mayHaveDelaysTopic(): Promise<boolean> {
+    const isListed = this.#metadata.topics.some(({ name }) => name === delaysTopicName);
+    return isListed || (await this.deniedTopics([delaysTopicName])).length > 0;
+  }
+
+  /**
+   * Describes the groups that had no coordinator at the last {@link refresh}, or may have had none. ListGroups leaves
+   * them out without an error.
+   *
+   * @throws ClientError
+   */
+  async unlistedGroups(): Promise<readonly string[]> {
+    const { brokers, topics } = this.#metadata;
+    const isDown = (id: number): boolean => !brokers.some(({ nodeId }) => nodeId === id);
+    const offsets = topics.find(({ name }) => name === offsetsTopicName);
+    if (offsets !== undefined) {
+      return offsets.partitions
+        .filter(({ leaderId }) => isDown(leaderId))
+        .map(
+          ({ partitionIndex }) =>
+            `those in partition ${partitionIndex} of ${offsetsTopicName} (it has no leader in the source cluster)`,
+        );
+    }
+    const down = new Set<number>();
+    for (const { partitions } of topics)
+      for (const { replicaNodes } of partitions) for (const id of replicaNodes) if (isDown(id)) down.add(id);
+    if (down.size === 0 || (await this.deniedTopics([offsetsTopicName])).length === 0) return [];
+    const reason = `it is down, and the mirror's user has no Describe permission on ${offsetsTopicName} to check that`;
+    return Array.from(down, (id) => `any that source broker ${id} coordinates (${reason})`);
   }
 
   get clusterId(): string | undefined {
@@ -213,6 +247,6 @@ export class SourceCluster {
     }
     this.#topics = topics;
     this.#unreadable = unreadable;
-    this.#hasDelaysTopic = answer.topics.some(({ name }) => name === delaysTopicName);
+    this.#metadata = answer;
   }
 }
