@@ -29,13 +29,14 @@ import { type TransactionOptions, Transactions } from './transactions/transactio
 
 /** A cluster that speaks the Kafka protocol. Connections are opened when they are needed. */
 export interface Cluster extends AsyncDisposable {
-  /** Topics, settings, groups, offsets and access rules. */
+  /** Topics, settings, groups, offsets and ACLs. */
   readonly admin: Admin;
   /**
-   * Sends a record. Records that are sent at about the same time travel together. Records of one partition keep their order.
+   * Sends a record. Records that are sent at about the same time are batched. Records of one partition keep their
+   * order.
    *
-   * Resolves when all in-sync replicas have the record. If it rejects, `outcome` of the error is `rejected` for a record that was
-   * certainly not written, and `unknown` for one that may be.
+   * Resolves when all in-sync replicas have the record. If it rejects, `outcome` of the error is `rejected` for a
+   * record that was certainly not written, and `unknown` for one that may have been.
    *
    * @throws ClientError
    */
@@ -43,20 +44,21 @@ export interface Cluster extends AsyncDisposable {
     topic: Topic<Key, Value>,
     record: RecordFor<Key, Value>,
   ): Promise<SentRecord>;
-  /** The same for bytes and text, without a description of the topic. */
+  /** Sends a string or bytes to a topic given by name. */
   send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
   /**
-   * Sends many records, such as the lines of a file, as fast as the cluster takes them. No more are read ahead than half of
-   * `maxBufferedBytes`.
+   * Sends many records, such as the lines of a file, as fast as the cluster accepts them. At most half of
+   * `maxBufferedBytes` is read ahead.
    *
-   * @returns how many, when all in-sync replicas have them
-   * @throws ClientError the first one, after which no further records were taken. Those before it and some behind it may be written
+   * @returns the number of records, once all in-sync replicas have them
+   * @throws ClientError the first error, after which no more records are read from `records`. Earlier records and some
+   * later ones may have been written
    */
   sendAll<Key extends AnyCodec, Value extends AnyCodec>(
     topic: Topic<Key, Value>,
     records: Iterable<RecordFor<Key, Value>> | AsyncIterable<RecordFor<Key, Value>>,
   ): Promise<number>;
-  /** The same for bytes and text, without a description of the topic. */
+  /** Sends strings or bytes to a topic given by name. */
   sendAll(topic: string, records: Iterable<OutgoingRecord> | AsyncIterable<OutgoingRecord>): Promise<number>;
   /**
    * Reads a topic, the partitions in turn and each in its order. Leaving the loop ends the reading.
@@ -65,7 +67,8 @@ export interface Cluster extends AsyncDisposable {
    * for await (const order of cluster.read(orders)) console.log(order.value);
    * ```
    *
-   * With a `group`, the members of that group share the partitions, and a record counts as processed when the loop asks for the next one.
+   * With a `group`, the members of that group share the partitions, and a record counts as processed when the loop asks
+   * for the next one.
    *
    * @throws ClientError `CLIENT_INVALID` at once; others in the loop
    */
@@ -73,11 +76,11 @@ export interface Cluster extends AsyncDisposable {
     topic: Topic<Key, Value>,
     options?: ReadOptions | GroupReadOptions,
   ): Reading<RecordOf<Key, Value>>;
-  /** The same as bytes, without a description of the topic. */
+  /** Reads raw bytes from a topic given by name. */
   read(topic: string, options?: ReadOptions | GroupReadOptions): Reading<ReceivedRecord>;
   /**
-   * Calls a handler for each record, as a member of a group, until the client is closed or `signal` is aborted. If the handler throws, the
-   * record is tried again after a pause. Records with the same key keep their order.
+   * Calls a handler for each record, as a member of a group, until the client is closed or `signal` is aborted. If the
+   * handler throws, the record is retried with backoff. Records with the same key keep their order.
    *
    * ```ts
    * await cluster.run(orders, { group: 'bakery', concurrency: 10 }, async (order) => bake(order.value));
@@ -90,16 +93,16 @@ export interface Cluster extends AsyncDisposable {
     options: RunOptions,
     handler: (record: RecordOf<Key, Value>, attempt: Attempt) => unknown,
   ): Promise<void>;
-  /** The same as bytes, without a description of the topic. */
+  /** Passes the handler raw bytes from a topic given by name. */
   run(
     topic: string,
     options: RunOptions,
     handler: (record: ReceivedRecord, attempt: Attempt) => unknown,
   ): Promise<void>;
   /**
-   * Calls a handler for each record, as a member of a group, and writes its results exactly once: what it sends with the transaction, and
-   * that the record is processed, are committed together. If the handler throws, the records of the transaction come again after a pause.
-   * Ends when the client is closed or `signal` is aborted.
+   * Calls a handler for each record, as a member of a group, and writes its results exactly once: the records that it
+   * sends and the offset of the input record are committed in one transaction. If the handler throws, the records of
+   * the transaction are redelivered after a backoff. Ends when the client is closed or `signal` is aborted.
    *
    * ```ts
    * await cluster.runInTransactions('shipping-1', orders, { group: 'shipping' }, (order, transaction) =>
@@ -116,7 +119,7 @@ export interface Cluster extends AsyncDisposable {
     options: TransactionalRunOptions,
     handler: (record: RecordOf<Key, Value>, transaction: Transaction) => unknown,
   ): Promise<void>;
-  /** The same as bytes, without a description of the topic. */
+  /** Passes the handler raw bytes from a topic given by name. */
   runInTransactions(
     id: string,
     topic: string,
@@ -124,11 +127,11 @@ export interface Cluster extends AsyncDisposable {
     handler: (record: ReceivedRecord, transaction: Transaction) => unknown,
   ): Promise<void>;
   /**
-   * Runs a transaction: all of its records are written, or none is read by consumers of committed records. Commits when `work`
-   * resolves; aborts and rejects when it rejects, or when a record could not be sent.
+   * Runs a transaction: all of its records are written, or none is read by consumers of committed records. Commits when
+   * `work` resolves; aborts and rejects when it rejects, or when a record could not be sent.
    *
-   * @param id - the transactional id. Each process that runs at the same time needs its own; a new process takes over the id of the
-   * one that it replaces, whose open transaction is aborted
+   * @param id - the transactional id. Each process that runs at the same time needs its own; a new process takes over
+   * the id of the one that it replaces, whose open transaction is aborted
    * @throws ClientError `CLIENT_FENCED` when another process has taken over the id; the error of `work`
    */
   transaction<T>(
@@ -137,11 +140,11 @@ export interface Cluster extends AsyncDisposable {
     options?: TransactionOptions,
   ): Promise<T>;
   /**
-   * Waits for handlers, sends what waits, then closes all connections. In a handler, a loop over a group or a transaction, it resolves
-   * at once, and the client is closed when that has ended.
+   * Waits for handlers, flushes buffered records, then closes all connections. When called inside a handler, a group
+   * loop or a transaction, it resolves at once, and the client closes after that code has finished.
    *
-   * @param options - `timeoutMs`: how long to wait for a cluster that is away, until the records that are left are given up. Default:
-   * as long as each record may take
+   * @param options - `timeoutMs`: how long to wait for an unreachable cluster before the remaining records fail.
+   * Default: until each record reaches its own timeout
    */
   close(options?: {
     readonly timeoutMs?: number;
@@ -150,7 +153,7 @@ export interface Cluster extends AsyncDisposable {
   }): Promise<void>;
 }
 
-/** Makes a client with ports of its own, for simulations. */
+/** Creates a client with injected ports, for simulations. */
 export function createCluster(
   brokers: string | readonly string[],
   options: ConnectOptions,

@@ -16,7 +16,9 @@ import { topic as describeTopic, type Topic } from './topics/topic.ts';
 
 /** Records to iterate over, once. */
 export interface Reading<Item> extends AsyncIterable<Item>, AsyncDisposable {
-  /** Ends the loop. Inside of it, the record that it has counts as processed when the loop asks for the next one. */
+  /**
+   * Ends the loop. When called inside it, the current record counts as processed once the loop asks for the next one.
+   */
   close(): Promise<void>;
 }
 
@@ -26,7 +28,7 @@ interface Closable {
   close(timeoutMs?: number): void | Promise<void>;
 }
 
-/** Everything that one client reads. */
+/** All readers of one client. */
 export class Readings {
   readonly #link: ClusterLink;
   readonly #open = new Set<Closable>();

@@ -1,6 +1,6 @@
 /**
- * Parts of the client that send and read records, for the command line. Not published. A command loads them while its user waits, so there is
- * nothing else.
+ * The parts of the client that the CLI needs to send and read records. Not published. It exports nothing else, because
+ * a command loads it while the user waits.
  *
  * @packageDocumentation
  */

@@ -1,5 +1,5 @@
 /**
- * A bucket as an interface: Amazon S3 and compatible stores, a folder, and memory.
+ * A bucket as an interface: Amazon S3 and compatible stores, a directory, and memory.
  *
  * @packageDocumentation
  */

@@ -1,5 +1,5 @@
 /**
- * Continuous backup of a cluster to a bucket or a folder, and restore.
+ * Continuous backup of a cluster to a bucket or a directory, and restore.
  *
  * @packageDocumentation
  */

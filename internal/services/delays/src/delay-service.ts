@@ -31,12 +31,11 @@ import { Collector } from './sources/collector.ts';
 const maxDelayKey = 'streambus.delay.max.ms';
 const defaultMaxDelayMs = 365 * 24 * 60 * 60 * 1000;
 
-/** Time for a queue on another broker to store records. */
+/** The timeout for a queue on another broker to store records. */
 const passTimeoutMs = 10_000;
 
 const request = { api: collectDelays, version: 0 };
 
-/** Dependencies of {@link DelayService}. */
 export interface DelaysDependencies extends Pick<OutboxDependencies, 'allocateProducerId'> {
   readonly nodeId: number;
   readonly store: Pick<MetadataStore, 'read' | 'state' | 'subscribe'>;
@@ -44,13 +43,13 @@ export interface DelaysDependencies extends Pick<OutboxDependencies, 'allocatePr
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Opens compressed batches. */
+  /** Decompresses batches. */
   readonly compression?: Parameters<typeof createRecordProcessor>[0];
   /** Returns a partition if this broker leads it. */
   leading(topic: string, partition: number): Partition | undefined;
   /** Resolves when the replicas of a topic on this broker have their roles. */
   settled(topic: string): Promise<void>;
-  /** Whether a client, as it was passed with a request for schedules, may write to a topic. */
+  /** Whether the client of a schedule request has the Write permission on a topic. */
   mayWrite(client: string, topic: string): boolean;
   /** Creates the internal topic. */
   createTopic(name: string): Promise<void>;
@@ -63,14 +62,14 @@ export interface DelaysDependencies extends Pick<OutboxDependencies, 'allocatePr
   ): ReturnType<OutboxDependencies['deliver']>;
 }
 
-/** Keeps the records of a cluster that are due later. */
+/** Stores the delayed records of a cluster until they are due. */
 export class DelayService {
   readonly #dependencies: DelaysDependencies;
   readonly queues: DelayQueues;
   readonly schedules: ScheduleRequests;
   readonly records: DelayedRecordRequests;
   readonly clock: ClusterClock;
-  /** For each partition that this broker leads and that has delayed records. */
+  /** One collector for each partition that this broker leads and that has delayed records. */
   readonly #collectors = new Map<string, Collector>();
   readonly #unsubscribe: () => void;
   #processor: RecordProcessor | undefined;
@@ -133,16 +132,16 @@ export class DelayService {
   }
 
   /**
-   * Resolves when the delayed records below an offset are in their queue, so that nothing that happens to the topic loses them.
-   * Those of a transaction follow when it is committed.
+   * Resolves when the delayed records below an offset are in their queue, where no change to the topic can lose them.
+   * Transactional records follow at the commit.
    *
-   * @returns the offset of the first record with the same id, if this is a batch of one duplicate
+   * @returns the offset of the first record with the same id, if the batch is a single duplicate
    */
   async whenKept(partition: Partition, { batch }: HeldBatches, endOffset: number): Promise<number | undefined> {
     return batch.isTransactional ? undefined : this.#find(partition)?.whenCollected(endOffset);
   }
 
-  /** Handles the records that other brokers pass on. */
+  /** Handles the records that other brokers forward. */
   get peerHandler(): PeerHandler<typeof collectDelays> {
     return {
       api: collectDelays,
@@ -200,7 +199,7 @@ export class DelayService {
     return created;
   }
 
-  /** Partitions that this broker leads from now on may have records that the last leader has not passed on. */
+  /** A newly led partition may have delayed records that the previous leader did not forward. */
   #follow({ partitions, topicsDeleted }: MetadataDelta): void {
     const { store, nodeId } = this.#dependencies;
     if (topicsDeleted.length > 0) {
@@ -218,7 +217,7 @@ export class DelayService {
     }
   }
 
-  /** Passes on what the last leader of a partition has left. */
+  /** Forwards the delayed records that the previous leader of a partition left behind. */
   async takeOver(name: string, index: number): Promise<void> {
     const { store, settled, leading } = this.#dependencies;
     await settled(name);
@@ -228,7 +227,9 @@ export class DelayService {
       this.#collectorOf({ topicId: topic.topicId, partition: index }, partition);
   }
 
-  /** Waits some seconds until the partitions of a topic that this broker leads have passed on their delayed records. */
+  /**
+   * Waits a few seconds until the partitions of a topic that this broker leads have forwarded their delayed records.
+   */
   async #isCollected(name: string): Promise<boolean> {
     const { store, leading, clock } = this.#dependencies;
     const topic = store.state.topics.get(name);
@@ -317,7 +318,7 @@ export class DelayService {
   }
 }
 
-/** Whether the queue of a partition accepts records, or will within some seconds. */
+/** Whether the queue of a partition accepts records, or will within a few seconds. */
 async function isReadySoon({ ready }: { readonly ready: Promise<unknown> }, clock: Clock): Promise<boolean> {
   const late = defer<boolean>();
   const timer = clock.setTimer(passTimeoutMs, () => late.resolve(false));
@@ -332,7 +333,7 @@ async function isReadySoon({ ready }: { readonly ready: Promise<unknown> }, cloc
   return isReady;
 }
 
-/** Producers send the batch again after this error. */
+/** Producers retry the batch after this error. */
 function unavailable(message: string): HeldBack {
   return { kind: 'refused', code: 'NOT_ENOUGH_REPLICAS', message };
 }

@@ -6,22 +6,20 @@ import { type DelayQueues, ledPartitions } from './queue/delay-queues.ts';
 
 /** A request for delayed records. */
 export type DelayedRecordRequest = RequestOf<typeof manageDelayedRecords>;
-/** Its response. */
 export type DelayedRecordResponse = ResponseInputOf<typeof manageDelayedRecords>;
 
 const maxListed = 1000;
 
-/** Dependencies of {@link DelayedRecordRequests}. */
 export interface DelayedRecordRequestsDependencies {
   readonly nodeId: number;
   readonly store: Pick<MetadataStore, 'state'>;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly queues: DelayQueues;
-  /** Whether the partitions of a topic that this broker leads have passed on all their delayed records. */
+  /** Whether the partitions of a topic that this broker leads have forwarded all their delayed records. */
   isCollected(topic: string): Promise<boolean>;
 }
 
-/** Answers requests for the delayed records of a topic, here or through the brokers that keep them. */
+/** Handles requests for the delayed records of a topic, locally or through the leaders of their queues. */
 export class DelayedRecordRequests {
   readonly #dependencies: DelayedRecordRequestsDependencies;
   readonly #keepers: Keepers<typeof manageDelayedRecords>;
@@ -36,12 +34,12 @@ export class DelayedRecordRequests {
     });
   }
 
-  /** Answers a request of a client that has the rights for it. */
+  /** Handles an authorized request. */
   async answer(request: DelayedRecordRequest, signal: AbortSignal): Promise<DelayedRecordResponse> {
     const response = await this.#ask(request, signal);
     const isList = delayedRecordActions[request.action] === 'list';
     if (!isList || response.errorCode !== 0 || response.records.length > 0) return response;
-    // A mirror takes an empty list from the leaders of a topic as proof that nothing waits.
+    // A mirror treats an empty result from the leaders of a topic as proof that no records are waiting.
     return (await this.#dependencies.isCollected(request.topic)) ? this.#ask(request, signal) : loading();
   }
 
@@ -66,7 +64,7 @@ export class DelayedRecordRequests {
     return { errorCode: errorCode('NONE'), records: sorted };
   }
 
-  /** Handles the requests that other brokers pass on. */
+  /** Handles the requests that other brokers forward. */
   get peerHandler(): PeerHandler<typeof manageDelayedRecords> {
     return this.#keepers.peerHandler;
   }

@@ -14,12 +14,12 @@ import type { HeldBack, HeldBatches } from './headers/hold-back.ts';
 import { isDelaying } from './headers/is-delaying.ts';
 import type { ScheduleRequests } from './schedule-requests.ts';
 
-/** Loads the code that keeps records. */
+/** Loads the service lazily. */
 export async function loadDelayService(): Promise<typeof DelayService> {
   return (await import('./delay-service.ts')).DelayService;
 }
 
-/** Keeps the records of a cluster that are due later. The code for it is loaded when the cluster has the first one. */
+/** The entry point for delayed records. The service is loaded only when the cluster has its first delayed record. */
 export class Delays {
   readonly #dependencies: DelaysDependencies;
   readonly #unsubscribe: () => void;
@@ -33,18 +33,18 @@ export class Delays {
     this.#dependencies = dependencies;
     const { store } = dependencies;
     this.#unsubscribe = store.subscribe((_delta, state) => {
-      // A failure is reported where the code is needed, and tried again there.
+      // A failure is reported and retried where the service is needed.
       if (this.#loading === undefined && state.topics.has(delaysTopicName)) this.#load().catch(fallbackTo(undefined));
     });
   }
 
-  /** The records on this broker that wait, and the number that it has delivered. */
+  /** The number of records waiting on this broker, and the number that it has delivered. */
   get statistics(): { readonly waiting: number; readonly delivered: number } {
     const { waiting = 0, delivered = 0 } = this.#service?.queues ?? {};
     return { waiting, delivered };
   }
 
-  /** Whether records of the topic may be due later. */
+  /** Whether the topic accepts delayed records. */
   isEnabled(topic: string): boolean {
     return isDelaying(this.#dependencies.store.state, topic);
   }
@@ -64,12 +64,12 @@ export class Delays {
     return this.#service?.whenKept(partition, held, endOffset);
   }
 
-  /** Answers a request for schedules. See {@link ScheduleRequests.answer}. */
+  /** Handles a request for schedules. See {@link ScheduleRequests.answer}. */
   async answerSchedules(...request: Parameters<ScheduleRequests['answer']>): ReturnType<ScheduleRequests['answer']> {
     return (await this.#load()).schedules.answer(...request);
   }
 
-  /** Answers a request for records that wait. See {@link DelayedRecordRequests.answer}. */
+  /** Handles a request for waiting records. See {@link DelayedRecordRequests.answer}. */
   async answerRecords(
     ...request: Parameters<DelayedRecordRequests['answer']>
   ): ReturnType<DelayedRecordRequests['answer']> {

@@ -1,5 +1,5 @@
 /**
- * Keeps records that are due later, and appends them to their topic when they are due.
+ * Stores delayed records, and appends them to their topic when they are due.
  *
  * @packageDocumentation
  */

@@ -12,17 +12,16 @@ import { PartitionError } from '@streambus/replication';
 import { rethrowProgrammingError } from '@streambus/runtime';
 import { RefusedAppend } from './queue/queue-log.ts';
 
-/** Dependencies of {@link Keepers}. */
 export interface KeepersDependencies<A extends Api> {
   readonly nodeId: number;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly api: A;
-  /** Answers a request for what this broker keeps. */
+  /** Handles a request for the queues that this broker leads. */
   execute(request: RequestOf<A>, client: string): Promise<ResponseInputOf<A>>;
   failed(error: ErrorName, message: string): ResponseInputOf<A>;
 }
 
-/** Passes the requests of one API to the leaders of the internal topic. Clients try again after each failure that is reported here. */
+/** Forwards the requests of one API to the leaders of the internal topic. Every failure reported here is retriable. */
 export class Keepers<A extends Api> {
   readonly #dependencies: KeepersDependencies<A>;
 
@@ -30,7 +29,7 @@ export class Keepers<A extends Api> {
     this.#dependencies = dependencies;
   }
 
-  /** Handles the requests that other brokers pass on. */
+  /** Handles the requests that other brokers forward. */
   get peerHandler(): PeerHandler<A> {
     return {
       api: this.#dependencies.api,
@@ -39,9 +38,9 @@ export class Keepers<A extends Api> {
   }
 
   /**
-   * Asks each leader of these partitions once, be it this broker or another one.
+   * Sends a request once to each leader of these partitions, which may be this broker.
    *
-   * @param client - on whose behalf; it travels as the client id, which older brokers ignore
+   * @param client - the client on whose behalf it is sent; it is passed as the client id, which older brokers ignore
    */
   ask(
     partitions: readonly { readonly leader: number | undefined }[],

@@ -23,17 +23,15 @@ import { contentOf, type NamedSchedule } from './schedules/schedules.ts';
 
 /** A request for schedules. */
 export type ScheduleRequest = RequestOf<typeof manageSchedules>;
-/** Its response. */
 export type ScheduleResponse = ResponseInputOf<typeof manageSchedules>;
 type DescribedSchedule = ScheduleResponse['schedules'][number];
 
-/** Times in a preview. */
+/** The number of upcoming runs in a preview. */
 const previewedTimes = 10;
 const maxNameLength = 249;
-/** Of the key and the value together: the record must fit into a batch of its topic. */
+/** The limit for key and value together, because the record must fit in a batch of its topic. */
 const maxRecordBytes = 512 * 1024;
 
-/** Dependencies of {@link ScheduleRequests}. */
 export interface ScheduleRequestsDependencies {
   readonly nodeId: number;
   readonly clock: Clock;
@@ -43,7 +41,7 @@ export interface ScheduleRequestsDependencies {
   createTopic(name: string): Promise<void>;
 }
 
-/** Answers requests for schedules, here or through the brokers that keep them. */
+/** Handles requests for schedules, locally or through the leaders of their partitions. */
 export class ScheduleRequests {
   readonly #dependencies: ScheduleRequestsDependencies;
   readonly #keepers: Keepers<typeof manageSchedules>;
@@ -59,7 +57,7 @@ export class ScheduleRequests {
   }
 
   /**
-   * Answers a request that was authorized.
+   * Handles an authorized request.
    *
    * @param client - owns the schedules that it creates or resumes; empty on a broker without authorization
    */
@@ -86,18 +84,19 @@ export class ScheduleRequests {
     return refusal ?? succeeded(responses.flatMap(({ schedules }) => schedules));
   }
 
-  /** Handles the requests that other brokers pass on. */
+  /** Handles the requests that other brokers forward. */
   get peerHandler(): PeerHandler<typeof manageSchedules> {
     return this.#keepers.peerHandler;
   }
 
-  /** Executes a request for schedules that this broker keeps. */
+  /** Executes a request for schedules in the partitions that this broker leads. */
   async #execute(request: ScheduleRequest, client: string): Promise<ScheduleResponse> {
     const { nodeId, queues, store } = this.#dependencies;
     const action = scheduleActions[request.action] ?? 'list';
     if (action === 'list') {
       const found: NamedSchedule[] = [];
-      // Also those that are not loaded yet: who may change a schedule depends on its topic, so it must not be overlooked.
+      // Unloaded partitions count too: the permission to change a schedule depends on its topic, so none may be
+      // overlooked.
       for (const partition of partitionsOf(store.state, nodeId, request.name)) {
         const schedules = queues.schedulesIn(partition);
         if (schedules === undefined) return loading();
@@ -190,7 +189,7 @@ export class ScheduleRequests {
   }
 }
 
-/** The partition with a schedule; without a name, all that a broker leads. */
+/** The partition that stores a schedule, or without a name, all partitions that a broker leads. */
 function partitionsOf({ topics }: Pick<MetadataState, 'topics'>, nodeId: number, name: string): readonly number[] {
   const partitions = topics.get(delaysTopicName)?.partitions ?? [];
   if (name !== '' && partitions.length > 0) return [queueOfName(name, partitions.length)];

@@ -13,7 +13,7 @@ import { topicMarks } from './topics/topic-marks.ts';
 /** A change of the metadata can concern many topics, and a new leader takes a moment to be ready. */
 const updateAfterMs = 50;
 
-/** The mirrors of the cluster, as far as this broker works for them. It follows the metadata. */
+/** Runs this broker's share of the cluster's mirrors, following the metadata. */
 export class MirrorService {
   readonly requests: MirrorRequests;
   readonly #dependencies: MirrorDependencies;
@@ -49,7 +49,7 @@ export class MirrorService {
     return { api: manageMirrors, handle: (_from, request) => this.#reports.answer(request) };
   }
 
-  /** The mirrors that this broker works for. */
+  /** Metrics of the mirrors that this broker runs. */
   get samples(): readonly MirrorSample[] {
     return Array.from(this.#mirrors.values(), (mirror) => mirror.sample);
   }

@@ -18,12 +18,12 @@ export class Mirrors {
     });
   }
 
-  /** The mirrors that this broker works for. */
+  /** Metrics of the mirrors that this broker runs. */
   get samples(): readonly MirrorSample[] {
     return this.#service?.samples ?? [];
   }
 
-  /** Answers a request of a client that has the rights for it. */
+  /** Handles an authorized request. */
   async answer(request: MirrorRequest, version = 1): Promise<MirrorResponse> {
     return (await this.#load()).requests.answer(request, version);
   }

@@ -1,5 +1,5 @@
 /**
- * A schema registry with the HTTP API of Confluent's, kept in the topic `_schemas`.
+ * A schema registry with Confluent's HTTP API, stored in the topic `_schemas`.
  *
  * @packageDocumentation
  */

@@ -31,24 +31,23 @@ import { defaultContext, subjectInContext } from './state/subject-name.ts';
 
 const repeatAfterMs = 100;
 
-/** Dependencies of a {@link Registry}. */
 export interface RegistryOptions {
   readonly log: SchemaLog;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Of the Kafka cluster; clients with a bearer token may ask for it. */
+  /** The id of the Kafka cluster. Clients with a bearer token may ask for it. */
   readonly clusterId?: string;
   /** How long a request waits for a leader of `_schemas`, and for records that another broker has. Default 10,000. */
   readonly timeoutMs?: number;
   /**
    * Sends a request to the broker that leads `_schemas`, whose registry gets it with `isForwarded`.
    *
-   * @throws any error if there is no leader, or if it does not answer
+   * @throws any error if there is no leader, or if it does not respond
    */
   forward(request: RegistryRequest, caller: RegistryCaller): Promise<RegistryResponse>;
 }
 
-/** A schema registry: its state comes from `_schemas` alone, and it answers requests without a socket of its own. */
+/** A schema registry. Its state comes only from `_schemas`, and it handles requests without owning a socket. */
 export class Registry implements Startable {
   private readonly options: RegistryOptions;
   private readonly timeoutMs: number;
@@ -75,7 +74,7 @@ export class Registry implements Startable {
     ]);
   }
 
-  /** Begins to read the log. Requests wait until everything is read that was there. */
+  /** Starts reading the log. Requests wait until the existing records are loaded. */
   start(): Promise<void> {
     this.reader.start();
     return Promise.resolve();
@@ -86,8 +85,8 @@ export class Registry implements Startable {
   }
 
   /**
-   * Answers a request. Errors are answers too: it never rejects. While `_schemas` has no leader, the request waits for the next one,
-   * since most serializers do not try again.
+   * Handles a request. It never rejects, because errors are returned as responses. While `_schemas` has no leader, the
+   * request waits for the next one, since most serializers do not retry.
    */
   async handle(request: RegistryRequest, caller: RegistryCaller): Promise<RegistryResponse> {
     const { clock } = this.options;
@@ -100,11 +99,11 @@ export class Registry implements Startable {
   }
 
   /**
-   * Finds the schema of records, for those who check or show them. Keep the answer: it never changes, but for its `subjects`.
+   * Finds a schema for validating or displaying records. The result can be cached, because only its `subjects` change.
    *
-   * @param id - of the schema, or the GUID that a record may have instead
-   * @param context - where the id counts, such as `.staging`
-   * @returns undefined if there is none, also at the leader
+   * @param id - the schema id, or the GUID that a record may carry instead
+   * @param context - the context of the id, such as `.staging`
+   * @returns undefined if the leader has no such schema either
    */
   async findSchema(id: number | string, context: string = defaultContext): Promise<RecordSchema | undefined> {
     const find = (): Promise<RecordSchema | undefined> =>
@@ -120,13 +119,13 @@ export class Registry implements Startable {
    *
    * @param json - the record, with bytes as `{"base64": "…"}`
    * @param message - the full name of a Protobuf message. Default: the first one of the schema
-   * @throws SchemaError if it does not fit
+   * @throws SchemaError if the record does not match the schema
    */
   encodeRecord({ id, ...source }: RecordSchema, json: string, message?: string): Promise<Uint8Array> {
     return this.tools.encode(plainSource(source), id, json, message);
   }
 
-  /** JSON of a record that fits a schema. @throws SchemaError if there is none, or only a large one */
+  /** Generates an example record for a schema, as JSON. @throws SchemaError if there is none, or only a large one */
   createExample(schema: RecordSchema): Promise<string> {
     return this.tools.example(plainSource(schema));
   }
@@ -213,7 +212,7 @@ function plainSource({ type, text, references }: Omit<RecordSchema, 'id'>): Sche
   return { type, text, references };
 }
 
-/** Whether nothing was done because there was no leader. A deletion that was forwarded may have been carried out. */
+/** Whether a request had no effect because there was no leader. A forwarded deletion may have been executed. */
 function mayRepeat({ method }: RegistryRequest, { status, body }: RegistryResponse): boolean {
   if (status !== 500) return false;
   const isAnswer = (code: RegistryErrorCode): boolean => body.startsWith(`{"error_code":${errorCodes[code]},`);

@@ -3,7 +3,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 
-/** The numbers of the protocol (KIP-11, KIP-290). */
+/** The numeric codes of the Kafka protocol (KIP-11, KIP-290). */
 const resourceTypes = { topic: 2, group: 3, cluster: 4, transactionalId: 5, delegationToken: 6, user: 7 } as const;
 const patterns = { literal: 3, prefixed: 4 } as const;
 const permissions = { deny: 2, allow: 3 } as const;
@@ -25,9 +25,9 @@ const operations = {
 } as const;
 const any = 1;
 
-/** Says what a user may do, or may not do. */
+/** An ACL: allows or denies a principal an operation on a resource. */
 export interface AccessRule {
-  /** Such as `User:alice`, or `User:*` for everybody. */
+  /** Such as `User:alice`, or `User:*` for all users. */
   readonly principal: string;
   readonly permission: keyof typeof permissions;
   readonly operation: keyof typeof operations;
@@ -40,7 +40,7 @@ export interface AccessRule {
   readonly host?: string;
 }
 
-/** Selects the rules that have these fields. */
+/** Matches the ACLs that have these field values. */
 export type AccessRuleFilter = Partial<AccessRule>;
 
 export async function listAccessRules(link: ClusterLink, filter: AccessRuleFilter): Promise<readonly AccessRule[]> {

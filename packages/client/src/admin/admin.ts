@@ -4,7 +4,7 @@ import type { DescribedGroup, GroupSummary } from './groups.ts';
 import type { PartitionOffset, Position } from './offsets.ts';
 import type { TopicOptions, TopicSummary } from './topics.ts';
 
-/** Administration of a cluster. Every call is repeated for as long as the application allows, and rejects with a `ClientError`. */
+/** Cluster administration. Every call is retried until `timeoutMs` has passed, and rejects with a `ClientError`. */
 export interface Admin {
   /** All topics but internal ones, by name. */
   topics(): Promise<readonly TopicSummary[]>;
@@ -12,15 +12,18 @@ export interface Admin {
   createTopic(name: string, options?: TopicOptions): Promise<void>;
   /** Deletes a topic with all of its records. */
   deleteTopic(name: string): Promise<void>;
-  /** Adds partitions. Keys may get another partition, so that their records are in two. @param total - with those that exist */
+  /**
+   * Adds partitions. A key may then map to another partition, so that its records are spread over two.
+   * @param total - the new partition count, including existing partitions
+   */
   growTopic(name: string, total: number): Promise<void>;
 
   /** The settings of a topic, a broker or a group, with where each one comes from. */
   config(resource: ConfigResource): Promise<ReadonlyMap<string, ConfigValue>>;
-  /** Changes some settings. `undefined` returns to the default. */
+  /** Changes the given settings. `undefined` resets a setting to its default. */
   configure(resource: ConfigResource, changes: ConfigChanges): Promise<void>;
 
-  /** The first offsets, the next ones to be written, or those of the first records from a time on, of all partitions of a topic. */
+  /** For each partition of a topic: the earliest offset, the log end offset, or the first offset at or after a time. */
   offsets(topic: string, position: Position): Promise<readonly PartitionOffset[]>;
   /** Deletes the records before these offsets. */
   deleteRecords(offsets: readonly PartitionOffset[]): Promise<void>;
@@ -33,12 +36,12 @@ export interface Admin {
   deleteGroup(id: string): Promise<void>;
   /** The offsets that a group has committed. */
   groupOffsets(id: string): Promise<readonly PartitionOffset[]>;
-  /** Lets a group continue from these offsets. It must have no members. */
+  /** Resets the committed offsets of a group. The group must have no members. */
   setGroupOffsets(id: string, offsets: readonly PartitionOffset[]): Promise<void>;
 
-  /** The access rules that a filter selects; without one, all. */
+  /** The ACLs that match a filter, or all ACLs without one. */
   accessRules(filter?: AccessRuleFilter): Promise<readonly AccessRule[]>;
   addAccessRules(rules: readonly AccessRule[]): Promise<void>;
-  /** Deletes the rules that the filter selects. @returns them */
+  /** Deletes the ACLs that match the filter. @returns the deleted ACLs */
   deleteAccessRules(filter: AccessRuleFilter): Promise<readonly AccessRule[]>;
 }

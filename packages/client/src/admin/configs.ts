@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import type { ClusterLink, Target } from '../cluster/cluster-link.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 
-/** What has settings. */
+/** A resource that has settings. */
 export type ConfigResource = { readonly topic: string } | { readonly broker: number } | { readonly group: string };
 
 /** Settings to change. */
@@ -18,7 +18,7 @@ export interface ConfigValue {
 }
 
 const types = { topic: 2, broker: 4, group: 32 } as const;
-/** Sources of values in DescribeConfigs that belong to the resource itself. */
+/** The DescribeConfigs sources which mean that a value is set on the resource itself. */
 const ownSources: ReadonlySet<number> = new Set([1, 2, 8]);
 const operations = { set: 0, delete: 1 } as const;
 
@@ -58,7 +58,7 @@ export async function changeConfig(link: ClusterLink, resource: ConfigResource, 
   });
 }
 
-/** The text of a value in the protocol; null for none. */
+/** Converts a value to its string form in the protocol, or to null if it is unset. */
 export function toConfigText(value: ConfigChanges[string]): string | null {
   return value === undefined ? null : String(value);
 }

@@ -29,9 +29,9 @@ export interface GroupMemberSummary {
   readonly partitions: readonly { readonly topic: string; readonly partition: number }[];
 }
 
-/** Later versions name topics by their ids alone. */
+/** Later versions identify topics only by topic id. */
 const lastVersionWithNames = 9;
-/** From this version on, OffsetFetch asks about several groups. */
+/** From this version on, an OffsetFetch request can name several groups. */
 const manyGroupsVersion = 8;
 
 export async function listGroups(link: ClusterLink): Promise<readonly GroupSummary[]> {
@@ -152,7 +152,7 @@ function atCoordinator<T>(
 }
 
 function partitionsIn(assignment: Uint8Array): GroupMemberSummary['partitions'] {
-  // A member has no assignment while the group is balanced.
+  // A member has no assignment during a rebalance.
   if (assignment.length < 2) return [];
   const version = Buffer.from(assignment.buffer, assignment.byteOffset, assignment.length).readInt16BE(0);
   const { assignedPartitions } = decodeMessage(

@@ -4,14 +4,14 @@ import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 import { byTopic } from '../transactions/by-topic.ts';
 
-/** A place in a partition. */
+/** An offset in a partition. */
 export interface PartitionOffset {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
 }
 
-/** The first record that there is, the next one to be written, or the first one from a time on. */
+/** The earliest offset, the log end offset, or the first offset at or after a time. */
 export type Position = 'earliest' | 'latest' | Date;
 
 const special = { latest: -1, earliest: -2 } as const;
@@ -72,7 +72,7 @@ interface LeaderAnswer {
   readonly errorCode: number;
 }
 
-/** Sends a request to the leaders of partitions, and repeats it for those that had none or another one. */
+/** Sends a request to the partition leaders, and retries it for partitions whose leader was missing or has changed. */
 async function atLeaders<A extends Api, Place extends Omit<PartitionOffset, 'offset'>, Answer extends LeaderAnswer>(
   link: ClusterLink,
   what: string,

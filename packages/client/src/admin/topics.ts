@@ -23,9 +23,9 @@ export interface TopicSummary {
 
 /** Properties of a new topic. */
 export interface TopicOptions {
-  /** Default: that of the cluster. */
+  /** Default: the cluster's default. */
   readonly partitions?: number;
-  /** How many brokers have each record. Default: that of the cluster. */
+  /** The replication factor. Default: the cluster's default. */
   readonly replicas?: number;
   /** Settings such as `{ 'retention.ms': 86_400_000 }`. */
   readonly config?: ConfigChanges;
@@ -96,9 +96,10 @@ export async function growTopic(link: ClusterLink, name: string, total: number):
 }
 
 /**
- * Repeats a change until it is made.
+ * Retries a change until it is applied.
  *
- * @param done - the error of a change that was made already. It counts as success after an attempt without an answer
+ * @param done - the error which says that the change was already applied. It counts as success after an attempt that
+ * got no response
  */
 async function change(
   link: ClusterLink,

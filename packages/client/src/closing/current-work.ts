@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
-/** Code of the application that a client waits for when it is closed, such as the handler of a record. */
+/** Application code that `close` waits for, such as a record handler. */
 export interface CurrentWork {
   isOver: boolean;
   readonly client: object;
@@ -24,14 +24,14 @@ export async function callHandler<Result>(
   }
 }
 
-/** The same for the body of the loop that calls this function. The caller says with `isOver` when the body runs. */
+/** Like {@link callHandler}, for the body of the calling loop. The caller uses `isOver` to mark when the body runs. */
 export function enterLoop(client: object): CurrentWork {
   const work = begin(client);
   current.enterWith(work);
   return work;
 }
 
-/** Whether the caller is code that the client waits for, so that it would wait for itself. */
+/** Whether the caller is code that `close` waits for, so that awaiting `close` would deadlock. */
 export function isCalledByWork(client: object): boolean {
   for (let work = current.getStore(); work !== undefined; work = work.outer)
     if (work.client === client && !work.isOver) return true;

@@ -2,14 +2,14 @@ import { type Clock, formatAddress, type SocketAddress } from '@streambus/runtim
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import { ClientError } from '../errors/client-error.ts';
 
-/** An address that does not answer delays the next one by this. */
+/** The next address is tried when the current one has not responded for this long. */
 const headStartMs = 300;
 
 /**
- * Connects to the first of several brokers that answers. Each attempt has a head start over the next one, so that one dead address
- * costs little and a healthy cluster gets one connection.
+ * Connects to the first of several brokers that responds. Attempts are staggered, so that a dead address costs little
+ * and a healthy cluster gets only one connection.
  *
- * @throws ClientError with the reasons of all addresses; not `retriable` if one of them can only be solved by the user
+ * @throws ClientError with the reasons of all addresses; not `retriable` if one of them needs action by the user
  */
 export function connectToAny(
   addresses: readonly SocketAddress[],
@@ -44,7 +44,7 @@ export function connectToAny(
 function combine(addresses: readonly SocketAddress[], failures: readonly ClientError[]): ClientError {
   const final = failures.find(({ retriable }) => !retriable);
   if (final !== undefined) return final;
-  // The addresses come in any order. The same problem has the same words each time.
+  // The addresses come in random order. Sorting gives the same problem the same message each time.
   const [first] = failures.toSorted((one, other) => (one.message < other.message ? -1 : 1));
   if (first !== undefined && failures.length === 1) return first;
   const message = `no broker responds at ${addresses.map(formatAddress).toSorted().join(', ')}: ${first?.message}`;

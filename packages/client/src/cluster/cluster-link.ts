@@ -19,23 +19,20 @@ export type Target =
   | { readonly broker: number }
   | { readonly coordinator: CoordinatorType; readonly key: string };
 
-/** Options of {@link ClusterLink.call}. */
 export interface CallOptions extends CallLimits {
   /** Default `requests`. */
   readonly lane?: Lane;
 }
 
-/** Options of {@link ClusterLink.retry}. */
 export interface RetryOptions {
   /** Default: `timeoutMs` of the client. */
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onRetry?: (error: ClientError) => void;
-  /** How long a missing topic is taken for a new one, which some brokers do not know yet. Default 3000. */
+  /** How long a missing topic is assumed to be new and not yet known to every broker. Default 3000. */
   readonly newTopicMs?: number;
 }
 
-/** Options of {@link ClusterLink.topic}. */
 export interface TopicOptions extends RetryOptions {
   /** Lets a broker create the topic, if `auto.create.topics.enable` allows that. */
   readonly mayCreate?: boolean;
@@ -43,17 +40,17 @@ export interface TopicOptions extends RetryOptions {
   readonly partition?: number;
 }
 
-/** Metadata is loaded again after this time, to notice new partitions. */
+/** Metadata is refreshed after this time, to discover new partitions. */
 const metadataMaxAgeMs = 300_000;
-/** Another broker is asked when one has not answered for this time. */
+/** A request goes to another broker when the first has not responded for this long. */
 const hangingMs = 500;
-/** Brokers that hold an answer back during an election do so for a second. */
+/** A broker may delay a response for up to a second during an election. */
 const unansweredMs = 1500;
 const defaultNewTopicMs = 3000;
-/** So many brokers are asked before a topic counts as missing. */
+/** The number of brokers to ask before a topic counts as missing. */
 const witnesses = 3;
 
-/** The cluster as the parts of the client use it: metadata, connections, and requests to the broker that can answer them. */
+/** The client's internal interface to the cluster: metadata, connections and request routing. */
 export class ClusterLink {
   readonly settings: ClientSettings;
   readonly ports: ClientPorts;
@@ -87,9 +84,9 @@ export class ClusterLink {
   }
 
   /**
-   * Sends one request to the broker that is responsible, once. Error codes in the response are for the caller.
+   * Sends one request to the responsible broker, without retries. The caller handles error codes in the response.
    *
-   * @throws ClientError; `retriable` if {@link retry} should repeat it
+   * @throws ClientError; `retriable` if {@link retry} should retry it
    */
   async call<A extends Api>(
     target: Target,
@@ -128,12 +125,12 @@ export class ClusterLink {
     }
   }
 
-  /** Closes a connection to a broker, so that its requests fail. Whoever sent them repeats those that may be repeated. */
+  /** Closes a connection to a broker, so that its requests fail. Their senders retry the retriable ones. */
   disconnect(address: SocketAddress, lane: Lane): void {
     this.#connections.opened(address, lane)?.close();
   }
 
-  /** Connections of its own for something whose requests wait. Close them with {@link closeLane}. */
+  /** Reserves dedicated connections for a user of long-polling requests. Close them with {@link closeLane}. */
   openLane(kind: 'fetch' | 'group'): Lane {
     return `${kind} ${++this.#lanes}`;
   }
@@ -142,7 +139,7 @@ export class ClusterLink {
     this.#connections.closeLane(lane);
   }
 
-  /** The next request asks for the coordinator again. Call it after `NOT_COORDINATOR`. */
+  /** Makes the next request look up the coordinator again. Call it after `NOT_COORDINATOR`. */
   forgetCoordinator(type: CoordinatorType, key: string): void {
     this.#coordinators.forget(type, key);
   }
@@ -153,11 +150,11 @@ export class ClusterLink {
   }
 
   /**
-   * Repeats an attempt while it throws retriable errors, with growing pauses, for as long as the application allows. Until the first
-   * broker has answered, that is `connectTimeoutMs` at most: the address is probably wrong.
+   * Retries an attempt with exponential backoff while it throws retriable errors, until the timeout. Before any broker
+   * has responded, the timeout is at most `connectTimeoutMs`, because the address is probably wrong.
    *
-   * @param what - for the error: `create the topic orders`
-   * @throws ClientError the first that is not retriable, or the last one when the time has passed
+   * @param what - for the error message: `create the topic orders`
+   * @throws ClientError the first non-retriable error, or the last error at the timeout
    */
   retry<T>(what: string, attempt: () => Promise<T>, options: RetryOptions = {}): Promise<T> {
     const { clock, random } = this.ports;
@@ -166,10 +163,10 @@ export class ClusterLink {
     return withPatience(what, { clock, random, patience, signal, onRetry, newTopicMs }, attempt);
   }
 
-  /** When something that begins now has to be over. */
+  /** The deadline of an operation that starts now. */
   #deadline(timeoutMs: number = this.settings.timeoutMs): Patience {
     const first = Math.min(timeoutMs, this.settings.connectTimeoutMs);
-    // A broker may answer somebody else meanwhile.
+    // The deadline is extended if a broker responds to any other request meanwhile.
     return patienceFrom(this.ports.clock, () => (this.#hasContact ? timeoutMs : first));
   }
 
@@ -208,7 +205,11 @@ export class ClusterLink {
     return this.retry(what, load, { ...options, newTopicMs: Number.POSITIVE_INFINITY });
   }
 
-  /** Loads the metadata of topics, and keeps it up to date from then on. The view says what is wrong with one. @throws ClientError */
+  /**
+   * Loads the metadata of topics, and keeps it up to date from then on. Errors of single topics are recorded in the
+   * view.
+   * @throws ClientError
+   */
   async follow(names: readonly string[], mayCreate: boolean): Promise<void> {
     for (const name of names) this.#metadata.want(name, mayCreate);
     await this.refresh();
@@ -225,7 +226,7 @@ export class ClusterLink {
     this.#connections.close();
   }
 
-  /** Loads the metadata again when it is old, without waiting for it. */
+  /** Refreshes stale metadata in the background. */
   keepFresh(): void {
     const nowMs = this.ports.clock.monotonicMs();
     if (nowMs - this.#loadedMs < metadataMaxAgeMs) return;
@@ -243,7 +244,7 @@ export class ClusterLink {
     throw new ClientError('CLIENT_UNREACHABLE', `the cluster has no broker ${broker}`, { retriable: true });
   }
 
-  /** Asks any broker, and another one when that hangs, as a machine without power does. */
+  /** Sends a request to any broker, and to another one if the first hangs, as it does after a power loss. */
   async #ask<A extends Api>(api: A, request: RequestFor<A>): Promise<ResponseOf<A>> {
     const settled = new AbortController();
     const first = this.call('any', api, request);
@@ -254,7 +255,7 @@ export class ClusterLink {
     return await Promise.race([first, second]).finally(() => settled.abort());
   }
 
-  /** One broker can lag far behind, as when its disk hangs. Takes the answer of any that knows the partition. */
+  /** Asks several brokers and accepts any that knows the partition: one broker can lag far behind if its disk hangs. */
   async #askSeveral(name: string, partition: number): Promise<void> {
     if (this.view.brokers.size < 2) return;
     const ask = async (address: SocketAddress): Promise<void> => {
@@ -271,7 +272,7 @@ export class ClusterLink {
   }
 
   #connectToAny(): Promise<BrokerConnection> {
-    // All brokers may have moved since the last answer, so those that the application has named are tried too.
+    // All brokers may have moved since the last response, so the bootstrap addresses are tried too.
     const all = [...this.#shuffled([...this.view.brokers.values()]), ...this.#shuffled(this.#bootstrap)];
     const opened = all.flatMap((address) => this.#connections.opened(address, 'requests') ?? []);
     const [first] = opened.toSorted((one, other) => one.silentMs - other.silentMs);

@@ -1,17 +1,17 @@
 import { errorCodes, type MetadataResponse, zeroUuid } from '@streambus/kafka';
 import type { SocketAddress } from '@streambus/runtime';
 
-/** A partition, as the newest answer of a broker describes it. */
+/** A partition, as the latest metadata response describes it. */
 export interface PartitionView {
   readonly index: number;
   /** The id of the leader; undefined during an election. */
   readonly leader: number | undefined;
   readonly leaderEpoch: number;
-  /** The ids of the brokers that have a copy. */
+  /** The ids of the brokers that have a replica. */
   readonly replicas: readonly number[];
-  /** Those whose copy is complete. */
+  /** The in-sync replicas. */
   readonly inSync: readonly number[];
-  /** Those that are away. */
+  /** The offline replicas. */
   readonly offline: readonly number[];
 }
 
@@ -24,7 +24,7 @@ export interface TopicView {
   readonly partitions: readonly PartitionView[];
 }
 
-/** A new leader changes it in place, because a broker that was lost may have led thousands of partitions. */
+/** Leader changes are applied in place, because a failed broker may have led thousands of partitions. */
 interface KnownTopic extends TopicView {
   readonly partitions: PartitionView[];
 }
@@ -38,18 +38,18 @@ export interface NamedLeader {
   readonly leaderEpoch: number;
 }
 
-/** What the client knows of the cluster, without I/O. A broker that has heard less does not undo what another has told. */
+/** The client's metadata cache, without I/O. A stale response never overwrites newer information. */
 export class ClusterView {
   readonly #brokers = new Map<number, SocketAddress>();
   readonly #topics = new Map<string, KnownTopic>();
   readonly #names = new Map<string, string>();
-  /** Errors of the last answer, by topic. */
+  /** Errors of the last response, by topic. */
   readonly #errors = new Map<string, number>();
   #version = 0;
   #controller: number | undefined;
   #clusterId: string | undefined;
 
-  /** Differs after each change. */
+  /** Changes with every update. */
   get version(): number {
     return this.#version;
   }
@@ -76,7 +76,7 @@ export class ClusterView {
     return this.#names.get(topicId);
   }
 
-  /** The protocol's error code that the last answer had for a topic; 0 for none. */
+  /** The error code for a topic in the last response; 0 for none. */
   errorOf(name: string): number {
     return this.#errors.get(name) ?? 0;
   }
@@ -98,7 +98,7 @@ export class ClusterView {
     for (const topic of response.topics) this.#applyTopic(topic);
   }
 
-  /** Believes a broker that is not the leader and names the one that is. @returns whether that is news */
+  /** Applies a leader hint from a broker that is not the leader. @returns whether the view changed */
   learnLeader(
     topic: string,
     partition: number,
@@ -126,7 +126,7 @@ export class ClusterView {
     if (name === null) return;
     if (errorCode === 0) this.#errors.delete(name);
     else this.#errors.set(name, errorCode);
-    // With this error, the answer has the partitions that have a leader.
+    // With this error, the response still lists the partitions that have a leader.
     if (errorCode !== 0 && errorCode !== errorCodes.LEADER_NOT_AVAILABLE) return;
     if (partitions.length === 0) return;
     const id = topicId === zeroUuid ? undefined : topicId;

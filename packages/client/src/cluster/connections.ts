@@ -5,8 +5,8 @@ import { ClientError } from '../errors/client-error.ts';
 import type { ClientSettings } from '../options/connect-options.ts';
 
 /**
- * Which connection to a broker a request uses. A broker answers one request of a connection after the other, so each reader and each
- * member of a group, whose requests wait for records or for other members, has connections of its own.
+ * Selects one of the connections to a broker. A broker handles the requests of a connection in order, so each reader
+ * and each group member, whose requests block on records or on other members, has dedicated connections.
  */
 export type Lane = 'requests' | `fetch ${number}` | `group ${number}`;
 
@@ -67,7 +67,7 @@ export class Connections {
   }
 }
 
-/** The error of everything that is asked of a closed client. */
+/** The error for any call on a closed client. */
 export function closedError(): ClientError {
   return new ClientError('CLIENT_CLOSED', 'the client was closed');
 }

@@ -2,15 +2,14 @@ import { type Api, apis, type FindCoordinatorResponse } from '@streambus/kafka';
 import type { SocketAddress } from '@streambus/runtime';
 import { protocolError } from '../errors/protocol-error.ts';
 
-/** What a coordinator is responsible for. */
 export type CoordinatorType = 'group' | 'transaction' | 'share';
 
 const keyTypes: Readonly<Record<CoordinatorType, number>> = { group: 0, transaction: 1, share: 2 };
 
-/** From this version on, a request has a list of keys. */
+/** From this version on, a request has an array of keys. */
 const listVersion = 4;
 
-/** The brokers that coordinate groups and transactions, as far as they were asked for. */
+/** Caches the group and transaction coordinators that have been looked up. */
 export class Coordinators {
   readonly #known = new Map<string, SocketAddress>();
 
@@ -35,7 +34,7 @@ export class Coordinators {
     return address;
   }
 
-  /** Called when a broker says that it is not the coordinator, or does not answer. */
+  /** Called when a broker says that it is not the coordinator, or does not respond. */
   forget(type: CoordinatorType, key: string): void {
     this.#known.delete(`${type} ${key}`);
   }

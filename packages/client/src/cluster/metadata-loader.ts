@@ -1,13 +1,13 @@
 import type { MetadataRequestInput, MetadataResponse } from '@streambus/kafka';
 
 /**
- * Asks for the metadata of the topics in use. Callers that ask while an answer is on its way share the next one, because the current
- * one may be older than what they know.
+ * Requests the metadata of the topics in use. Callers that arrive while a request is in flight share the next request,
+ * because the current response may be older than what they already know.
  */
 export class MetadataLoader {
   readonly #ask: (request: MetadataRequestInput) => Promise<MetadataResponse>;
   readonly #apply: (response: MetadataResponse) => void;
-  /** Each with whether the broker may create it. */
+  /** Maps each topic to whether the broker may auto-create it. */
   readonly #wanted = new Map<string, boolean>();
   #running: Promise<void> | undefined;
   #next: Promise<void> | undefined;
@@ -24,12 +24,12 @@ export class MetadataLoader {
     this.#wanted.set(topic, mayCreate || this.#wanted.get(topic) === true);
   }
 
-  /** Forgets a topic that does not exist, so that it is not asked for with the others. */
+  /** Forgets a topic that does not exist, so that later requests omit it. */
   drop(topic: string): void {
     this.#wanted.delete(topic);
   }
 
-  /** Resolves with an answer that was requested after this call. @throws ClientError */
+  /** Resolves after a request that was sent later than this call. @throws ClientError */
   refresh(): Promise<void> {
     if (this.#running === undefined) return this.#start();
     this.#next ??= this.#running
@@ -52,7 +52,7 @@ export class MetadataLoader {
   async #load(): Promise<void> {
     const created = [...this.#wanted].filter(([, mayCreate]) => mayCreate).map(([name]) => name);
     const others = [...this.#wanted].filter(([, mayCreate]) => !mayCreate).map(([name]) => name);
-    // The permission to create is one for the whole request.
+    // The auto-create flag applies to a whole request.
     if (others.length > 0 || created.length === 0) await this.#request(others, false);
     if (created.length > 0) await this.#request(created, true);
   }

@@ -2,18 +2,18 @@ import { errorCodes } from '@streambus/kafka';
 import { backoffMs, type Clock, delay, type Random } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 
-/** The waits between attempts. A failover takes a few of them. */
+/** The backoff between attempts. A failover takes a few attempts. */
 export const retryBounds = { minMs: 50, maxMs: 1000 } as const;
 
-/** The time that something may take, over all attempts. */
+/** The deadline of an operation, across all attempts. */
 export interface Patience {
   /** In monotonic milliseconds. */
   readonly endsMs: number;
-  /** In milliseconds, as the application has set it. */
+  /** The timeout that the application has set, in milliseconds. */
   readonly givenMs: number;
 }
 
-/** @param givenMs - may grow later */
+/** @param givenMs - returns the timeout, which may increase later */
 export function patienceFrom(clock: Clock, givenMs: () => number): Patience {
   const beganMs = clock.monotonicMs();
   return {
@@ -26,24 +26,23 @@ export function patienceFrom(clock: Clock, givenMs: () => number): Patience {
   };
 }
 
-/** What {@link withPatience} needs. */
 export interface RetryParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly patience: Patience;
   /** Ends the wait early and rejects with its reason. */
   readonly signal?: AbortSignal | undefined;
-  /** After this time, a topic that is missing in each attempt does not exist: before it, it may be new to the broker. */
+  /** A topic that stays missing for this long does not exist. Until then, the broker may not have learned of it yet. */
   readonly newTopicMs: number;
-  /** Called before each further attempt, for example to learn of new leaders. */
+  /** Called before each retry, for example to refresh the leaders. */
   readonly onRetry?: ((error: ClientError) => void) | undefined;
 }
 
 /**
- * Repeats an attempt while it throws retriable errors and time is left.
+ * Retries an attempt while it throws retriable errors, until the deadline.
  *
- * @param what - what is attempted, for the error: `create the topic orders`
- * @throws ClientError the first that is not retriable, or the last one when the time has passed
+ * @param what - the operation, for the error message: `create the topic orders`
+ * @throws ClientError the first non-retriable error, or the last error at the deadline
  */
 export async function withPatience<T>(what: string, parts: RetryParts, attempt: () => Promise<T>): Promise<T> {
   const { clock, random, patience, signal, onRetry, newTopicMs } = parts;

@@ -3,31 +3,31 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { Lane } from './connections.ts';
 
-/** A healthy broker answers sooner, and a cluster replaces one that does not respond within a few seconds. */
+/** A healthy broker responds sooner, and a cluster replaces an unresponsive one within a few seconds. */
 const silentMs = 1000;
 
-/** A request on its way to a broker. */
+/** An in-flight request to a broker. */
 export interface WatchedRequest {
   readonly broker: number;
   readonly lane: Lane;
-  /** Partitions for which the broker is asked because it leads them. */
+  /** The partitions in the request that the broker is believed to lead. */
   readonly led: readonly TopicPartition[];
 }
 
 /**
- * Asks other brokers who leads while one does not answer. If it was replaced, its connection is closed, so that its requests are repeated
- * elsewhere at once: a machine without power or network does not close connections itself.
+ * Polls other brokers for leader changes while one does not respond. If it was replaced, its connection is closed, so
+ * that its requests are retried elsewhere at once: a machine without power or network never closes its connections.
  *
- * @returns ends the watch
+ * @returns a function that stops watching
  */
 export function watchBroker(link: ClusterLink, { broker, lane, led }: WatchedRequest): () => void {
   const { clock } = link.ports;
   let isOver = false;
   let timer: Timer;
   const look = async (): Promise<void> => {
-    // The next answer may not have the address of a broker that is away.
+    // The next metadata response may omit the address of an unreachable broker.
     const address = link.view.brokers.get(broker);
-    // Without an answer, the next look may have one.
+    // A failed refresh is ignored, because the next check tries again.
     await link.refresh().catch(fallbackTo(undefined));
     if (isOver) return;
     const isReplaced = led.some(({ topic, partition }) => {

@@ -26,10 +26,10 @@ import { type OfferedVersions, offeredVersions } from './versions.ts';
 
 /** Every broker from Kafka 2.4 on understands it. */
 const apiVersionsVersion = 3;
-/** A login is renewed when this part of its lifetime has passed. */
+/** A connection re-authenticates after this fraction of its session lifetime. */
 const renewAfter = 0.8;
 
-/** A request, or a function that makes it for the version that both sides have. */
+/** A request, or a function that builds it for the negotiated version. */
 export type RequestFor<A extends Api> = RequestInputOf<A> | ((version: number) => RequestInputOf<A>);
 
 /** Limits of one call. */
@@ -38,11 +38,11 @@ export interface CallLimits {
   readonly timeoutMs?: number | undefined;
   /** For requests that need less than the newest version. */
   readonly maxVersion?: number | undefined;
-  /** For the APIs of StreamBus, which brokers do not list. */
+  /** For StreamBus's own APIs, which brokers do not advertise. */
   readonly version?: number | undefined;
 }
 
-/** A connection to one broker, logged in, which calls each API in the newest version that both sides have. */
+/** An authenticated connection to one broker. It calls each API in the newest version that both sides support. */
 export class BrokerConnection {
   readonly address: string;
   readonly #client: ProtocolClient;
@@ -50,12 +50,12 @@ export class BrokerConnection {
   readonly #ports: ClientPorts;
   readonly #throttle: Throttle;
   #versions: OfferedVersions = offeredVersions([]);
-  /** Set while the login is renewed: the broker refuses other requests meanwhile. */
+  /** Set during re-authentication, when the broker refuses other requests. */
   #login: Promise<void> | undefined;
   #pendingCalls = 0;
-  /** When the last answer came, or the first request that has none was sent. */
+  /** The time of the last response, or the time when the oldest pending request was sent. */
   #heardMs = 0;
-  /** Whether the broker has answered anything that it answers only after a login. */
+  /** Whether the broker has responded to a request that requires authentication. */
   #isTrusted = false;
 
   private constructor(address: string, connection: Connection, settings: ClientSettings, ports: ClientPorts) {
@@ -91,7 +91,7 @@ export class BrokerConnection {
     return this.#client.isClosed;
   }
 
-  /** How long requests have been without an answer, in milliseconds; 0 if none is on its way. */
+  /** How long in-flight requests have had no response, in milliseconds; 0 if there are none. */
   get silentMs(): number {
     return this.#pendingCalls === 0 ? 0 : this.#ports.clock.monotonicMs() - this.#heardMs;
   }
@@ -100,7 +100,7 @@ export class BrokerConnection {
     return this.#client.closed;
   }
 
-  /** The version in which {@link call} sends requests of an API; undefined if the broker does not have it. */
+  /** The version in which {@link call} sends requests of an API; undefined if the broker does not support it. */
   versionOf(api: Api, maxVersion?: number): number | undefined {
     return this.#versions.common(api, maxVersion);
   }
@@ -111,9 +111,10 @@ export class BrokerConnection {
   }
 
   /**
-   * Sends a request and waits for its response. Errors in the response are for the caller.
+   * Sends a request and waits for its response. The caller handles error codes in the response.
    *
-   * @throws ClientError `CLIENT_UNSUPPORTED`, `CLIENT_LOGIN`, or `CLIENT_UNREACHABLE` with outcome `unknown` when no response came
+   * @throws ClientError `CLIENT_UNSUPPORTED`, `CLIENT_LOGIN`, or `CLIENT_UNREACHABLE` with outcome `unknown` when no
+   * response came
    */
   async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits = {}): Promise<ResponseOf<A>> {
     const throttled = this.#throttle.wait();
@@ -176,7 +177,7 @@ export class BrokerConnection {
     if (lifetimeMs > 0) this.#renewIn(lifetimeMs * renewAfter);
   }
 
-  /** A broker closes a connection whose login has expired (KIP-368). */
+  /** A broker closes a connection whose SASL session has expired (KIP-368). */
   #renewIn(delayMs: number): void {
     const timer = this.#ports.clock.setTimer(delayMs, () => {
       this.#login = this.#logIn()

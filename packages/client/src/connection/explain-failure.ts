@@ -10,7 +10,7 @@ export function explainDial(address: string, thrown: unknown): ClientError {
   return new ClientError('CLIENT_UNREACHABLE', message, { cause: thrown, retriable: true });
 }
 
-/** Explains why a connection was of no use. */
+/** Explains why an open connection produced no Kafka response. */
 export function explainSilence(address: string, answer: ForeignAnswer, cause: unknown): ClientError {
   if (answer === 'tls') return new ClientError('CLIENT_TLS', `${address} requires TLS: set the option tls`, { cause });
   if (answer === 'http' || cause instanceof KafkaError) {

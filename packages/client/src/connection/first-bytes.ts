@@ -1,9 +1,9 @@
 import { type Connection, observeConnection } from '@streambus/runtime';
 
-/** What the first bytes of an answer say about the port, when they are not of the Kafka protocol. */
+/** The protocol that the first received bytes indicate, if it is not Kafka's. */
 export type ForeignAnswer = 'tls' | 'http' | undefined;
 
-/** The content type of a TLS alert (RFC 8446 section 5.1), with which a TLS server answers plain text. */
+/** The content type of a TLS alert (RFC 8446 section 5.1), with which a TLS server responds to plaintext. */
 const tlsAlert = 0x15;
 
 /** Remembers the first bytes that arrive on a connection, to explain why a broker could not be understood. */

@@ -7,10 +7,10 @@ import type { Login } from '../options/connect-options.ts';
 const handshakeVersion = 1;
 
 /**
- * Logs in on a connection.
+ * Authenticates a connection with SASL.
  *
- * @param version - of SaslAuthenticate
- * @returns how long the login is valid, in milliseconds; 0 for as long as the connection lives
+ * @param version - the SaslAuthenticate version
+ * @returns the session lifetime in milliseconds; 0 if it lasts as long as the connection
  * @throws ClientError `CLIENT_LOGIN`; NetworkError when the connection closes
  */
 export async function logIn(
@@ -34,7 +34,7 @@ export async function logIn(
     if ('authenticate' in login) await login.authenticate({ address, send });
     else await exchangeMessages(login, address, random, send);
   } catch (thrown) {
-    // Errors that are not ours say that the broker did not prove that it knows the password.
+    // Any other error means that the broker failed to prove that it knows the password.
     throw thrown instanceof StreamBusError ? thrown : refused(address, toError(thrown).message, thrown);
   }
   return lifetimeMs;
@@ -46,7 +46,7 @@ async function exchangeMessages(
   random: Random,
   send: (authBytes: Uint8Array) => Promise<Uint8Array>,
 ): Promise<void> {
-  // Programs without a login do not pay for loading this.
+  // Loaded lazily, so that programs without SASL do not pay for it.
   const { exchangeClientMessages } = await import('@streambus/security');
   const credentials =
     login.mechanism === 'OAUTHBEARER'

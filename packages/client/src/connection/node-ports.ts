@@ -13,7 +13,7 @@ export function nodePorts(tls: TlsOptions | undefined, logger?: Logger): ClientP
     async dial(address, timeoutMs) {
       const connection = await network.connect(address, { timeoutMs });
       if (tls === undefined) return connection;
-      // Programs without TLS do not pay for loading it.
+      // Loaded lazily, so that programs without TLS do not pay for it.
       const { secure } = await import('./secure.ts');
       return secure(connection, address.host, tls, timeoutMs);
     },

@@ -1,6 +1,6 @@
 import type { Clock, Connection, Logger, Random, SocketAddress } from '@streambus/runtime';
 
-/** Everything that the client uses of its environment. A simulation passes its own. */
+/** The client's access to its environment. A simulation injects its own implementation. */
 export interface ClientPorts {
   readonly clock: Clock;
   readonly random: Random;

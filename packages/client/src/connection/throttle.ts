@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@streambus/runtime';
 
-/** Holds back the requests of a connection for as long as its broker has asked with `throttleTimeMs` (KIP-219). */
+/** Delays the requests of a connection for the `throttleTimeMs` that its broker has returned (KIP-219). */
 export class Throttle {
   readonly #clock: Clock;
   #untilMs = Number.NEGATIVE_INFINITY;

@@ -1,10 +1,10 @@
 import { type Api, type ApiVersionsRow, versionsOf } from '@streambus/kafka';
 
-/** The APIs that a broker has. */
+/** The APIs that a broker supports. */
 export interface OfferedVersions {
   /** The level of a feature that the cluster has agreed on, such as `transaction.version`; 0 for none. */
   levelOf(feature: string): number;
-  /** The newest version that both sides have, up to `maxVersion`. Undefined if there is none. */
+  /** The newest version that both sides support, up to `maxVersion`. Undefined if there is none. */
   common(api: Api, maxVersion?: number): number | undefined;
 }
 
@@ -14,7 +14,7 @@ export function offeredVersions(
   features: readonly { readonly name: string; readonly maxVersionLevel: number }[] = [],
 ): OfferedVersions {
   const byKey = new Map(rows.map((row) => [row.apiKey, row]));
-  /** Negotiated for each API once: `versionsOf` reads texts. */
+  /** Cached per API, because `versionsOf` parses strings. */
   const newest = new Map<Api, { readonly min: number; readonly max: number } | undefined>();
   const negotiate = (api: Api): { readonly min: number; readonly max: number } | undefined => {
     const offered = byKey.get(api.key);

@@ -4,19 +4,20 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 /**
  * Error codes of the client.
  *
- * - `CLIENT_INVALID`: an option, a record or an argument is not allowed. Nothing was sent.
+ * - `CLIENT_INVALID`: an option, a record or an argument is invalid. Nothing was sent.
  * - `CLIENT_SCHEMA`: a value does not fit the schema of its topic. Nothing was sent.
- * - `CLIENT_UNREACHABLE`: no broker answers, or not the one that is needed.
+ * - `CLIENT_UNREACHABLE`: no broker responds, or not the one that is needed.
  * - `CLIENT_TLS`: the connection cannot be secured: the port has no TLS, or the certificate is not trusted.
- * - `CLIENT_LOGIN`: the broker requires a login, or refused it.
- * - `CLIENT_DENIED`: the user lacks a right.
- * - `CLIENT_UNSUPPORTED`: the cluster does not have what was asked for, such as an API in a version of this client.
+ * - `CLIENT_LOGIN`: the broker requires authentication, or refused it.
+ * - `CLIENT_DENIED`: the user lacks a permission.
+ * - `CLIENT_UNSUPPORTED`: the cluster does not support the request, such as an API in a version of this client.
  * - `CLIENT_TOPIC_MISSING`: the topic does not exist, or does not have the partition.
  * - `CLIENT_TOO_LARGE`: a record is larger than the topic allows, or than this client sends.
- * - `CLIENT_BUFFER_FULL`: the records that wait to be sent have reached `maxBufferedBytes`. The record was not taken.
+ * - `CLIENT_BUFFER_FULL`: the records that wait to be sent have reached `maxBufferedBytes`. The record was not
+ *   accepted.
  * - `CLIENT_RECORDS_MISSING`: records that should have been read do not exist any more.
  * - `CLIENT_CORRUPT`: a fetched batch has a wrong checksum. The records before it were delivered.
- * - `CLIENT_TIMEOUT`: the time that the application allows has passed. `outcome` says whether the request may have taken effect.
+ * - `CLIENT_TIMEOUT`: `timeoutMs` has passed. `outcome` says whether the request may have taken effect.
  * - `CLIENT_FENCED`: a newer producer uses the same transactional id, or a newer member the same instance id.
  * - `CLIENT_ABORTED`: the transaction was aborted.
  * - `CLIENT_REFUSED`: the broker refused the request for another reason; `kafkaError` is its error.
@@ -47,11 +48,11 @@ export type ClientErrorCode = (typeof clientErrorCodes)[number];
 
 /** Properties of a {@link ClientError} other than its message. */
 export interface ClientErrorOptions extends StreamBusErrorOptions {
-  /** The error code of the protocol that the broker answered with. */
+  /** The Kafka error code that the broker returned. */
   readonly kafkaCode?: number | undefined;
 }
 
-/** The only error that the client throws for what can happen in operation. */
+/** The error that the client throws for all operational failures. */
 export class ClientError extends StreamBusError<ClientErrorCode> {
   static override readonly classId: string = '@streambus/client/ClientError';
   override readonly name = 'ClientError';
@@ -64,7 +65,7 @@ export class ClientError extends StreamBusError<ClientErrorCode> {
   }
 }
 
-/** The same error for a record that was never sent, whatever became of the request that failed. */
+/** Copies an error for a record that was never sent, so that its outcome is `rejected` whatever the request's was. */
 export function asNeverSent(error: ClientError): ClientError {
   if (error.outcome === 'rejected') return error;
   const { code, message, retriable, kafkaError } = error;

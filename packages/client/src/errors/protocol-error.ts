@@ -21,7 +21,7 @@ const codes: ReadonlyMap<number, ClientErrorCode> = new Map<number, ClientErrorC
   [errorCodes.REQUEST_TIMED_OUT, 'CLIENT_TIMEOUT'],
 ]);
 
-/** The broker may have begun what it did not finish in time. */
+/** After these errors, the broker may have started the operation without finishing it in time. */
 const unknownOutcomes: ReadonlySet<number> = new Set([
   errorCodes.REQUEST_TIMED_OUT,
   errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,

@@ -11,19 +11,18 @@ import { edges, type FetchedBatch, PartitionFetch, type StartAt } from './core/p
 import { findEpochEnds, findOffsets } from './find-positions.ts';
 import { type FetchParts, sendFetch } from './send-fetch.ts';
 
-/** Settings of a {@link Fetcher}. */
 export interface FetcherOptions {
-  /** The size of all records that are fetched ahead. */
+  /** The limit on the total size of prefetched records. */
   readonly maxAheadBytes: number;
   /** Leaves out records of transactions that are open or aborted. */
   readonly isCommittedOnly: boolean;
   /** Verifies the checksum of each batch. Default true. */
   readonly checkCrcs?: boolean | undefined;
-  /** Where this program runs, to read from the closest replica. */
+  /** The rack of this client, for reading from the closest replica. */
   readonly rack: string;
 }
 
-/** Reads partitions ahead of the application: carries out the plans of a {@link FetchCore}. */
+/** Prefetches partitions by executing the plans of a {@link FetchCore}. */
 export class Fetcher {
   readonly #link: ClusterLink;
   readonly #core: FetchCore;
@@ -46,7 +45,7 @@ export class Fetcher {
     this.#parts = { link, lane: this.#lane, isolationLevel: isCommittedOnly ? 1 : 0, rackId: rack };
   }
 
-  /** Begins to read a partition. Its topic is known to the link. */
+  /** Starts reading a partition. The link must already know its topic. */
   add(partition: TopicPartition, start: StartAt): PartitionFetch {
     const added = new PartitionFetch(partition, start);
     this.#core.add(added);
@@ -54,12 +53,12 @@ export class Fetcher {
     return added;
   }
 
-  /** Ends the reading of a partition, and drops what was fetched ahead. */
+  /** Stops reading a partition and drops its prefetched records. */
   delete(partition: PartitionFetch): void {
     this.#core.delete(partition);
   }
 
-  /** Leaves the records of a partition where they are until it is resumed. */
+  /** Stops delivering the records of a partition until it is resumed. */
   pause(partition: PartitionFetch): void {
     partition.isPaused = true;
   }
@@ -71,10 +70,10 @@ export class Fetcher {
   }
 
   /**
-   * Takes the next batch if there is one.
+   * Takes the next batch, if there is one.
    *
-   * @param mayTake - leaves the batches of other partitions where they are
-   * @throws ClientError when reading cannot continue and all before was taken
+   * @param mayTake - selects the partitions to take from
+   * @throws ClientError when reading cannot continue and all earlier batches have been taken
    */
   take(mayTake?: (partition: PartitionFetch) => boolean): FetchedBatch | undefined {
     const batch = this.#core.take(mayTake);
@@ -86,7 +85,7 @@ export class Fetcher {
     return batch;
   }
 
-  /** Resolves when {@link take} may have another answer. */
+  /** Resolves when {@link take} may return a different result. */
   async arrival(): Promise<void> {
     if (this.#isClosed || this.#core.failure !== undefined) return;
     this.#waiting ??= defer<void>();
@@ -159,7 +158,7 @@ export class Fetcher {
 
   async #locate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
     const found = await this.#find(broker, partitions, (partition) => partition.timestamp ?? edges.end);
-    // Behind the last record with a timestamp, reading begins at the end.
+    // If no record is at or after the timestamp, reading starts at the end.
     const late = partitions.filter((_, at) => isAbsent(found[at]));
     const ends = late.length === 0 ? [] : await this.#find(broker, late, () => edges.end);
     for (const [at, partition] of partitions.entries()) {

@@ -7,7 +7,7 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 /** A partition, and the timestamp whose offset is looked for. */
 export interface OffsetQuestion extends TopicPartition {
   readonly leaderEpoch: number;
-  /** In milliseconds since 1970, or one of `edges`. */
+  /** Unix time in milliseconds, or one of `edges`. */
   readonly timestamp: number;
 }
 
@@ -20,10 +20,10 @@ export interface FoundOffset {
 const nameOf = ({ topic, partition }: TopicPartition): string => `${partition} ${topic}`;
 
 /**
- * Asks the leader of partitions for offsets. The offset is -1 if there is no record from the timestamp on.
+ * Asks the leader of partitions for offsets. The offset is -1 if there is no record at or after the timestamp.
  *
  * @returns for each partition, its offset or the error of the broker
- * @throws ClientError if there is no answer
+ * @throws ClientError if there is no response
  */
 export async function findOffsets(
   link: ClusterLink,
@@ -56,9 +56,9 @@ export async function findOffsets(
 }
 
 /**
- * Asks the leader of partitions where its log ends the epoch in which the last record was read (KIP-320).
+ * Asks the partition leader for the end offset of the epoch of the last record that was read (KIP-320).
  *
- * @param questions - `epoch` is that of the last record that was read
+ * @param questions - `epoch` is the leader epoch of the last record that was read
  */
 export async function findEpochEnds(
   link: ClusterLink,
@@ -87,7 +87,7 @@ export async function findEpochEnds(
   });
 }
 
-/** As a broker answers that does not know the partition. */
+/** The result for a partition that the response omits: UNKNOWN_TOPIC_OR_PARTITION. */
 const unanswered = { errorCode: 3, offset: -1, leaderEpoch: -1 } as const;
 
 function positionError({ topic, partition }: TopicPartition, errorCode: number): ClientError {

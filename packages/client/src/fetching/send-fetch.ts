@@ -7,12 +7,12 @@ import type { FetchAction, FetchAnswer } from './core/fetch-core.ts';
 import type { FetchItem, FetchSession } from './core/fetch-session.ts';
 import type { PartitionFetch } from './core/partition-fetch.ts';
 
-/** From the next version on, a request names topics by their ids alone. */
+/** Later versions identify topics only by topic id. */
 const lastVersionWithNames = 12;
-/** More than all partitions of a request together. */
+/** Larger than the sum of the partition limits of any request. */
 const maxResponseBytes = 50 * 1024 * 1024;
 
-/** What all Fetch requests of a reader have in common. */
+/** The state that all Fetch requests of a reader share. */
 export interface FetchParts {
   readonly link: ClusterLink;
   readonly lane: Lane;
@@ -21,9 +21,9 @@ export interface FetchParts {
 }
 
 /**
- * Sends a Fetch request in the session with its broker.
+ * Sends a Fetch request in the broker's fetch session.
  *
- * @returns answers for the partitions that have something new; the error if there is no answer
+ * @returns the results of the partitions that have changed, or the error if there is no response
  */
 export async function sendFetch(
   { link, lane, isolationLevel, rackId }: FetchParts,

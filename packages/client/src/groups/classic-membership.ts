@@ -19,16 +19,16 @@ import type { MemberIdentity, MemberSettings, Membership, PartitionOwner } from 
 import { Pause } from './pause.ts';
 import { tellLeaving } from './tell-leaving.ts';
 
-/** How the partitions of a group are divided. */
+/** A partition assignment strategy. */
 interface Strategy {
-  /** Functions by the names that members know them by. All members must have one in common, and the leader uses it. */
+  /** Assignors by protocol name. All members must have one in common, which the group leader uses. */
   readonly assignors: ReadonlyMap<string, Assign>;
-  /** Members keep their partitions while they join again (KIP-429). */
+  /** Whether members keep their partitions while they rejoin (KIP-429). */
   readonly isCooperative: boolean;
 }
 
 const cooperative: Strategy = { assignors: new Map([['cooperative-sticky', assignSticky]]), isCooperative: true };
-/** What clients have that stop during rebalances; the last one is that of kafkajs. */
+/** Assignors for the eager rebalance protocol. The last one is that of kafkajs. */
 const eager: Strategy = {
   assignors: new Map([
     ['range', assignRange],
@@ -41,13 +41,16 @@ const eager: Strategy = {
 const protocolType = 'consumer';
 const sessionTimeoutMs = 45_000;
 const heartbeatMs = 3000;
-/** How often the leader looks for new partitions. */
+/** How often the group leader checks for new partitions. */
 const growthMs = 60_000;
 
-/** Errors after which the partitions belong to others. */
+/** Errors which mean that the member has lost its partitions. */
 const lostErrors: ReadonlySet<number> = new Set([errorCodes.UNKNOWN_MEMBER_ID, errorCodes.ILLEGAL_GENERATION]);
 
-/** Membership in a group whose members assign the partitions themselves, as with all brokers before Kafka 4. */
+/**
+ * Membership with the classic protocol, in which a member computes the assignment. Brokers before Kafka 4 have no
+ * other.
+ */
 export class ClassicMembership implements Membership {
   readonly #link: ClusterLink;
   readonly #lane: Lane;
@@ -59,7 +62,7 @@ export class ClassicMembership implements Membership {
   #memberId = '';
   #generation = -1;
   #owned: readonly TopicPartition[] = [];
-  /** For the leader: how many partitions it has assigned, and when it last looked for more. */
+  /** Set on the group leader: how many partitions it has assigned, and when it last checked for more. */
   #led: { readonly partitionCount: number; checkedAtMs: number } | undefined;
   #mustJoin = true;
   #isLeaving = false;
@@ -105,7 +108,7 @@ export class ClassicMembership implements Membership {
     this.#isLeaving = true;
     this.#pause.poke();
     const { groupId, instanceId } = this.#settings;
-    // A static member keeps its partitions until its session ends, so that it can be back soon.
+    // A static member keeps its partitions until its session expires, so that it can restart without a rebalance.
     if (this.#memberId === '' || instanceId !== null) return;
     const memberId = this.#memberId;
     const request = (version: number) => (version >= 3 ? { groupId, members: [{ memberId }] } : { groupId, memberId });
@@ -113,7 +116,7 @@ export class ClassicMembership implements Membership {
     await tellLeaving(this.#link, groupId, () => this.#link.call(target, apis.leaveGroup, request));
   }
 
-  /** @returns how long to wait before the next attempt @throws ClientError if there is no use in another one */
+  /** @returns the backoff before the next attempt @throws ClientError if the error is not retriable */
   #recover(thrown: unknown): number {
     if (!(thrown instanceof ClientError) || this.#link.isClosed) throw thrown;
     const code = thrown.kafkaError === undefined ? 0 : errorCodes[thrown.kafkaError];
@@ -127,7 +130,7 @@ export class ClassicMembership implements Membership {
       return this.#backoff.next();
     }
     if (code === errorCodes.INCONSISTENT_GROUP_PROTOCOL && this.#strategy === cooperative) {
-      // The other members use a client that stops during rebalances.
+      // The other members support only the eager rebalance protocol.
       this.#strategy = eager;
       return 0;
     }
@@ -168,11 +171,11 @@ export class ClassicMembership implements Membership {
       protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
     };
     const target = { coordinator: 'group', key: groupId } as const;
-    // The answer comes when all members have joined.
+    // The response comes when all members have joined.
     const timeoutMs = rebalanceTimeoutMs + this.#link.settings.requestTimeoutMs;
     const answer = await this.#link.call(target, apis.joinGroup, request, { lane: this.#lane, timeoutMs });
     this.#memberId = answer.memberId || this.#memberId;
-    // Brokers give an id first, so that a lost answer leaves no member behind (KIP-394).
+    // The broker assigns a member id first, so that a lost response leaves no orphaned member (KIP-394).
     if (answer.errorCode === errorCodes.MEMBER_ID_REQUIRED) return this.#join();
     this.#require(answer.errorCode);
     return answer;
@@ -199,7 +202,7 @@ export class ClassicMembership implements Membership {
     return decodeAssignment(answer.assignment);
   }
 
-  /** As the leader of the group. */
+  /** Computes the assignment as the group leader. */
   async #divide({
     members: joined,
     protocolName,
@@ -227,7 +230,7 @@ export class ClassicMembership implements Membership {
     this.#owner.assign(assigned.filter((partition) => !known.has(partitionName(partition))));
     if (moving.length === 0) return;
     await this.#whileBeating(this.#owner.revoke(moving));
-    // The next generation gives them to others.
+    // The next generation assigns the revoked partitions to other members.
     this.#mustJoin = true;
   }
 
@@ -238,7 +241,7 @@ export class ClassicMembership implements Membership {
     this.#owned = [];
   }
 
-  /** Heartbeats go on while a handler is busy. What they say is heeded by the next generation. */
+  /** Keeps sending heartbeats while a handler is busy. Their results are acted on in the next generation. */
   async #whileBeating(work: Promise<void>): Promise<void> {
     let isOver = false;
     const end = work.finally(() => {

@@ -6,10 +6,10 @@ import { commitPositions, type GroupPosition, isMembershipError, isOutdated } fr
 import type { HeldPartition } from './held-partition.ts';
 import type { Membership } from './membership.ts';
 
-/** The shortest time between two commits. What was processed meanwhile is committed together. */
+/** The minimum interval between commits. Records processed in between are committed together. */
 const pauseMs = 500;
 
-/** So many attempts take about three seconds. */
+/** This many attempts take about three seconds. */
 const maxUnknown = 6;
 
 interface HeldPosition extends GroupPosition {
@@ -21,7 +21,6 @@ function accept({ held, next }: HeldPosition): void {
   held.unknownCount = 0;
 }
 
-/** Dependencies of a {@link CommitLoop}. */
 export interface CommitLoopParts {
   readonly link: ClusterLink;
   readonly groupId: string;
@@ -46,7 +45,7 @@ export class CommitLoop {
     this.#backoff = new Backoff(retryBounds, parts.link.ports.random);
   }
 
-  /** There is something to commit. */
+  /** Schedules a commit of newly processed records. */
   schedule(): void {
     if (this.#running !== undefined || this.#timer !== undefined) return;
     this.#running = this.#commit().then((waitMs) => {
@@ -58,7 +57,7 @@ export class CommitLoop {
     });
   }
 
-  /** Resolves when everything of these partitions is committed, or they are lost. */
+  /** Resolves when all processed offsets of these partitions are committed, or the partitions are lost. */
   async flush(partitions: readonly HeldPartition[]): Promise<void> {
     while (partitions.some(({ hasNews }) => hasNews) && !this.#parts.link.isClosed) {
       this.#timer?.cancel();
@@ -87,7 +86,7 @@ export class CommitLoop {
       const { topic, partition, progress } = held;
       const next = progress.position;
       if (next === undefined) continue;
-      // The offsets of a topic that was deleted would be wrong for the next one with its name.
+      // The offsets of a deleted topic would be wrong for a new topic with the same name.
       if (isOutdated(link.view, topic, next.topicId)) held.committed = next;
       else news.push({ held, topic, partition, next });
     }
@@ -107,7 +106,7 @@ export class CommitLoop {
     }
   }
 
-  /** A broker that has just started may not know a topic yet. After some attempts, it was deleted. */
+  /** A broker that has just started may not know a topic yet, so it counts as deleted only after several attempts. */
   async #heedMissing(positions: readonly HeldPosition[]): Promise<void> {
     await this.#parts.link.refresh().catch(fallbackTo(undefined));
     for (const position of positions) if (++position.held.unknownCount >= maxUnknown) accept(position);

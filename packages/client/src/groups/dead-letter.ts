@@ -2,7 +2,7 @@ import { toError } from '@streambus/runtime';
 import type { DecodedRecord } from '../reading/received-record.ts';
 import type { Content, OutgoingRecord } from '../records/outgoing-record.ts';
 
-/** The record as it was, with the headers that Kafka's share groups add to theirs (KIP-1191). */
+/** Copies a record and adds the dead-letter headers that Kafka's share groups use (KIP-1191). */
 export function toDeadLetter(record: DecodedRecord, group: string, attempts: number, cause: unknown): OutgoingRecord {
   const headers: Record<string, Content | null | readonly Content[]> = {
     ...record.headers,

@@ -7,15 +7,18 @@ import { commitPositions, fetchPositions } from './group-offsets.ts';
 import type { GroupReadOptions } from './group-options.ts';
 import type { MemberIdentity } from './membership.ts';
 
-/** How long the member with the first partition may take to commit where the group begins, until another one does it. */
+/**
+ * How long the owner of the first partition may take to commit the group's initial offsets before another member does.
+ */
 const founderMs = 5000;
 const lookEveryMs = 100;
 
 /**
- * Finds where members continue, or begin.
+ * Finds the positions at which members resume or start.
  *
- * A group that begins at the end commits the ends of all partitions at once. So a partition without a committed offset was added later, and
- * is read from its beginning; and records that arrive while no member runs are not skipped.
+ * A group that starts at the end commits the end offsets of all partitions at once. A partition without a committed
+ * offset must then have been added later, and is read from its beginning. Records that arrive while no member runs are
+ * not skipped.
  */
 export class GroupBeginning {
   readonly #link: ClusterLink;
@@ -30,7 +33,7 @@ export class GroupBeginning {
     this.#options = options;
   }
 
-  /** @returns undefined if the group has just begun: ask again @throws ClientError */
+  /** @returns undefined if the group has only just started, so that the caller must ask again @throws ClientError */
   async find(member: MemberIdentity, partitions: readonly number[]): Promise<ReadonlyMap<number, StartAt> | undefined> {
     const { from } = this.#options;
     const committed = await this.#fetch(member, partitions);
@@ -56,7 +59,7 @@ export class GroupBeginning {
 
   async #found(member: MemberIdentity, partitions: readonly number[]): Promise<void> {
     const { group, instanceId = null, uncommitted = false } = this.#options;
-    // A partition that has no leader for longer is read from its beginning, once it has one.
+    // A partition that stays leaderless for longer is read from its beginning once it has a leader.
     const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, founderMs);
     const positions = Array.from(ends, ([partition, offset]) => ({
       topic: this.#topic,

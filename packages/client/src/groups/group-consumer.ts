@@ -23,19 +23,19 @@ import { HeldPartition } from './held-partition.ts';
 import type { MemberSettings, Membership, PartitionOwner } from './membership.ts';
 import { ModernMembership } from './modern-membership.ts';
 
-/** Beyond this, a partition is paused until its first record that is not finished is. */
+/** Above this limit, a partition is paused until its oldest unfinished record is finished. */
 const maxUnfinishedRecords = 10_000;
-/** How long to wait for records in work when the consumer is closed. */
+/** How long `close` waits for records in progress. */
 const closeMs = 20_000;
-/** How long to wait for the coordinator when that time is over. */
+/** How long `close` then waits for the coordinator. */
 const leaveMs = 2000;
 
-/** Errors with which a cluster says that a group or a broker does not have the newer protocol. */
+/** Errors which mean that a group or a broker does not support the KIP-848 protocol. */
 const classicErrors: ReadonlySet<string | undefined> = new Set(['UNSUPPORTED_VERSION', 'GROUP_ID_NOT_FOUND']);
 
-/** Choices for tools that join groups of others. */
+/** Options for tools that join other applications' groups. */
 export interface GroupConsumerOptions extends GroupReadOptions {
-  /** Never changes a group to the newer protocol. Default false. */
+  /** Always uses the classic protocol, so that the group is never migrated to KIP-848. Default false. */
   readonly isClassic?: boolean;
 }
 
@@ -52,7 +52,7 @@ export class GroupConsumer implements PartitionOwner {
   readonly #hasCommits: boolean;
   readonly #held = new Map<number, HeldPartition>();
   readonly #owner: WorkOwner;
-  /** Called when `isMoving` of some work has changed. */
+  /** Called when `isMoving` of a record in progress has changed. */
   onMoving: () => void = () => {};
   #membership: Membership | undefined;
   #hasAssignment = false;
@@ -92,7 +92,7 @@ export class GroupConsumer implements PartitionOwner {
     });
   }
 
-  /** Joins the group. @throws ClientError if the topic does not exist, or no broker answers */
+  /** Joins the group. @throws ClientError if the topic does not exist, or no broker responds */
   async start(): Promise<void> {
     try {
       await this.#link.topic(this.#topic.name);
@@ -100,7 +100,7 @@ export class GroupConsumer implements PartitionOwner {
       const isModern = assign === undefined && !isClassic && (await this.#hasModernGroups());
       if (this.#closing === undefined) void this.#takePart(isModern);
     } catch (thrown) {
-      // Whoever closes it does not want to hear that it could not begin.
+      // A startup failure is not reported once the consumer is being closed.
       if (this.#closing === undefined) throw thrown;
     }
   }
@@ -109,13 +109,16 @@ export class GroupConsumer implements PartitionOwner {
     return this.#failure !== undefined;
   }
 
-  /** The partitions of this member, each with the offset of its next record if that is known. Undefined before the first assignment. */
+  /**
+   * The partitions of this member, each with the offset of its next record if that is known. Undefined before the first
+   * assignment.
+   */
   get positions(): ReadonlyMap<number, number | undefined> | undefined {
     if (!this.#hasAssignment) return undefined;
     return new Map(Array.from(this.#held, ([partition, { nextOffset }]) => [partition, nextOffset]));
   }
 
-  /** For commits in transactions. */
+  /** The member's identity, for transactional offset commits. */
   get member(): GroupMember {
     const { group, instanceId = null } = this.#options;
     return { groupId: group, instanceId, ...this.#membership?.identity };
@@ -124,7 +127,7 @@ export class GroupConsumer implements PartitionOwner {
   /**
    * Returns the next record.
    *
-   * @param mayWait - false to return undefined when nothing was fetched ahead
+   * @param mayWait - false to return undefined when nothing was prefetched
    * @returns undefined when the consumer was closed
    * @throws ClientError when it cannot continue
    */
@@ -138,7 +141,7 @@ export class GroupConsumer implements PartitionOwner {
     });
   }
 
-  /** Takes no further records, waits for those in work, commits, and leaves the group. */
+  /** Stops taking records, waits for those in progress, commits, and leaves the group. */
   close(timeoutMs: number = closeMs): Promise<void> {
     this.#closing ??= this.#close();
     const { clock } = this.#link.ports;
@@ -155,7 +158,7 @@ export class GroupConsumer implements PartitionOwner {
   }
 
   assign(partitions: readonly TopicPartition[]): void {
-    // Another client that leads the group may divide topics that this member does not read.
+    // A group leader that uses another client may assign topics to which this member does not subscribe.
     const own = partitions.filter(({ topic }) => topic === this.#topic.name);
     this.#hasAssignment = true;
     const added = own.map((partition) => new HeldPartition(partition));
@@ -174,7 +177,7 @@ export class GroupConsumer implements PartitionOwner {
     }
   }
 
-  /** Reads again from where the group has committed, after a transaction that was aborted. */
+  /** Rewinds to the committed offsets after an aborted transaction. */
   rewind(): void {
     const stale = [...this.#held.values()].filter(({ isMoving }) => !isMoving);
     this.#move(stale);
@@ -189,7 +192,7 @@ export class GroupConsumer implements PartitionOwner {
     this.#move(lost);
   }
 
-  /** @returns undefined if the partition was given up meanwhile */
+  /** @returns undefined if the partition was revoked meanwhile */
   #begin(taken: TakenRecord): GroupWork | undefined {
     const held = this.#held.get(taken.record.partition);
     if (held === undefined || held.source !== taken.batch.source) return undefined;
@@ -242,7 +245,7 @@ export class GroupConsumer implements PartitionOwner {
     }
   }
 
-  /** Reads on where the group has committed. */
+  /** Starts reading at the committed offsets. */
   async #locate(added: readonly HeldPartition[]): Promise<void> {
     for (let failures = 1; ; failures++) {
       const left = added.filter(({ isMoving }) => !isMoving);

@@ -7,9 +7,9 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
 import type { MemberIdentity } from './membership.ts';
 
-/** Later versions name topics by their ids. */
+/** Later versions identify topics by topic id. */
 const lastVersionWithNames = 9;
-/** From this version on, a request has a list of groups. */
+/** From this version on, a request has an array of groups. */
 const groupsVersion = 8;
 
 /** A position of a group in a partition. */
@@ -17,7 +17,7 @@ export interface GroupPosition extends TopicPartition {
   readonly next: ProgressPosition;
 }
 
-/** Reads the committed positions of one topic. @returns those that there are @throws ClientError */
+/** Reads the committed positions of one topic. @returns the positions that exist @throws ClientError */
 export async function fetchPositions(
   link: ClusterLink,
   groupId: string,
@@ -27,7 +27,7 @@ export async function fetchPositions(
 ): Promise<ReadonlyMap<number, ProgressPosition>> {
   const what = `cannot read the offsets of the group ${groupId}`;
   const topics = [{ name: topic, partitionIndexes: partitions }];
-  // With transactions that are not over yet, the position is not known yet (KIP-447).
+  // The position is undecided while a transaction with offsets is open (KIP-447).
   const requireStable = true;
   const answer = await link.call(
     { coordinator: 'group', key: groupId },
@@ -49,7 +49,7 @@ export async function fetchPositions(
   return positions;
 }
 
-/** Commits positions. @returns those that were refused, with the reason @throws ClientError if there is no answer */
+/** Commits positions. @returns those that were refused, with the reason @throws ClientError if there is no response */
 export async function commitPositions<Position extends GroupPosition>(
   link: ClusterLink,
   groupId: string,
@@ -92,7 +92,7 @@ export async function commitPositions<Position extends GroupPosition>(
   return refused;
 }
 
-/** Whether a topic was deleted, or another one has its name now. */
+/** Whether a topic was deleted or recreated. */
 export function isOutdated(view: ClusterView, topic: string, topicId: string | undefined): boolean {
   const known = view.topic(topic);
   return topicId !== undefined && known?.id !== undefined && known.id !== topicId;
@@ -105,7 +105,7 @@ export function isMembershipError(error: unknown): boolean {
   );
 }
 
-/** Errors after which the member has to learn its place in the group before it can try again. */
+/** Errors after which the member must update its membership before it can retry. */
 const membershipErrors: ReadonlySet<number> = new Set([
   errorCodes.REBALANCE_IN_PROGRESS,
   errorCodes.ILLEGAL_GENERATION,

@@ -8,23 +8,27 @@ import {
 } from '../reading/read-options.ts';
 import type { Assign } from './core/assignors.ts';
 
-/** Options of everything that reads as a member of a group. */
+/** Options of all calls that read as a group member. */
 export interface GroupReadOptions extends ReadLimits {
-  /** The consumer group. Its members share the partitions, and it continues where it has committed. */
+  /** The consumer group. Its members share the partitions, and resume at its committed offsets. */
   readonly group: string;
-  /** Where the group begins in a partition without a committed offset. Default `beginning`. */
+  /** The start position in a partition without a committed offset. Default `beginning`. */
   readonly from?: ReadFrom;
-  /** A name of this process that stays the same when it is started again, so that it keeps its partitions (`group.instance.id`). */
+  /**
+   * A static member id (`group.instance.id`). It stays the same across restarts, so the process keeps its partitions.
+   */
   readonly instanceId?: string;
-  /** Divides the partitions among the members. All members need the same function. Default: the coordinator does it. */
+  /** A custom assignor. All members must use the same one. Default: the coordinator assigns the partitions. */
   readonly assign?: Assign;
-  /** How long the work on a record may take when its partition moves to another member, in milliseconds. Default 300,000. */
+  /**
+   * How long the work on a record may take when its partition moves to another member, in milliseconds. Default
+   * 300,000.
+   */
   readonly rebalanceTimeoutMs?: number;
 }
 
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
 
-/** What each option allows. */
 export const groupRules: { readonly [Name in keyof GroupReadOptions]-?: OptionRule } = {
   ...limitRules,
   group: { allowed: 'a non-empty string', isAllowed: isText },

@@ -4,7 +4,7 @@ import type { RecordSource } from '../reading/record-iterator.ts';
 import type { GroupConsumer } from './group-consumer.ts';
 import type { GroupWork } from './group-work.ts';
 
-/** One record of a group after the other: each counts as processed when the loop asks for the next one. */
+/** Delivers a group's records one at a time. Each counts as processed when the loop asks for the next one. */
 export class GroupReading implements RecordSource {
   readonly #consumer: GroupConsumer;
   readonly #signal: AbortSignal | undefined;
@@ -34,7 +34,7 @@ export class GroupReading implements RecordSource {
   }
 
   async end(): Promise<void> {
-    // The loop was left in the middle of a record, which the next member reads again.
+    // The loop exited while processing a record, so the next owner reads that record again.
     this.#work?.abandon();
     this.#begin(undefined);
     this.#signal?.removeEventListener('abort', this.#close);

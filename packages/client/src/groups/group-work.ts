@@ -9,26 +9,26 @@ import type { HeldPartition } from './held-partition.ts';
 /** A record that a member has to process. */
 export interface GroupWork {
   readonly record: DecodedRecord;
-  /** Whether its partition is given up. Work that has not begun should be abandoned. */
+  /** Whether its partition is being revoked. Work that has not started should be abandoned. */
   readonly isMoving: boolean;
   /** Whether its partition may belong to another member already. */
   readonly isLost: boolean;
-  /** Whether its topic was deleted, and perhaps created again: its offset has no meaning any more. */
+  /** Whether its topic was deleted or recreated, which makes its offset meaningless. */
   readonly isOutdated: boolean;
-  /** The record does not come again. */
+  /** Marks the record as processed, so that it is not redelivered. */
   finish(): void;
-  /** The record is read again by the next member. */
+  /** Leaves the record for the next owner of the partition. */
   abandon(): void;
 }
 
-/** What all work of a member has in common. */
+/** The state that all records of a member share. */
 export interface WorkOwner {
   readonly view: ClusterView;
   /** Called once for each record, when it is processed or given back. */
   onEnd(held: HeldPartition, batch: FetchedBatch, isProcessed: boolean): void;
 }
 
-/** There is one for each record, so it has no functions of its own. */
+/** One instance exists per record, so it avoids per-instance closures. */
 export class TakenWork implements GroupWork {
   readonly record: DecodedRecord;
   readonly #batch: FetchedBatch;

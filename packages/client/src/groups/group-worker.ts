@@ -9,12 +9,11 @@ import type { GroupConsumer } from './group-consumer.ts';
 import type { GroupWork } from './group-work.ts';
 import type { Attempt, RunOptions } from './run-options.ts';
 
-/** Processes a record. If it throws, the record is tried again. */
+/** Processes a record. If it throws, the record is retried. */
 export type Handler = (record: RecordOf<AnyCodec, AnyCodec>, attempt: Attempt) => unknown;
 
-/** Dependencies of a {@link GroupWorker}. */
 export interface GroupWorkerParts {
-  /** Whose handlers these are. */
+  /** The client that runs the handlers. */
   readonly client: object;
   readonly consumer: GroupConsumer;
   readonly clock: Clock;
@@ -23,14 +22,14 @@ export interface GroupWorkerParts {
   send(topic: string, record: OutgoingRecord): Promise<unknown>;
 }
 
-/** A record that was taken. There is one for each record, so it has no functions of its own. */
+/** A record that was taken. One instance exists per record, so it avoids per-instance closures. */
 class Task {
   readonly work: GroupWork;
-  /** Of records that keep their order; undefined for one without a key. */
+  /** Records with the same key keep their order. Undefined for a record without a key. */
   readonly key: string | undefined;
   readonly bytes: number;
   attempts = 0;
-  /** Set while the task waits to be tried again. */
+  /** Set while the task waits for a retry. */
   retry: Timer | undefined;
   isRunning = false;
   isOver = false;
@@ -43,7 +42,7 @@ class Task {
   }
 }
 
-/** What a handler is told. */
+/** The context that a handler receives. */
 class CurrentAttempt implements Attempt {
   readonly attempt: number;
   readonly #work: GroupWork;
@@ -58,7 +57,7 @@ class CurrentAttempt implements Attempt {
   }
 }
 
-/** Records that were taken and are not finished: those in work, those behind them, and those that wait to be tried again. */
+/** The limit on unfinished records: those in progress, those queued behind them, and those that wait for a retry. */
 const maxTakenRecords = 1000;
 const maxTakenBytes = 16 * 1024 * 1024;
 const maxRetryDelayMs = 5 * 60_000;
@@ -77,7 +76,10 @@ export class GroupWorker {
     this.#parts = parts;
   }
 
-  /** Resolves when the consumer was closed and every handler has ended. @throws ClientError when reading cannot continue */
+  /**
+   * Resolves when the consumer was closed and every handler has ended.
+   * @throws ClientError when reading cannot continue
+   */
   async run(): Promise<void> {
     const { consumer, options } = this.#parts;
     const { signal } = options;
@@ -142,7 +144,7 @@ export class GroupWorker {
     }
   }
 
-  /** @returns whether the record is among the dead letters now */
+  /** @returns whether the record was sent to the dead-letter topic */
   async #isGivenUp({ work, attempts }: Task, cause: unknown): Promise<boolean> {
     const { deadLetterTopic, maxAttempts = 5, group, onError = warn } = this.#parts.options;
     if (deadLetterTopic === undefined || attempts < maxAttempts || work.isLost) return false;
@@ -155,7 +157,7 @@ export class GroupWorker {
     }
   }
 
-  /** Others may begin meanwhile, but not those with the same key. */
+  /** Schedules a retry. Other records may start meanwhile, except those with the same key. */
   #postpone(task: Task): void {
     const { clock, options } = this.#parts;
     if (task.work.isMoving) {
@@ -183,7 +185,7 @@ export class GroupWorker {
     this.#onRoom = undefined;
   }
 
-  /** Gives back the records of partitions that move, but for those that a handler has at the moment. */
+  /** Gives back the records of revoked partitions, except those that a handler is processing. */
   #release(): void {
     for (const task of this.#tasks) {
       if (task.isRunning || !task.work.isMoving) continue;
@@ -191,7 +193,7 @@ export class GroupWorker {
       this.#tasks.delete(task);
       this.#takenBytes -= task.bytes;
       task.work.abandon();
-      // One that waits in the queue is skipped there, and lets the next one with its key begin.
+      // A task that waits in the queue is skipped there, which lets the next one with its key start.
       if (task.retry !== undefined) {
         task.retry.cancel();
         this.#queue.finish(task.key);

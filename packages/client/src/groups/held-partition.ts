@@ -3,7 +3,7 @@ import type { PartitionFetch } from '../fetching/core/partition-fetch.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { PartitionProgress, type ProgressPosition, type WorkStep } from './core/partition-progress.ts';
 
-/** A partition that belongs to a member, from its assignment to its end. */
+/** A partition that a member owns, from assignment to revocation. */
 export class HeldPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
@@ -11,11 +11,11 @@ export class HeldPartition implements TopicPartition {
   /** Undefined until the committed offset is known. */
   source: PartitionFetch | undefined;
   committed: ProgressPosition | undefined;
-  /** How often in a row the coordinator did not know the partition. */
+  /** The number of consecutive commits for which the coordinator did not know the partition. */
   unknownCount = 0;
-  /** Whether it is given up, so that no record of it should begin. */
+  /** Whether the partition is being revoked, so that no more of its records should start. */
   isMoving = false;
-  /** Whether other members may have it. */
+  /** Whether another member may already own the partition. */
   isLost = false;
   #inWork = 0;
   #idle: Deferred<void> | undefined;
@@ -25,7 +25,10 @@ export class HeldPartition implements TopicPartition {
     this.partition = partition;
   }
 
-  /** The offset of the next record to process; undefined while it is not known, records are in work, or the partition is given up. */
+  /**
+   * The offset of the next record to process. Undefined while it is unknown, records are in progress, or the partition
+   * is being revoked.
+   */
   get nextOffset(): number | undefined {
     if (this.isMoving || this.progress.size > 0 || this.source?.step !== 'fetch') return undefined;
     return this.source.nextBatch?.fromOffset ?? this.progress.position?.offset ?? this.source.offset;
@@ -53,7 +56,7 @@ export class HeldPartition implements TopicPartition {
     this.#idle?.resolve();
   }
 
-  /** Resolves when no record is in work, or the partition is lost. */
+  /** Resolves when no record is in progress, or the partition is lost. */
   async idle(): Promise<void> {
     if (this.#inWork === 0 || this.isLost) return;
     this.#idle ??= defer<void>();

@@ -1,20 +1,20 @@
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { Assign } from './core/assignors.ts';
 
-/** What a member does with its partitions. */
+/** The rebalance callbacks of a member. */
 export interface PartitionOwner {
   /** The partitions belong to this member from now on. */
   assign(partitions: readonly TopicPartition[]): void;
   /** Resolves when the work on the partitions is finished and its offsets are committed. */
   revoke(partitions: readonly TopicPartition[]): Promise<void>;
-  /** All partitions may belong to other members already. */
+  /** Called when all partitions may already belong to other members. */
   loseAll(): void;
 }
 
-/** With what a member signs its commits. */
+/** The identity that a member sends with its commits. */
 export interface MemberIdentity {
   readonly memberId: string;
-  /** The generation of the group, or the epoch of the member with the newer protocol. */
+  /** The group generation, or the member epoch with the KIP-848 protocol. */
   readonly generation: number;
 }
 
@@ -23,13 +23,12 @@ export interface Membership {
   readonly identity: MemberIdentity;
   /** Resolves after {@link leave}. @throws ClientError when the group does not accept this member */
   run(): Promise<void>;
-  /** Asks the coordinator soon, because it refused a commit. */
+  /** Triggers an early heartbeat, because the coordinator refused a commit. */
   poke(): void;
-  /** The partitions are given up. */
+  /** Leaves the group and releases its partitions. */
   leave(): Promise<void>;
 }
 
-/** Settings of a member. */
 export interface MemberSettings {
   readonly groupId: string;
   readonly instanceId: string | null;

@@ -11,18 +11,18 @@ import type { MemberIdentity, MemberSettings, Membership, PartitionOwner } from 
 import { Pause } from './pause.ts';
 import { tellLeaving } from './tell-leaving.ts';
 
-/** A partition as this protocol names it. */
+/** A partition as the KIP-848 protocol identifies it. */
 interface OwnedPartition extends TopicPartition {
   readonly topicId: string;
 }
 
-/** Epochs with which a member leaves: for good, or to be back soon under the same instance id. */
+/** The epochs with which a member leaves: permanently, or temporarily as a static member. */
 const leaveEpochs = { member: -1, instance: -2 } as const;
-/** Before the first answer. */
+/** The heartbeat interval until the first response. */
 const defaultIntervalMs = 5000;
 /** Half of the wait after the first heartbeat. */
 const firstBeatsMs = 50;
-/** How long a member that was killed keeps its instance id, at most. */
+/** The longest time for which a killed member keeps its instance id. */
 const unreleasedMs = 120_000;
 
 /** Membership in a group whose coordinator assigns the partitions (KIP-848). */
@@ -36,12 +36,12 @@ export class ModernMembership implements Membership {
   #memberId: string;
   #epoch = 0;
   #owned: ReadonlyMap<string, OwnedPartition> = new Map();
-  /** An assignment that was not looked at yet. */
+  /** A target assignment that has not been reconciled yet. */
   #target: ReadonlyMap<string, OwnedPartition> | undefined;
   #isReconciling = false;
-  /** Whether the coordinator has to hear everything again, or which partitions this member has now. */
+  /** The content of the next heartbeat: the full state, or only the owned partitions. */
   #news: 'all' | 'partitions' | undefined = 'all';
-  /** The next wait of a member without partitions. */
+  /** The next heartbeat interval while the member has no partitions. */
   #quickMs = firstBeatsMs;
   #unreleasedSinceMs: number | undefined;
   #isLeaving = false;
@@ -91,7 +91,7 @@ export class ModernMembership implements Membership {
     } catch (thrown) {
       if (!(thrown instanceof ClientError) || !thrown.retriable || this.#link.isClosed) throw thrown;
       this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
-      // It may have heard the last heartbeat or not.
+      // The coordinator may or may not have received the last heartbeat.
       this.#news = 'all';
       this.#link.forgetCoordinator('group', this.#settings.groupId);
       return this.#backoff.next();
@@ -121,7 +121,7 @@ export class ModernMembership implements Membership {
     return this.#intervalMs(answer.heartbeatIntervalMs || defaultIntervalMs);
   }
 
-  /** A new member gets its partitions when others have given them up, and would hear of that only with the next heartbeat. */
+  /** A new member sends heartbeats more often: only a heartbeat tells it that others have released its partitions. */
   #intervalMs(fullMs: number): number {
     if (this.#owned.size > 0) return fullMs;
     this.#quickMs = Math.min(this.#quickMs * 2, fullMs);
@@ -164,14 +164,16 @@ export class ModernMembership implements Membership {
     return target;
   }
 
-  /** The topic was created again a moment ago. The coordinator repeats the assignment when it hears everything. */
+  /** The topic was just recreated. The coordinator resends the assignment after a full heartbeat. */
   #learnTopics(): number {
     this.#news = 'all';
     void this.#link.refresh().catch(fallbackTo(undefined));
     return this.#backoff.next();
   }
 
-  /** Gives up what moves, then tells the coordinator, which gives it to others. Heartbeats continue meanwhile. */
+  /**
+   * Revokes the partitions that move, then tells the coordinator, which reassigns them. Heartbeats continue meanwhile.
+   */
   async #reconcile(): Promise<void> {
     if (this.#isReconciling) return;
     this.#isReconciling = true;

@@ -5,24 +5,26 @@ import { type GroupReadOptions, groupRules } from './group-options.ts';
 
 /** Options of `run`. */
 export interface RunOptions extends GroupReadOptions {
-  /** How many records are processed at the same time. Those with the same key never are, and keep their order. Default 1. */
+  /**
+   * The number of records processed concurrently. Records with the same key run sequentially and in order. Default 1.
+   */
   readonly concurrency?: number;
-  /** How long to wait before a record whose handler threw is tried again, in milliseconds. Doubles up to 5 minutes. Default 1000. */
+  /** The initial backoff after a handler threw, in milliseconds. It doubles up to 5 minutes. Default 1000. */
   readonly retryDelayMs?: number;
   /**
-   * The topic for records whose handler threw in each of `maxAttempts`. Default: none, so that a record is tried until it succeeds, and
-   * records with its key wait.
+   * The topic for records whose handler threw `maxAttempts` times. Default: none, so a record is retried until it
+   * succeeds, and later records with its key wait.
    */
   readonly deadLetterTopic?: string;
   /** Only with `deadLetterTopic`. Default 5. */
   readonly maxAttempts?: number;
-  /** Receives the errors of handlers. Default: they are warnings of the process, which Node.js prints. */
+  /** Receives the errors of handlers. Default: they are emitted as process warnings, which Node.js prints. */
   readonly onError?: (error: unknown, record: ReceivedRecord<unknown, unknown>) => void;
 }
 
-/** What a handler is told beside the record. */
+/** The context that a handler receives with the record. */
 export interface Attempt {
-  /** From 1. It begins again when another member takes over the partition. */
+  /** The attempt number, from 1. It restarts when another member takes over the partition. */
   readonly attempt: number;
   /** Whether another member may have the record by now, because this one has taken too long. */
   readonly isLost: boolean;

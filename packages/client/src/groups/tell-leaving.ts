@@ -3,12 +3,17 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 
-/** Enough for a change of the coordinator. */
+/** Long enough for a coordinator failover. */
 const leaveTimeoutMs = 2000;
-/** The coordinator, and one broker that may know its successor. A program whose cluster is gone ends at once. */
+/**
+ * One attempt for the coordinator and one for a broker that may know its successor, so that a program whose cluster is
+ * gone exits at once.
+ */
 const maxSilentAttempts = 2;
 
-/** Tells the coordinator that a member leaves. Otherwise the other members wait until its session ends. Never rejects. */
+/**
+ * Tells the coordinator that a member leaves. Otherwise the other members wait until its session ends. Never rejects.
+ */
 export async function tellLeaving(
   link: ClusterLink,
   groupId: string,

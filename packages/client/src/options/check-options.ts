@@ -4,7 +4,7 @@ import type { ClientSettings, ConnectOptions } from './connect-options.ts';
 interface Rule {
   readonly allowed: string;
   isAllowed(value: unknown): boolean;
-  /** The value is not shown. */
+  /** The value is omitted from error messages. */
   readonly isSecret?: boolean;
 }
 

@@ -5,7 +5,7 @@ import { ClientError } from '../errors/client-error.ts';
 const pattern = /^(?:\[([^\]\s]+)\]|([^:\s,/]+))(?::(\d{1,5}))?$/;
 
 /**
- * Reads the addresses of the first brokers.
+ * Parses the bootstrap addresses.
  *
  * @param brokers - one or more addresses, also separated by commas as in other clients' configurations
  * @throws ClientError `CLIENT_INVALID`

@@ -16,10 +16,10 @@ import { checkTransactionalRun, type TransactionalRunOptions } from './transacti
 /** A transaction that can also read. */
 export interface ProcessingTransaction extends Transaction {
   /**
-   * Processes the next records of a group: those that are there, at least one, one after the other. They count as processed if the
-   * transaction is committed, so that each has its results once.
+   * Processes the available records of a group sequentially, waiting for at least one. They count as processed only if
+   * the transaction commits, so each has its results written exactly once.
    *
-   * @returns how many; 0 when the client is closed, or `signal` aborted
+   * @returns the number of records; 0 when the client is closed or `signal` is aborted
    */
   process<Key extends AnyCodec, Value extends AnyCodec>(
     topic: Topic<Key, Value>,
@@ -45,7 +45,10 @@ type Process = (
 export class ProcessingTransactions {
   readonly #link: ClusterLink;
   readonly #transactions: Transactions;
-  /** By transactional id, group and topic: another transaction that is committed earlier must not skip the records of this one. */
+  /**
+   * Keyed by transactional id, group and topic, so that another transaction that commits earlier cannot skip the
+   * records of this one.
+   */
   readonly #consumers = new Map<string, Promise<GroupConsumer>>();
   #isClosed = false;
 

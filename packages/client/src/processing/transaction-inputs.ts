@@ -22,9 +22,9 @@ export class TransactionInputs {
   }
 
   /**
-   * Processes the records that are there, at least one, and commits their offsets with the transaction.
+   * Processes the available records, waiting for at least one, and commits their offsets with the transaction.
    *
-   * @returns how many; 0 when the consumer was closed
+   * @returns the number of records; 0 when the consumer was closed
    */
   async process(
     transaction: Transaction,
@@ -54,12 +54,12 @@ export class TransactionInputs {
     return count;
   }
 
-  /** The transaction is committed. */
+  /** Called after the transaction has committed. */
   commit(): void {
     for (const works of this.#works.values()) for (const work of works) work.finish();
   }
 
-  /** The transaction is aborted, or nobody knows: the group's offsets say what comes next. */
+  /** Called when the transaction aborted or its outcome is unknown. The committed offsets decide what is read next. */
   abort(): void {
     for (const [consumer, works] of this.#works) {
       for (const work of works) work.abandon();

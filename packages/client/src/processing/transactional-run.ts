@@ -3,11 +3,11 @@ import { checkOptions, type OptionRule } from '../reading/read-options.ts';
 
 /** Options of `runInTransactions`. */
 export interface TransactionalRunOptions extends GroupReadOptions {
-  /** How long to wait after a transaction was aborted, in milliseconds. Doubles up to 5 minutes. Default 1000. */
+  /** The initial backoff after an aborted transaction, in milliseconds. It doubles up to 5 minutes. Default 1000. */
   readonly retryDelayMs?: number;
-  /** After which the cluster aborts a transaction, in milliseconds. Default 60,000. */
+  /** The transaction timeout, after which the cluster aborts a transaction, in milliseconds. Default 60,000. */
   readonly timeoutMs?: number;
-  /** Receives why a transaction was aborted. Default: warnings of the process, which Node.js prints. */
+  /** Receives the cause of each abort. Default: it is emitted as a process warning, which Node.js prints. */
   readonly onError?: (error: unknown) => void;
 }
 

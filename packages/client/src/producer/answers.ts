@@ -2,7 +2,10 @@ import type { ClientError } from '../errors/client-error.ts';
 import type { SentRecord } from '../records/outgoing-record.ts';
 import type { Settlement } from './core/producer-core.ts';
 
-/** How the caller of `send` learns of its record. V8 would allocate an object literal in its old generation under load. */
+/**
+ * Settles the promise of one `send`. It is a class because, under load, V8 would allocate an object literal in its old
+ * generation.
+ */
 export class Receipt {
   readonly timestamp: number;
   readonly resolve: (record: SentRecord) => void;
@@ -15,12 +18,13 @@ export class Receipt {
   }
 }
 
-/** No further batch is begun in a turn after so many records. */
+/** After this many records, the remaining batches wait for the next event-loop turn. */
 const recordsPerTurn = 500;
 
 /**
- * The answers that callers have not been told yet, in their order. Callers react with further records, which takes long for a large
- * request. They are told in parts, so that the next request is written meanwhile and the broker does not wait.
+ * Results that have not been delivered to callers yet, in order. Callers react by sending more records, which takes
+ * long for a large request. Results are delivered in slices, so that the next request is written meanwhile and the
+ * broker does not idle.
  */
 export class Answers {
   readonly #waiting: Settlement<Receipt>[] = [];
@@ -33,7 +37,7 @@ export class Answers {
     for (const settlement of settled) this.#waiting.push(settlement);
   }
 
-  /** Tells as many callers as one turn of the event loop allows. */
+  /** Delivers as many results as fit in one event-loop turn. */
   tellSome(): void {
     let records = 0;
     let batches = 0;
@@ -52,7 +56,7 @@ function tell({ topic, partition, receipts, baseOffset, appendTimeMs, error }: S
     for (const receipt of receipts) receipt.reject(error);
     return;
   }
-  // Copies of it stay in the young generation, unlike literals.
+  // Copies of this object stay in V8's young generation, unlike object literals.
   const common = { topic, partition, offset: baseOffset, timestamp: appendTimeMs };
   let offset = baseOffset;
   for (const { resolve, timestamp } of receipts) {

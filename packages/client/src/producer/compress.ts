@@ -2,20 +2,20 @@ import type { CompressionCodec, CompressionType } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import type { Batch } from './core/batch.ts';
 
-/** Smaller batches are compressed sooner than a thread would begin. */
+/** Compressing a smaller batch takes less time than handing it to a thread. */
 const threadFromBytes = 32 * 1024;
-/** Batches are finished in turns of the event loop of about this size, which take a few milliseconds. */
+/** Each event-loop turn encodes about this many bytes, which takes a few milliseconds. */
 const turnBytes = 1024 * 1024;
 
 type Compress = (records: Uint8Array) => Promise<Uint8Array>;
 
 /** A codec that may compress the records of a batch before the batch is encoded. */
 export interface BatchCodec extends CompressionCodec {
-  /** For codecs that take their time. */
+  /** Set for slow codecs. */
   readonly compressAhead?: Compress;
 }
 
-/** Those that Node compresses with in threads. The others are fast. */
+/** The codecs that Node runs in its thread pool. The others are fast enough for the main thread. */
 const inThreads: { readonly [Type in CompressionType]?: () => Promise<Compress> } = {
   gzip: async () => {
     const { gzip } = await import('node:zlib');
@@ -29,7 +29,10 @@ const inThreads: { readonly [Type in CompressionType]?: () => Promise<Compress> 
   },
 };
 
-/** Returns a codec that has compressed the records of this batch already, if that takes long enough to be worth a thread. */
+/**
+ * Returns a codec that has compressed the records of this batch already, if that takes long enough to be worth a
+ * thread.
+ */
 export async function compressAhead<Receipt>(
   batch: Batch<Receipt>,
   codec: BatchCodec | undefined,

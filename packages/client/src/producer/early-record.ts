@@ -6,8 +6,9 @@ import { recordOverheadBytes } from './core/batch.ts';
 /**
  * A record whose topic or partition is not known yet.
  *
- * It keeps no object literal of `send`. V8 would learn from the first records that such objects live long, and allocate those of all later
- * ones in its old generation, where dead ones keep their promises alive: a third more processor time for each record.
+ * It retains no object literal from `send`. V8 would learn from the first records that such objects live long, and
+ * allocate those of all later ones in its old generation, where dead ones keep their promises alive: a third more CPU
+ * time for each record.
  */
 export class EarlyRecord {
   readonly input: RecordInput;

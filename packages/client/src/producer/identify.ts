@@ -3,7 +3,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';
 
-/** Gets a producer id, with which brokers recognise repeated batches. @throws ClientError */
+/** Gets a producer id, with which brokers deduplicate retried batches. @throws ClientError */
 export function requestProducerId(link: ClusterLink): Promise<ProducerIdentity> {
   return link.retry('get a producer id', async () => {
     const request = { transactionalId: null, transactionTimeoutMs: 60_000 };

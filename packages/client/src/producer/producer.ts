@@ -19,21 +19,21 @@ import { EarlyRecord } from './early-record.ts';
 import { requestProducerId } from './identify.ts';
 import { type Acks, sendProduce, type TransactionOfBatches } from './send-produce.ts';
 
-/** What a producer does otherwise in transactions. */
+/** The additional behavior of a transactional producer. */
 export interface ProducerTransaction extends TransactionOfBatches {
   /** Adds partitions to the transaction. @throws ClientError */
   register(partitions: readonly TopicPartition[]): Promise<void>;
 }
 
-/** Choices for tools that send on behalf of others. */
+/** Options for tools that produce on behalf of other applications. */
 export interface ProducerOptions {
   /** Default -1. With 1, the loss of the leader can lose records that were reported as sent. */
   readonly acks?: Acks;
-  /** Writes nothing to a partition behind a record that failed, as long as that waits. Default false. */
+  /** When a batch fails, also fails the later batches queued for its partition, to preserve order. Default false. */
   readonly endsAtFailure?: boolean;
 }
 
-/** Sends records: carries out the plans of a {@link ProducerCore}. */
+/** Sends records by executing the plans of a {@link ProducerCore}. */
 export class Producer {
   readonly #link: ClusterLink;
   readonly #transaction: ProducerTransaction | undefined;
@@ -67,12 +67,15 @@ export class Producer {
     this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
   }
 
-  /** The size of the records that wait for their answer. */
+  /** The size of the unacknowledged records. */
   get bufferedBytes(): number {
     return this.#core.bufferedBytes + this.#earlyBytes;
   }
 
-  /** Resolves when all in-sync replicas have the record. @throws ClientError whose `outcome` says whether it may be written all the same */
+  /**
+   * Resolves when all in-sync replicas have the record.
+   * @throws ClientError whose `outcome` says whether it may have been written anyway
+   */
   send(topic: string, record: OutgoingRecord, choosePartition?: ChoosePartition): Promise<SentRecord> {
     return new Promise((resolve, reject) => {
       try {
@@ -94,7 +97,10 @@ export class Producer {
     });
   }
 
-  /** Returns the wall time. The monotonic time is read once for the thousand records of a turn and a millisecond. */
+  /**
+   * Returns the wall-clock time. The monotonic clock is read only once per millisecond and turn, not for each of its
+   * records.
+   */
   #readClock(): number {
     const { clock } = this.#link.ports;
     const wallTimeMs = clock.wallTimeMs();
@@ -113,7 +119,7 @@ export class Producer {
     return this.#core.isUncertain;
   }
 
-  /** Compresses what is sent from now on with another codec than that of the client's options. */
+  /** Overrides the client's compression codec for subsequent records. */
   compressWith(codec: BatchCodec): void {
     this.#codec = codec;
   }
@@ -122,27 +128,30 @@ export class Producer {
     this.#core.beginTransaction(this.#transaction?.isImplicit === false);
   }
 
-  /** Gives up all records that have no answer yet, and waits until none is on its way. */
+  /** Fails all unacknowledged records, and waits until none is in flight. */
   async abandon(error: ClientError): Promise<void> {
     this.#core.failAll(error);
     this.#schedule();
     await this.flush();
   }
 
-  /** Resolves when every record that was sent before has its answer. */
+  /** Resolves when every record sent so far has its result. */
   async flush(): Promise<void> {
     if (this.#isIdle) return;
     await new Promise<void>((resolve) => this.#idle.add(resolve));
   }
 
-  /** Sends what waits, and refuses further records. @param timeoutMs - after which the others are given up */
+  /**
+   * Flushes pending records and refuses new ones.
+   * @param timeoutMs - the time after which the remaining records fail
+   */
   async close(timeoutMs: number = Number.POSITIVE_INFINITY): Promise<void> {
     this.#isClosed = true;
     const { clock } = this.#link.ports;
     const giveUp = (): void => {
       this.#core.failAll(closedError());
       this.#schedule();
-      // Requests that are on their way end with their connections.
+      // Closing the connections ends the in-flight requests.
       this.#link.close();
     };
     const timer = timeoutMs < Number.POSITIVE_INFINITY ? clock.setTimer(timeoutMs, giveUp) : undefined;
@@ -165,7 +174,7 @@ export class Producer {
     return this.#early.size > 0 && (this.#early.has(name) || this.#early.has(`${name} ${partition}`));
   }
 
-  /** Keeps the order of records that come before the metadata of their topic or partition. */
+  /** Queues a record, in order, until the metadata of its topic or partition arrives. */
   #wait(topic: string, isTopicKnown: boolean, record: EarlyRecord): void {
     const { maxBufferedBytes } = this.#link.settings;
     if (this.bufferedBytes >= maxBufferedBytes) throw bufferFull(maxBufferedBytes);
@@ -222,7 +231,7 @@ export class Producer {
     this.#schedule();
   }
 
-  /** Records of one turn of the event loop leave together. */
+  /** Records of one event-loop turn are sent together. */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -281,7 +290,7 @@ export class Producer {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       const error = toClientError(thrown);
-      // While the cluster is away, the records wait for as long as they may.
+      // While the cluster is unreachable, records wait until their timeout.
       if (!error.retriable) this.#core.failAll(error);
     } finally {
       this.#isIdentifying = false;
@@ -303,7 +312,7 @@ export class Producer {
     }
   }
 
-  /** Gives up the records of topics that were deleted, or created again with fewer partitions. */
+  /** Fails the records of topics that were deleted, or recreated with fewer partitions. */
   #failMissing(): void {
     const { view } = this.#link;
     const nowMs = this.#link.ports.clock.monotonicMs();
@@ -345,7 +354,10 @@ export class Producer {
   }
 }
 
-/** Brokers close the connection at larger requests (`socket.request.max.bytes`), and say no more. Such a batch has a single record. */
+/**
+ * Brokers close the connection without an error on larger requests (`socket.request.max.bytes`). Such a batch has a
+ * single record.
+ */
 const maxEncodedBytes = 100 * 1024 * 1024 - 4096;
 
 function tooLarge({ topic, partition }: TopicPartition, bytes: number): ClientError {
@@ -353,7 +365,10 @@ function tooLarge({ topic, partition }: TopicPartition, bytes: number): ClientEr
   return new ClientError('CLIENT_TOO_LARGE', message);
 }
 
-/** So long a topic has to be missing in all answers until its records are given up: a broker that has just started may not know it yet. */
+/**
+ * A topic must be missing from all responses for this long before its records fail, because a broker that has just
+ * started may not know it yet.
+ */
 const missingMs = 10_000;
 
 function toClientError(thrown: unknown): ClientError {

@@ -1,21 +1,20 @@
 import type { Clock } from '@streambus/runtime';
 
-/** Dependencies of {@link sendAll}. */
 export interface SendAllParts<Item> {
   readonly clock: Clock;
-  /** Whether so many records wait to be sent that no further ones should be taken. */
+  /** Whether the buffer is too full to take more records. */
   isFull(): boolean;
   send(record: Item): Promise<unknown>;
 }
 
-/** Records are taken for so long without giving other work a turn. */
+/** The longest time to take records without yielding to the event loop. */
 const maxTurnMs = 5;
 
 /**
- * Sends records as fast as they are written, and takes no further ones meanwhile.
+ * Sends records with backpressure.
  *
- * @returns their number, when all are written
- * @throws the first error, when all have their answer; further records were not taken then
+ * @returns their number, once all are written
+ * @throws the first error, once all sent records have their result; no more records are taken after it
  */
 export async function sendAll<Item>(
   { clock, isFull, send }: SendAllParts<Item>,

@@ -5,12 +5,12 @@ import { ClientError } from '../errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
 import type { BatchAnswer, ProduceAction } from './core/producer-core.ts';
 
-/** From the next version on, a request names topics by their ids alone. */
+/** Later versions identify topics only by topic id. */
 const lastVersionWithNames = 12;
-/** The broker gives up before the client does, so that there is an answer. */
+/** The broker times out before the client does, so that the client gets a response. */
 const brokerPart = 0.5;
 
-/** The last version with which a transaction has only the partitions that were added to it before. */
+/** The last version in which partitions must be added to a transaction explicitly. */
 const lastExplicitVersion = 11;
 
 interface Data {
@@ -24,14 +24,14 @@ type PartitionAnswer = ProduceResponse['responses'][number]['partitionResponses'
 /** The transaction that batches belong to. */
 export interface TransactionOfBatches {
   readonly transactionalId: string;
-  /** Brokers add partitions to the transaction by themselves (KIP-890). */
+  /** Whether brokers add partitions to the transaction implicitly (KIP-890). */
   readonly isImplicit: boolean;
 }
 
-/** Which replicas have the records before a broker answers: all that are in sync (-1), or the leader alone. */
+/** The replicas that must have the records before a broker responds: all in-sync replicas (-1), or only the leader. */
 export type Acks = -1 | 1;
 
-/** Sends a Produce request. Never rejects: every batch has an answer, or the reason why there is none. */
+/** Sends a Produce request. Never rejects: every batch has a response, or the reason why there is none. */
 export async function sendProduce<Receipt>(
   link: ClusterLink,
   { broker, batches }: ProduceAction<Receipt>,

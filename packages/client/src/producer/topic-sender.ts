@@ -4,7 +4,7 @@ import { encodeRecord } from '../topics/encode-record.ts';
 import type { RecordFor, Topic } from '../topics/topic.ts';
 import type { Producer } from './producer.ts';
 
-/** Sends records of topics with codecs, in the order of the calls although some codecs have to wait. */
+/** Sends records of topics with codecs in call order, even if some codecs are asynchronous. */
 export class TopicSender {
   readonly #producer: Pick<Producer, 'send'>;
   /** Settles when the last record of a topic was encoded. */

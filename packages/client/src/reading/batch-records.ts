@@ -23,7 +23,7 @@ export class BatchRecords {
   readonly #cursor: RecordCursor;
   readonly #baseOffset: number;
   readonly #baseTimestamp: number;
-  /** Of all records, if the broker has set it. */
+  /** The timestamp of all records, if the broker has set a log append time. */
   readonly #appendTime: number | undefined;
   #left: number;
 

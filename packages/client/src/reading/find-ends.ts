@@ -5,9 +5,9 @@ import { edges } from '../fetching/core/partition-fetch.ts';
 import { findOffsets } from '../fetching/find-positions.ts';
 
 /**
- * Finds the offset behind the last record of partitions of a topic that is known.
+ * Finds the end offsets of partitions of a known topic.
  *
- * @param partialAfterMs - after this time, those that were found are enough
+ * @param partialAfterMs - after this time, a partial result is returned
  * @throws ClientError
  */
 export function findEnds(
@@ -20,19 +20,22 @@ export function findEnds(
   return findPlaces(link, topic, partitions, { timestamp: edges.end, isolationLevel, partialAfterMs });
 }
 
-/** So long a topic has to be missing until it was deleted: a broker that has just started may not know it yet. */
+/**
+ * A topic must be missing for this long to count as deleted, because a broker that has just started may not know it
+ * yet.
+ */
 const deletedMs = 10_000;
 
-/** What {@link findPlaces} looks for. */
+/** The query of {@link findPlaces}. */
 export interface PlaceQuestion {
-  /** In milliseconds since 1970, or one of `edges`. */
+  /** Unix time in milliseconds, or one of `edges`. */
   readonly timestamp: number;
   readonly isolationLevel: number;
-  /** After this time, those that were found are enough. */
+  /** After this time, a partial result is returned. */
   readonly partialAfterMs?: number | undefined;
 }
 
-/** Finds an offset in each of some partitions of a topic that is known; -1 where no record is that new. @throws ClientError */
+/** Finds an offset in each given partition of a known topic; -1 where no record is that recent. @throws ClientError */
 export async function findPlaces(
   link: ClusterLink,
   topic: string,

@@ -2,7 +2,7 @@ import { ClientError } from '../errors/client-error.ts';
 import type { FetchedBatch } from '../fetching/core/partition-fetch.ts';
 import type { ReadLimits } from './read-options.ts';
 
-/** Tells the application of records that it cannot have. @throws ClientError `CLIENT_RECORDS_MISSING` if it does not ask for that */
+/** Reports missing records to `onMissing`. @throws ClientError `CLIENT_RECORDS_MISSING` if that option is not set */
 export function reportMissing({ source, missing }: FetchedBatch, { onMissing }: Pick<ReadLimits, 'onMissing'>): void {
   if (missing === undefined) return;
   const { topic, partition } = source;

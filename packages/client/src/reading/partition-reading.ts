@@ -22,7 +22,7 @@ export class PartitionReading implements RecordSource {
   readonly #fetcher: Fetcher;
   readonly #reader: RecordReader;
   readonly #partitions = new Map<number, PartitionFetch>();
-  /** Where to end, for partitions that have not reached it yet. */
+  /** The end offsets of the partitions that have not reached them yet. */
   #ends: Map<number, number> | undefined;
   #timer: Timer | undefined;
   #isClosed = false;
@@ -56,7 +56,7 @@ export class PartitionReading implements RecordSource {
     if (signal?.aborted) this.#close();
     if (this.#isClosed) return;
     await this.#findBeginning().catch((thrown) => {
-      // Whoever closes it does not want to hear that it could not begin.
+      // A startup failure is not reported once the reader is closed.
       if (!this.#isClosed) throw thrown;
     });
   }
@@ -99,7 +99,7 @@ export class PartitionReading implements RecordSource {
 
   readonly #close = (): void => this.close();
 
-  /** Whether the record was there at the beginning, if no others are wanted. */
+  /** With `until`, whether the record existed when reading started. */
   #isWanted({ partition, offset }: DecodedRecord): boolean {
     if (this.#ends === undefined) return true;
     const end = this.#ends.get(partition);
@@ -114,7 +114,7 @@ export class PartitionReading implements RecordSource {
     if (this.#isClosed) return;
     this.#timer = this.#link.ports.clock.setTimer(growthMs, async () => {
       await this.#link.refresh().catch(fallbackTo(undefined));
-      // What was written to a new partition before it was noticed is new as well.
+      // A new partition is read from its beginning, because records written before it was discovered are new too.
       for (const { index } of this.#link.view.topic(this.#topic.name)?.partitions ?? [])
         if (!this.#partitions.has(index) && !this.#isClosed) this.#add(index, { timestamp: edges.beginning });
       this.#watchGrowth();

@@ -3,8 +3,8 @@ import { edges, type MissingRecords, type StartAt } from '../fetching/core/parti
 import type { TopicPartition } from '../records/topic-partition.ts';
 
 /**
- * Where to begin: at the oldest record, behind the newest one, at the first record from a time on, or at an offset of each partition (those
- * that are not named begin at the oldest record).
+ * The start position: the oldest record, the end, the first record at or after a time, or an offset per partition.
+ * Partitions without an offset start at the oldest record.
  */
 export type ReadFrom = 'beginning' | 'end' | Date | Readonly<Record<number, number>>;
 
@@ -14,17 +14,17 @@ export interface MissingPart extends TopicPartition, MissingRecords {}
 /** Options of all readers. */
 export interface ReadLimits {
   /**
-   * Called when records are missing that should have been read, for example because retention deleted them. Reading continues behind
-   * them. Default: it fails with `CLIENT_RECORDS_MISSING`.
+   * Called when records are missing that should have been read, for example because retention deleted them. Reading
+   * continues after them. Default: it fails with `CLIENT_RECORDS_MISSING`.
    */
   readonly onMissing?: (missing: MissingPart) => void;
   /** Also read records of transactions that are not committed yet, or aborted. Default false. */
   readonly uncommitted?: boolean;
   /** Verifies the checksum of each batch, and fails with `CLIENT_CORRUPT` at a wrong one. Default true. */
   readonly checkCrcs?: boolean;
-  /** The size of all records that are fetched ahead of the application, in bytes. Default 64 MiB. */
+  /** The limit on the total size of prefetched records, in bytes. Default 64 MiB. */
   readonly maxAheadBytes?: number;
-  /** Where this program runs (`broker.rack`), to read from the closest replica. Default: read from leaders. */
+  /** The rack of this client (`broker.rack`), to read from the closest replica. Default: read from leaders. */
   readonly rack?: string;
   /** Ends the reading when it is aborted, as `close` does. */
   readonly signal?: AbortSignal;
@@ -34,7 +34,7 @@ export interface ReadLimits {
 export interface ReadOptions extends ReadLimits {
   /** Default `beginning`. */
   readonly from?: ReadFrom;
-  /** End at the records that are there now. Default: wait for further ones. */
+  /** Stops at the current end of the topic. Default: wait for new records. */
   readonly until?: 'end';
   /** Default: all, also those that are added later. */
   readonly partitions?: readonly number[];
@@ -43,7 +43,7 @@ export interface ReadOptions extends ReadLimits {
 /** Default of `maxAheadBytes`. */
 export const defaultAheadBytes: number = 64 * 1024 * 1024;
 
-/** What an option allows. */
+/** The validation rule of an option. */
 export interface OptionRule {
   readonly allowed: string;
   isAllowed(value: unknown): boolean;
@@ -113,7 +113,7 @@ export function checkOptions(
   if (problems.length > 0) throw new ClientError('CLIENT_INVALID', problems.join('; '));
 }
 
-/** Where to begin in a partition. */
+/** The start position in a partition. */
 export function startAt(from: ReadFrom = 'beginning', partition: number): StartAt {
   if (typeof from === 'string') return { timestamp: edges[from] };
   if (from instanceof Date) return { timestamp: from.getTime() };

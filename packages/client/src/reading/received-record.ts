@@ -5,7 +5,7 @@ import type { AnyCodec, OutputOf } from '../topics/codec.ts';
 import { raw } from '../topics/codecs.ts';
 import type { Topic } from '../topics/topic.ts';
 
-/** Headers by their name; a list where a name is repeated. They can be sent again as they are. */
+/** Headers by their name; an array where a name is repeated. They can be sent again as they are. */
 export type ReceivedHeaders = Readonly<Record<string, Buffer | null | readonly Buffer[]>>;
 
 /** A record that was read. */
@@ -13,16 +13,16 @@ export interface ReceivedRecord<Key = Buffer | null, Value = Buffer | null> {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-  /** In milliseconds since 1970; -1 for none. */
+  /** Unix time in milliseconds; -1 for none. */
   readonly timestamp: number;
-  /** @throws ClientError `CLIENT_SCHEMA` when it does not fit the topic, each time that it is looked at */
+  /** @throws ClientError `CLIENT_SCHEMA` on each access if the key does not match the topic's codec */
   readonly key: Key;
-  /** @throws ClientError `CLIENT_SCHEMA` when it does not fit the topic, each time that it is looked at */
+  /** @throws ClientError `CLIENT_SCHEMA` on each access if the value does not match the topic's codec */
   readonly value: Value;
   readonly headers: ReceivedHeaders;
-  /** The first header with this name as text. */
+  /** The first header with this name as a string. */
   header(name: string): string | undefined;
-  /** Key and value as they are in the topic. */
+  /** The raw bytes of the key and the value. */
   readonly encoded: EncodedParts;
 }
 
@@ -35,7 +35,7 @@ export interface EncodedParts {
 /** A record of a topic with codecs, as it is read. */
 export type RecordOf<Key extends AnyCodec, Value extends AnyCodec> = ReceivedRecord<OutputOf<Key>, OutputOf<Value>>;
 
-/** Where a record and its parts are among the uncompressed records of a batch. Lengths are -1 for null. */
+/** The positions of a record and its parts in the uncompressed batch. Lengths are -1 for null. */
 export interface RecordPlace {
   readonly start: number;
   readonly end: number;
@@ -54,10 +54,10 @@ class Refusal {
   }
 }
 
-/** Nobody has looked at the bytes yet. */
+/** Marks a part that has not been decoded yet. */
 const unread = Symbol('unread');
 
-/** A record of a batch. Its parts are looked for when they are needed. */
+/** A record of a batch. Its parts are located lazily. */
 export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
   readonly partition: number;
   readonly offset: number;
@@ -137,10 +137,10 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
     return Math.max(0, this.#keyBytes) + Math.max(0, this.#valueBytes);
   }
 
-  /** Decodes key and value, because some codecs have to wait. @returns a promise only if one does */
+  /** Decodes the key and the value eagerly, because some codecs are asynchronous. @returns a promise only if one is */
   decode(): Promise<void> | undefined {
     const { key, value } = this.#topic;
-    // Bytes are looked for when the application wants them.
+    // Raw bytes are located lazily, on first access.
     if (key === raw && value === raw) return undefined;
     const decodedKey = key === raw ? unread : this.#decode('key');
     const decodedValue = value === raw ? unread : this.#decode('value');

@@ -1,12 +1,12 @@
 import type { DecodedRecord } from './received-record.ts';
 
-/** What a loop iterates over. */
+/** The source of records for a `for await` loop. */
 export interface RecordSource {
   /** Called once, before the first record. */
   begin(): Promise<void>;
   /** Returns a record without a promise if it is there, and undefined at the end. */
   next(): DecodedRecord | undefined | Promise<DecodedRecord | undefined>;
-  /** Called when the loop was left, or nothing follows. */
+  /** Called when the loop exits or the records end. */
   end(): Promise<void>;
 }
 
@@ -14,7 +14,7 @@ type Result = IteratorResult<DecodedRecord, undefined>;
 
 const over: Result = { done: true, value: undefined };
 
-/** Iterates over a source. A generator would take several more turns of the promise queue for each record. */
+/** Iterates over a source. A generator would take several more microtasks for each record. */
 export class RecordIterator implements AsyncIterator<DecodedRecord, undefined> {
   readonly #source: RecordSource;
   #hasBegun = false;

@@ -14,25 +14,24 @@ export interface TakenRecord {
   readonly batch: FetchedBatch;
 }
 
-/** Dependencies of a {@link RecordReader}. */
 export interface RecordReaderParts {
   readonly fetcher: Fetcher;
   readonly clock: Clock;
   readonly topic: Topic<AnyCodec, AnyCodec>;
   /** Called after the last record of each batch was taken, also if it had none. @throws to end the reading */
   onEnd(batch: FetchedBatch): void;
-  /** Called when there is nothing to take; the next record has to be waited for unless it ends the reading. */
+  /** Called when no record is available. Unless it ends the reading, the reader then waits for the next record. */
   onIdle?(): void;
   /** Whether to return no further record. */
   isOver(): boolean;
 }
 
-/** The application gets records for so long without giving other work a turn, such as requests for further ones. */
+/** The longest time to deliver records without yielding to other work, such as fetching more. */
 const maxTurnMs = 5;
-/** How often to look at the clock. */
+/** The clock is read once per this many records. */
 const recordsPerLook = 64;
 
-/** Takes fetched batches apart, one record after the other. */
+/** Splits fetched batches into records. */
 export class RecordReader {
   readonly #parts: RecordReaderParts;
   readonly #compression = createCompression();
@@ -47,7 +46,7 @@ export class RecordReader {
   /**
    * Returns the next record, without a promise if it is there.
    *
-   * @param mayWait - false to return undefined when nothing was fetched ahead
+   * @param mayWait - false to return undefined when nothing was prefetched
    * @returns undefined when `isOver` says so
    * @throws ClientError when reading cannot continue
    */
@@ -61,7 +60,7 @@ export class RecordReader {
         if (decoding === undefined) return taken;
         return decoding.then(() => (taken.batch.source.isOver ? this.next(mayWait) : taken));
       }
-      // Records in batches of their own, as many senders write them, must not cost a promise each.
+      // Many producers write one record per batch, and that must not cost a promise per record.
       const batch = isOver() ? undefined : fetcher.take();
       if (batch === undefined) return mayWait ? this.#wait() : undefined;
       if (batch.bytes === undefined) onEnd(batch);

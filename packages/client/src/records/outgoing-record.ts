@@ -1,7 +1,7 @@
 import type { RecordHeaderInput, RecordInput } from '@streambus/kafka';
 import { ClientError } from '../errors/client-error.ts';
 
-/** Text is sent as UTF-8. */
+/** A string is sent as UTF-8. */
 export type Content = string | Uint8Array;
 
 /** A record to send. */
@@ -10,13 +10,13 @@ export interface OutgoingRecord<Key = Content | null, Value = Content | null> {
   readonly key?: Key;
   /** Null deletes the key on a compacted topic. */
   readonly value: Value;
-  /** By their names, or as a list of names and values, which may repeat names in any order. */
+  /** An object keyed by name, or an array of names and values, which may repeat names in any order. */
   readonly headers?:
     | Readonly<Record<string, Content | null | readonly Content[]>>
     | readonly (readonly [name: string, value: Content | null])[];
   /** Default: now. */
   readonly timestamp?: Date | number;
-  /** Default: chosen by the key, as Kafka's clients for Java do it. */
+  /** Default: chosen by the key, as in Kafka's Java client. */
   readonly partition?: number;
 }
 
@@ -24,9 +24,12 @@ export interface OutgoingRecord<Key = Content | null, Value = Content | null> {
 export interface SentRecord {
   readonly topic: string;
   readonly partition: number;
-  /** Its place in the partition. -1 if it was written by an attempt whose answer was lost and the broker does not tell. */
+  /**
+   * The offset in the partition. -1 if an attempt whose response was lost wrote the record, and the broker does not
+   * return the offset.
+   */
   readonly offset: number;
-  /** In milliseconds since 1970: that of the record, or of the broker for topics with append time. */
+  /** Unix time in milliseconds: the record's timestamp, or the broker's for topics with log append time. */
   readonly timestamp: number;
 }
 

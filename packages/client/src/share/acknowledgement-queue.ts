@@ -14,7 +14,7 @@ export type AcknowledgementGroup = PendingAcknowledgement[];
 /** The acknowledgements that wait for the next request. */
 export class AcknowledgementQueue {
   readonly #added = new Map<SharedPartition, AcknowledgementGroup>();
-  /** Groups that were sent before. */
+  /** Groups to resend. */
   readonly #again = new Map<SharedPartition, AcknowledgementGroup[]>();
 
   get isEmpty(): boolean {
@@ -27,14 +27,17 @@ export class AcknowledgementQueue {
     else group.push(acknowledgement);
   }
 
-  /** Sends a group once more, before what was added since. */
+  /** Resends a group, ahead of anything added since. */
   addAgain(partition: SharedPartition, group: AcknowledgementGroup): void {
     const groups = this.#again.get(partition);
     if (groups === undefined) this.#again.set(partition, [group]);
     else groups.push(group);
   }
 
-  /** Sends both halves of a group separately: the broker refuses a whole group for one record that is not locked any more. */
+  /**
+   * Sends both halves of a group separately: the broker refuses a whole group for one record that is not locked any
+   * more.
+   */
   addHalves(partition: SharedPartition, group: AcknowledgementGroup): void {
     const half = group.length >>> 1;
     this.addAgain(partition, group.slice(0, half));
@@ -52,7 +55,7 @@ export class AcknowledgementQueue {
     for (const [partition, group] of this.#added) {
       if (taken.has(partition)) continue;
       this.#added.delete(partition);
-      // A record that was acknowledged meanwhile needs no longer lock.
+      // A record that was acknowledged meanwhile needs no lock renewal.
       const needed = group.filter(({ type, delivery }) => type !== acknowledgeTypes.renew || !delivery?.isSettled);
       if (needed.length > 0) taken.set(partition, needed);
     }

@@ -14,7 +14,6 @@ import { SessionEpoch } from './session-epoch.ts';
 import { isMovedLeader, partitionError, sessionError } from './session-errors.ts';
 import { ShareError } from './share-error.ts';
 
-/** Dependencies of an {@link AcknowledgementSender}. */
 export interface AcknowledgementSenderOptions {
   readonly groupId: string;
   readonly memberId: string;
@@ -39,7 +38,7 @@ export class AcknowledgementSender {
   readonly #queue = new AcknowledgementQueue();
   readonly #backoff: Backoff;
   #sending: Promise<void> | undefined;
-  /** Set while a failed request waits to be repeated. */
+  /** Set during the backoff after a failed request. */
   #pause: Timer | undefined;
 
   constructor(options: AcknowledgementSenderOptions) {
@@ -56,7 +55,7 @@ export class AcknowledgementSender {
     this.#queue.add(partition, acknowledgement);
   }
 
-  /** Sends what waits, unless a request is on its way; then it follows that one. */
+  /** Sends the queued acknowledgements now, or after the request that is in flight. */
   send(): void {
     if (this.#sending !== undefined || this.#pause !== undefined || this.#queue.isEmpty) return;
     this.#sending = this.#request(this.#options.epoch.next(), this.#queue.take()).finally(() => {
@@ -114,7 +113,7 @@ export class AcknowledgementSender {
         else this.#refuse(from, group, errorCode, errorMessage);
       }
     }
-    // The broker answers for each partition; one that it leaves out was not acknowledged.
+    // The response has a result for each partition. A partition that it omits was not acknowledged.
     for (const [from, group] of left) this.#repeat(from, group);
   }
 

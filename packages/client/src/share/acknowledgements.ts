@@ -9,7 +9,7 @@ export interface Acknowledgement {
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly type: AcknowledgeType;
-  /** How long the broker keeps released records back. Default 0. */
+  /** How long the broker delays the redelivery of released records. Default 0. */
   readonly releaseDelayMs?: number;
 }
 
@@ -17,7 +17,7 @@ export interface Acknowledgement {
 export interface AcknowledgementBatch {
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** One for all offsets. */
+  /** One type applies to all offsets. */
   readonly acknowledgeTypes: readonly [AcknowledgeType];
   readonly releaseDelayMs: number;
 }
@@ -25,7 +25,7 @@ export interface AcknowledgementBatch {
 /**
  * Combines acknowledgements into as few batches as possible. The broker requires ascending offsets.
  *
- * @param acknowledgements - without common offsets; sorted afterwards
+ * @param acknowledgements - must not overlap; the array is sorted in place
  */
 export function toBatches(acknowledgements: Acknowledgement[]): readonly AcknowledgementBatch[] {
   acknowledgements.sort((one, other) => one.firstOffset - other.firstOffset);

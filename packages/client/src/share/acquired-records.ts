@@ -27,11 +27,11 @@ export interface AcquiredHandlers {
   onRecord(record: KafkaRecord, deliveryCount: number): void;
   /** Offsets without a record: compacted ones, and markers of transactions. They have to be acknowledged as well. */
   onGap(gap: OffsetRange): void;
-  /** Offsets behind the last received batch. */
+  /** Offsets after the last received batch. */
   onMissing(missing: OffsetRange): void;
   /**
-   * A batch has a wrong checksum. Its offsets reach no other handler: they stay locked, so that the broker delivers them
-   * again after the lock timeout instead of using up their delivery attempts at once.
+   * A batch has a wrong checksum. Its offsets reach no other handler: they stay locked, so that the broker delivers
+   * them again after the lock timeout instead of using up their delivery attempts at once.
    */
   onCorrupt(baseOffset: number): void;
 }
@@ -55,7 +55,7 @@ export async function readAcquiredRecords(
     if (checkCrcs && computeBatchCrc(bytes, place) !== batchCrc(bytes, place)) {
       handlers.onCorrupt(batchBaseOffset(bytes, place));
       walk.skipTo(coveredOffset + 1, handlers.onGap);
-      // Its own last offset may be the corrupt part.
+      // The batch's own last offset may be the corrupt part.
       walk.skipTo(next < bytes.length ? batchBaseOffset(bytes, next) : Number.MAX_SAFE_INTEGER, () => {});
       continue;
     }

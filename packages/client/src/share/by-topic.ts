@@ -1,6 +1,6 @@
 import type { SharedPartition } from './delivery.ts';
 
-/** Groups partitions as requests do. */
+/** Groups partitions by topic, as requests require. */
 export function byTopic<Item>(
   partitions: Iterable<SharedPartition>,
   toItem: (partition: SharedPartition) => Item,

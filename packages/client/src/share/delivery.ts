@@ -16,7 +16,7 @@ export type OnAcknowledged = (error: ShareError | undefined) => void;
 /** Sends acknowledgements to the broker that has locked the record. */
 export interface Acknowledger {
   acknowledge(delivery: Delivery, type: AcknowledgeType, onAcknowledged: OnAcknowledged): void;
-  /** Releases the record after a time. */
+  /** Releases the record after a delay. */
   releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void;
 }
 
@@ -72,7 +72,7 @@ export class Delivery implements ShareRecord {
     return this.#controller.signal;
   }
 
-  /** Whether the record was acknowledged by its user. */
+  /** Whether the application has acknowledged the record. */
   get isSettled(): boolean {
     return this.#settled !== undefined;
   }

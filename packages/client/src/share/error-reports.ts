@@ -5,9 +5,9 @@ import type { Delivery } from './delivery.ts';
 import { ShareError, type ShareErrorCode } from './share-error.ts';
 import type { ShareRecord } from './share-record.ts';
 
-/** A failover takes less, and concerns nobody. */
+/** A failover takes less time than this, and is not worth reporting. */
 const reportAfterMs = 5000;
-/** The same problem is a new one after this time without it. */
+/** A problem that recurs after this long is reported again. */
 const forgetMs = 30_000;
 
 interface Problem {
@@ -16,14 +16,14 @@ interface Problem {
   isReported: boolean;
 }
 
-/** Decides which errors the user of a consumer sees: each problem once, and none that ends by itself at once. */
+/** Decides which errors the application sees: each problem once, and none that is only transient. */
 export class ErrorReports {
   readonly #clock: Clock;
   readonly #report: (error: ShareError) => void;
   readonly #problems = new Map<string, Problem>();
   #lost = new Map<ShareError, ShareRecord[]>();
   #wasReached = false;
-  /** After so many deliveries, the group gives a record up. Undefined: unknown. */
+  /** The group archives a record after this many deliveries. Undefined if unknown. */
   maxDeliveries: number | undefined;
 
   constructor(clock: Clock, report: (error: ShareError) => void) {
@@ -51,7 +51,7 @@ export class ErrorReports {
     this.#report(error);
   }
 
-  /** A handler failed. What it has done with the record before still counts. */
+  /** Reports a failed handler. An acknowledgement that the handler made before failing still counts. */
   handlerFailed(record: Delivery, cause: unknown): void {
     const { settledAs } = record;
     const reason = cause instanceof Error ? cause.message : String(cause);
@@ -65,7 +65,10 @@ export class ErrorReports {
     );
   }
 
-  /** A worker has finished a record without an error. If it has released it for the last time, nobody else would tell. */
+  /**
+   * Called when a worker has finished a record without an error. Reports a release in the last delivery, which would
+   * otherwise go unnoticed.
+   */
   finished(record: Delivery): void {
     if (record.settledAs !== acknowledgeTypes.release || !this.#isLast(record)) return;
     const message = `${nameOf(record)} was released in ${this.#describeDelivery(record)}`;

@@ -19,7 +19,6 @@ import { ShareError } from './share-error.ts';
 import { ShareLink } from './share-link.ts';
 import type { RecordTaker } from './share-session.ts';
 
-/** Dependencies of a {@link GroupReader}. */
 export interface GroupReaderOptions {
   readonly cluster: ClusterLink;
   readonly groupId: string;
@@ -28,7 +27,7 @@ export interface GroupReaderOptions {
   readonly checkCrcs: boolean | undefined;
   readonly store: RecordStore;
   readonly reports: ErrorReports;
-  /** Records that a worker has are no longer locked. */
+  /** Called when records in progress have lost their locks. */
   onLost(deliveries: readonly Delivery[], error: ShareError): void;
   /** The broker has not confirmed that a record was processed. */
   onUnacknowledged(delivery: Delivery, error: ShareError): void;
@@ -38,7 +37,10 @@ export interface GroupReaderOptions {
 
 const refreshBounds = { minMs: 50, maxMs: 5000 };
 
-/** Reads the assigned partitions of a share group into a store: follows the assignment, and the leaders of its partitions. */
+/**
+ * Reads the assigned partitions of a share group into a store: follows the assignment, and the leaders of its
+ * partitions.
+ */
 export class GroupReader implements RecordTaker {
   readonly #options: GroupReaderOptions;
   readonly #memberId: string;
@@ -48,7 +50,7 @@ export class GroupReader implements RecordTaker {
   readonly #stop = new AbortController();
   /** By the address of the leader, the least recently fetched first. */
   readonly #leaders = new Map<string, LeaderLink>();
-  /** Each that was ever assigned, by topic id and partition: sessions compare the objects. */
+  /** Every partition that was ever assigned, by topic id and index, because sessions compare them by identity. */
   readonly #partitions = new Map<string, SharedPartition>();
   #assignment: Assignment = new Map();
   #refreshing: Promise<void> | undefined;
@@ -105,7 +107,9 @@ export class GroupReader implements RecordTaker {
     for (const leader of this.#leaders.values()) leader.poke();
   }
 
-  /** Leaders that have waited longer go first: with fewer workers than brokers, one would get every request. */
+  /**
+   * Leaders that have waited longer go first. Otherwise, with fewer workers than brokers, one would get every request.
+   */
   reserve(address: string): Demand | undefined {
     if (!this.#isOffering) this.#offerBefore(address);
     const demand = this.#options.store.reserve(Math.max(this.#leaders.size, 1));
@@ -209,7 +213,10 @@ export class GroupReader implements RecordTaker {
     if (this.#isStale) this.refresh();
   }
 
-  /** Returns the assigned partitions whose topics the metadata has: a broker that has just started may not know them yet. */
+  /**
+   * Returns the assigned partitions whose topics the metadata has: a broker that has just started may not know them
+   * yet.
+   */
   #findPartitions(): readonly SharedPartition[] {
     const found: SharedPartition[] = [];
     for (const [topicId, indexes] of this.#assignment) {

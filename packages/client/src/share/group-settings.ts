@@ -7,31 +7,30 @@ import type { ShareLink } from './share-link.ts';
 const groupResource = 32;
 const offsetReset = 'share.auto.offset.reset';
 const deliveryLimit = 'share.delivery.count.limit';
-/** Only StreamBus has it. */
+/** Only StreamBus has this setting. */
 const releaseDelayLimit = 'streambus.share.release.delay.max.ms';
 const oldest = 'earliest';
 const retryBounds = { minMs: 100, maxMs: 5000 };
 
-/** Options of {@link prepareGroup}. */
 export interface PrepareOptions {
-  /** Lets a group that is new begin with the oldest records. */
+  /** Makes a new group start at the oldest records. */
   readonly fromBeginning: boolean;
   readonly reports: ErrorReports;
   readonly signal: AbortSignal;
 }
 
-/** Limits of a group that its workers heed. */
+/** The limits of a group that its workers observe. */
 export interface GroupLimits {
-  /** How often a record is delivered. */
+  /** The maximum number of deliveries of a record. */
   readonly maxDeliveries: number | undefined;
-  /** The longest time for which the brokers keep a released record back; 0 if they cannot. */
+  /** The longest redelivery delay that the brokers support; 0 if they support none. */
   readonly maxReleaseDelayMs: number;
 }
 
 /**
  * Reads the settings of a group, and changes them where the options say so.
  *
- * @returns the limits of the group; undefined where the user may not know them
+ * @returns the limits of the group; undefined where the user lacks permission to read them
  * @throws ShareError `SHARE_ACCESS_DENIED`, `SHARE_UNSUPPORTED`
  */
 export async function prepareGroup(
@@ -58,7 +57,7 @@ export async function prepareGroup(
   return { maxDeliveries: undefined, maxReleaseDelayMs: 0 };
 }
 
-/** Returns settings of the group; none without the right to read them. */
+/** Returns the settings of the group, or none if the user lacks permission to read them. */
 async function describe(link: ShareLink, groupId: string): Promise<ReadonlyMap<string, string | null>> {
   const { results } = await link.call(apis.describeConfigs, {
     resources: [

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '@streambus/runtime';
 import type { Delivery, SharedPartition } from './delivery.ts';
 
-/** Locks are renewed after this part of their duration, so that there is time for another attempt. */
+/** Locks are renewed after this fraction of their duration, so that there is time for another attempt. */
 const renewAfter = 0.5;
 
 /** The locked records that are not acknowledged yet, and a timer that renews their locks. */
@@ -43,7 +43,7 @@ export class HeldRecords {
     return this.#held.delete(delivery);
   }
 
-  /** The lock is as long again from now on. */
+  /** Records that the lock was renewed for its full duration. */
   renewed(delivery: Delivery, lockedAtMs: number): void {
     if (!this.#held.delete(delivery)) return;
     delivery.lockedAtMs = lockedAtMs;

@@ -1,16 +1,17 @@
 import type { Delivery, SharedPartition } from './delivery.ts';
 
 /**
- * The records of a session, from their arrival until no fetch can bring them again. If the lock of a record ends before the broker hears
- * what became of it, a fetch that was sent meanwhile locks the record once more, and brings it a second time.
+ * Tracks the records of a session from their arrival until no fetch can return them again. If a lock expires before the
+ * broker receives the acknowledgement, a fetch that was sent meanwhile acquires the record again and returns a
+ * duplicate.
  */
 export class KnownRecords {
   readonly #records = new Map<SharedPartition, Map<number, Delivery>>();
-  /** Those whose acknowledgement has an answer, with the number of fetches that were sent before it; the oldest first. */
+  /** Records whose acknowledgement has a response, oldest first, each with the number of fetches sent before that. */
   #answered: { readonly record: Delivery; readonly fetches: number }[] = [];
   #fetches = 0;
 
-  /** @returns the record if it has come before; otherwise it is known from now on */
+  /** @returns the earlier delivery if the record is a duplicate; otherwise the record is remembered */
   add(record: Delivery): Delivery | undefined {
     const records = this.#records.get(record.from) ?? new Map<number, Delivery>();
     const known = records.get(record.offset);
@@ -20,13 +21,13 @@ export class KnownRecords {
     return undefined;
   }
 
-  /** The record may come again, and has to be processed then. */
+  /** Forgets a record, so that it is processed if it is redelivered. */
   forget(record: Delivery): void {
     const records = this.#records.get(record.from);
     if (records?.get(record.offset) === record) records.delete(record.offset);
   }
 
-  /** The broker has answered to the acknowledgement of a record whose work is done. */
+  /** Called when the broker has responded to the acknowledgement of a processed record. */
   answer(record: Delivery): void {
     this.#answered.push({ record, fetches: this.#fetches });
   }
@@ -36,7 +37,7 @@ export class KnownRecords {
     this.#fetches++;
   }
 
-  /** The records of the last fetch were added. Those that were acknowledged before it was sent cannot come any more. */
+  /** Called after the records of a fetch were added. Records acknowledged before it was sent can no longer return. */
   endFetch(): void {
     const left = this.#answered.findIndex(({ fetches }) => fetches >= this.#fetches);
     for (const { record } of this.#answered.splice(0, left < 0 ? this.#answered.length : left)) this.forget(record);

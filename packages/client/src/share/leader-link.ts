@@ -5,7 +5,6 @@ import { ShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
 import { type RecordTaker, ShareSession } from './share-session.ts';
 
-/** Dependencies of a {@link LeaderLink}. */
 export interface LeaderLinkOptions {
   readonly groupId: string;
   readonly memberId: string;

@@ -6,7 +6,6 @@ import type { ShareLink } from './share-link.ts';
 /** Assigned partitions by topic id. */
 export type Assignment = ReadonlyMap<string, readonly number[]>;
 
-/** Dependencies of a {@link Membership}. */
 export interface MembershipOptions {
   readonly groupId: string;
   readonly memberId: string;
@@ -18,7 +17,10 @@ export interface MembershipOptions {
 }
 
 const retryBounds = { minMs: 100, maxMs: 5000 };
-/** The broker computes the first assignment after the answer to the first heartbeat, which would else be the only one for 5 s. */
+/**
+ * The broker computes the first assignment after responding to the first heartbeat. The next regular heartbeat would be
+ * 5 s later.
+ */
 const firstBeatsMs = 50;
 
 const lostCoordinator: ReadonlySet<number> = new Set([
@@ -59,7 +61,10 @@ export class Membership {
     }
   }
 
-  /** Leaves the group, if a broker can be reached at once; otherwise the group removes the member after its session timeout. */
+  /**
+   * Leaves the group, if a broker can be reached at once; otherwise the group removes the member after its session
+   * timeout.
+   */
   async leave(): Promise<void> {
     this.#stop.abort();
     if (this.#epoch === 0) return;

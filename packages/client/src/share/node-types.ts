@@ -13,7 +13,7 @@ type Pem = string | Bytes | (string | Bytes)[];
 
 /** Options of Node's `tls.connect`. */
 export interface ShareTlsOptions {
-  /** The authorities that the certificates of brokers are signed by. Default: those that Node.js trusts. */
+  /** The certificate authorities (CAs) that sign the brokers' certificates. Default: Node's built-in CAs. */
   readonly ca?: Pem;
   /** The certificate of this program, if the brokers ask for one. */
   readonly cert?: Pem;

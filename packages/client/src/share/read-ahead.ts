@@ -5,8 +5,8 @@ const maxRecords = 1000;
 const newestShare = 0.2;
 
 /**
- * How many records to fetch ahead of the workers: those that they process within the next 100 ms, at the speed of the last ones. So
- * quick work never waits for the broker, and records of slow work stay available to other consumers.
+ * Decides how many records to prefetch: as many as the workers will process in the next 100 ms at their recent speed.
+ * Fast handlers thus never wait for the broker, and slow ones leave records available to other consumers.
  */
 export class ReadAhead {
   /** Mean time that a worker needs for a record. Undefined until the first one is done. */
@@ -17,7 +17,7 @@ export class ReadAhead {
     this.#meanMs = this.#meanMs === undefined ? durationMs : this.#meanMs + (durationMs - this.#meanMs) * newestShare;
   }
 
-  /** Returns the number of records to have in store. */
+  /** Returns the number of records to keep prefetched. */
   size(workers: number): number {
     if (this.#meanMs === undefined) return 0;
     return Math.min(Math.floor((workers * leadMs) / Math.max(this.#meanMs, 0.001)), maxRecords);

@@ -2,10 +2,10 @@ import type { Clock } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
 import { ReadAhead } from './read-ahead.ts';
 
-/** Records that wait to be delivered again are held too. No more are fetched while there are so many. */
+/** Records that wait for redelivery are held too. Fetching stops while there are this many. */
 const maxPostponed = 1000;
 
-/** What to ask a broker for. */
+/** The number of records to request from a broker. */
 export interface Demand {
   readonly count: number;
   /** Whether other brokers wait for their turn, because fewer records are wanted than there are brokers. */
@@ -20,7 +20,7 @@ export class RecordStore {
   /** Index of the first record. */
   #first = 0;
   #workers: ((delivery: Delivery | undefined) => void)[] = [];
-  /** Number of records that a worker has. */
+  /** The number of records in progress. */
   #inWork = 0;
   #reserved = 0;
   #postponed = 0;
@@ -44,7 +44,10 @@ export class RecordStore {
     return Promise.resolve(record);
   }
 
-  /** Adds records. Those with the most deliveries are taken first: one that waits while its worker is killed has used up another. */
+  /**
+   * Adds records. Those with the highest delivery count are taken first, because a record that waits here while the
+   * process is killed loses another delivery attempt.
+   */
   add(deliveries: readonly Delivery[]): void {
     if (this.#isClosed) return;
     const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
@@ -92,7 +95,7 @@ export class RecordStore {
     if (this.#isClosed || this.#postponed >= maxPostponed) return undefined;
     const readAhead = this.#readAhead.size(this.#workers.length + this.#inWork);
     const stored = this.#records.length - this.#first;
-    // Half of the store has to be empty, so that requests are few.
+    // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;
     const wanted = this.#workers.length + readAhead - stored - this.#reserved;
     if (wanted <= 0) return undefined;
@@ -105,7 +108,7 @@ export class RecordStore {
     this.#reserved -= count;
   }
 
-  /** Gives the workers nothing more. */
+  /** Stops handing out records. */
   close(): void {
     this.#isClosed = true;
     this.#records = [];

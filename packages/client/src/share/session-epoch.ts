@@ -1,6 +1,9 @@
 const maxEpoch = 2 ** 31 - 1;
 
-/** The epoch of the next request of a share session. The connection keeps the order, so a request need not wait for the answer to the last one. */
+/**
+ * The epoch of the next request of a share session. The connection keeps the order, so a request need not wait for the
+ * previous response.
+ */
 export class SessionEpoch {
   /** Ends the session. */
   static readonly final = -1;

@@ -26,8 +26,8 @@ export interface ShareRunOptions {
 const maxRetryDelayMs = 5 * 60_000;
 
 /**
- * A worker of a share group (KIP-932): a topic as a work queue. Each record is given to one worker of the group, and is delivered
- * again to any of them unless it is accepted.
+ * A worker of a share group (KIP-932): a topic as a work queue. Each record is given to one worker of the group, and is
+ * delivered again to any of them unless it is accepted.
  *
  * ```ts
  * const mails = new ShareConsumer({ brokers: ['localhost:9092'], groupId: 'mailers', topics: ['mails'], fromBeginning: true });
@@ -53,10 +53,10 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   /** Aborted when no further record is processed. */
   readonly #stopping = new AbortController();
   readonly #workers = new Set<Promise<void>>();
-  /** Resolved with whether the record was processed, once somebody waits for it. */
+  /** The records in progress. A promise for whether one was processed is created only when a caller waits for it. */
   readonly #inWork = new Map<Delivery, Deferred<boolean> | undefined>();
   readonly #unconfirmed = new UnconfirmedWork();
-  /** Resolved when records in work are no longer waited for. */
+  /** Resolved when records in progress are no longer waited for. */
   readonly #giveUp = defer<void>();
   #isStarted = false;
   #failure: Error | undefined;
@@ -75,7 +75,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     this.#clock = own.clock;
     this.#store = new RecordStore(own.clock);
     this.#retryDelayMs = retryDelayMs;
-    // An error of the callback itself is an uncaught one, and must not stop the work on other records.
+    // An error thrown by the callback is uncaught, and must not stop the work on other records.
     this.#reports = new ErrorReports(this.#clock, (error) => queueMicrotask(() => onError(error)));
     this.#reader = new GroupReader({
       cluster: new ClusterLink(parseBrokers(options.brokers), client, own),
@@ -95,10 +95,11 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   }
 
   /**
-   * Calls the handler for each record until the consumer is stopped. A record is accepted when the handler has returned, and delivered
-   * again when it throws.
+   * Calls the handler for each record until the consumer is stopped. A record is accepted when the handler has
+   * returned, and delivered again when it throws.
    *
-   * @throws ShareError `SHARE_ACCESS_DENIED`, `SHARE_UNSUPPORTED`, `SHARE_GROUP_REFUSED`, `SHARE_STOPPED`; RangeError for an invalid concurrency
+   * @throws ShareError `SHARE_ACCESS_DENIED`, `SHARE_UNSUPPORTED`, `SHARE_GROUP_REFUSED`, `SHARE_STOPPED`; RangeError
+   * for an invalid concurrency
    */
   async run(handler: (record: ShareRecord) => unknown, options: ShareRunOptions = {}): Promise<void> {
     const { concurrency = 1, signal } = options;
@@ -116,8 +117,8 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   }
 
   /**
-   * Iterates over the records until the consumer is stopped. A record is accepted when the loop asks for the next one. Leaving the loop
-   * stops the consumer, and releases the current record unless it was accepted before.
+   * Iterates over the records until the consumer is stopped. A record is accepted when the loop asks for the next one.
+   * Leaving the loop stops the consumer, and releases the current record unless it was accepted before.
    *
    * @throws ShareError as {@link run}
    */
@@ -145,10 +146,11 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   }
 
   /**
-   * Takes no further records, waits until the present ones are processed, and leaves the group. Do not wait for it inside a handler or the
-   * loop, whose end it waits for.
+   * Stops taking records, waits for those in progress, and leaves the group. Do not await it inside a handler or the
+   * loop, because it waits for them to finish.
    *
-   * @param options - `timeoutMs`: records that are still in work then are released, and their `signal` is aborted. Default: none
+   * @param options - `timeoutMs`: records that are still in progress after this time are released, and their `signal`
+   * is aborted. Default: none
    */
   stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#stopped ??= this.#shutDown();
@@ -194,7 +196,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     this.#inWork.delete(record);
   }
 
-  /** The locks of these records are gone while they are in work. */
+  /** Handles records that lost their locks while in progress. */
   #lose(records: readonly Delivery[], error: ShareError): void {
     for (const record of records) {
       if (this.#inWork.has(record)) {
@@ -221,14 +223,17 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     }
   }
 
-  /** The record waits for a while: if each record fails at once, all deliveries would be used up within a second. */
+  /**
+   * Releases the record after a backoff. Otherwise a handler that fails at once would use up all deliveries within a
+   * second.
+   */
   async #retry(record: Delivery): Promise<void> {
     const release = this.#store.postpone();
     const bounds = { minMs: this.#retryDelayMs, maxMs: maxRetryDelayMs };
     const delayMs = this.#retryDelayMs > 0 ? backoffMs(record.deliveryCount, bounds) : 0;
     await record.retryLater({ delayMs }).catch(() => {});
     release();
-    // No records were asked for while so many waited.
+    // Fetching was paused while too many records waited.
     this.#reader.poke();
   }
 

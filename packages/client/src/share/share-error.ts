@@ -7,16 +7,19 @@ import type { ShareRecord } from './share-record.ts';
  * Error codes of a `ShareConsumer`.
  *
  * - `SHARE_HANDLER_FAILED`: a handler threw; `cause` is its error. The record is delivered again.
- * - `SHARE_GIVEN_UP`: a handler threw or released the record in the last delivery that the group allows, or threw after rejecting it. The
- *   record is not delivered again.
+ * - `SHARE_GIVEN_UP`: a handler threw or released the record in the last delivery that the group allows, or threw after
+ *   rejecting it. The record is not delivered again.
  * - `SHARE_LOCK_LOST`: the records are no longer locked for this consumer, so they are delivered again.
- * - `SHARE_UNCONFIRMED`: the connection closed before an acknowledgement was confirmed, so the records may be delivered again.
+ * - `SHARE_UNCONFIRMED`: the connection closed before an acknowledgement was confirmed, so the records may be delivered
+ *   again.
  * - `SHARE_UNREACHABLE`: no broker, or not the one that is needed, can be reached. The consumer continues to try.
  * - `SHARE_TOPIC_MISSING`: a topic does not exist. The consumer reads it as soon as it does.
- * - `SHARE_BROKER_FAILED`: a broker reports an internal error, such as a failing disk, or sends a corrupt batch. The consumer continues to try.
- * - `SHARE_ACCESS_DENIED`: the login was refused, or the user lacks a right. The consumer has stopped.
+ * - `SHARE_BROKER_FAILED`: a broker reports an internal error, such as a failing disk, or sends a corrupt batch. The
+ *   consumer continues to try.
+ * - `SHARE_ACCESS_DENIED`: authentication failed, or the user lacks a permission. The consumer has stopped.
  * - `SHARE_UNSUPPORTED`: the cluster has no share groups. The consumer has stopped.
- * - `SHARE_GROUP_REFUSED`: the group id belongs to a group of another type, or the group is full. The consumer has stopped.
+ * - `SHARE_GROUP_REFUSED`: the group id belongs to a group of another type, or the group is full. The consumer has
+ *   stopped.
  * - `SHARE_STOPPED`: the consumer was stopped, or is in use already.
  */
 export const shareErrorCodes = [

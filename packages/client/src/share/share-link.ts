@@ -12,7 +12,7 @@ export class ShareLink {
   readonly #groupId: string;
   readonly #onContact: () => void;
 
-  /** @param onContact - called when a broker has answered a request */
+  /** @param onContact - called when a broker has responded to a request */
   constructor(cluster: ClusterLink, groupId: string, onContact: () => void) {
     this.#cluster = cluster;
     this.#groupId = groupId;
@@ -37,12 +37,12 @@ export class ShareLink {
     return this.#call({ coordinator: 'group', key: this.#groupId }, api, request);
   }
 
-  /** The next call asks for the coordinator again. */
+  /** Makes the next call look up the coordinator again. */
   forgetCoordinator(): void {
     this.#cluster.forgetCoordinator('group', this.#groupId);
   }
 
-  /** Opens a connection for one session, because locks end with it. @throws ShareError */
+  /** Opens a dedicated connection for one session, because its locks end with the connection. @throws ShareError */
   async open(address: SocketAddress): Promise<BrokerConnection> {
     const { settings, ports } = this.#cluster;
     return await BrokerConnection.open(address, settings, ports).catch((thrown) => {
@@ -53,7 +53,8 @@ export class ShareLink {
   /**
    * Loads the metadata of topics, which are created where the cluster allows it.
    *
-   * @throws ShareError `SHARE_TOPIC_MISSING` after an update with the topics that exist; `SHARE_ACCESS_DENIED`, `SHARE_UNREACHABLE`
+   * @throws ShareError `SHARE_TOPIC_MISSING` after an update with the topics that exist; `SHARE_ACCESS_DENIED`,
+   * `SHARE_UNREACHABLE`
    */
   async load(topics: readonly string[]): Promise<void> {
     await this.#cluster.follow(topics, true).catch((thrown) => {
@@ -71,7 +72,7 @@ export class ShareLink {
     throw new ShareError('SHARE_TOPIC_MISSING', `the topic ${other} cannot be read yet: ${reason}`);
   }
 
-  /** Closes all connections but those of sessions. */
+  /** Closes all connections except those of sessions. */
   close(): void {
     this.#cluster.close();
   }

@@ -3,7 +3,7 @@ import { checkOptions, type OptionRule } from '../reading/read-options.ts';
 import type { ShareTlsOptions } from './node-types.ts';
 import type { ShareError } from './share-error.ts';
 
-/** How a `ShareConsumer` logs in. */
+/** The SASL credentials of a `ShareConsumer`. */
 export type ShareLogin = Login;
 
 /** Options of a `ShareConsumer`. */
@@ -14,32 +14,36 @@ export interface ShareConsumerOptions {
   readonly groupId: string;
   readonly topics: readonly string[];
   /**
-   * Begins with the oldest record of each topic when the group is new, by the group's setting `share.auto.offset.reset`. This needs the
-   * right to change the settings of the group. Default false: the group's setting applies, which is `latest` unless it was changed.
+   * Begins with the oldest record of each topic when the group is new, by the group's setting
+   * `share.auto.offset.reset`. This needs permission to change the settings of the group. Default false: the group's
+   * setting applies, which is `latest` unless it was changed.
    */
   readonly fromBeginning?: boolean;
   /** Names this program in the broker's logs and quotas. Default `streambus`. */
   readonly clientId?: string;
   /** True to use TLS, or options of Node's `tls.connect`: `ca`, `cert`, `key`. Default: no TLS. */
   readonly tls?: boolean | ShareTlsOptions;
-  /** Default: no login. */
+  /** Default: no authentication. */
   readonly sasl?: ShareLogin;
   /**
-   * How long a record whose handler threw is kept before it is delivered again, in milliseconds. Doubles with each delivery, up to 5
-   * minutes. Default 1000; 0 delivers it again at once.
+   * The backoff before a record whose handler threw is redelivered, in milliseconds. It doubles with each delivery, up
+   * to 5 minutes. Default 1000; 0 redelivers at once.
    */
   readonly retryDelayMs?: number;
-  /** Verifies the checksum of each batch. The records of a corrupt one are not delivered, and `onError` is told. Default true. */
+  /**
+   * Verifies the checksum of each batch. The records of a corrupt one are not delivered, and `onError` is called.
+   * Default true.
+   */
   readonly checkCrcs?: boolean;
   /**
-   * Receives what the consumer cannot throw: errors of handlers, and problems with brokers while it continues to try. Default: they are
-   * emitted as warnings of the process, which Node.js prints.
+   * Receives the errors that the consumer cannot throw: handler errors, and broker problems while it keeps retrying.
+   * Default: they are emitted as process warnings, which Node.js prints.
    */
   readonly onError?: (error: ShareError) => void;
 }
 
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
-/** Checked with those of a connection. */
+/** These are validated together with the connection options. */
 const unchecked: OptionRule = { allowed: 'as for connect', isAllowed: () => true };
 
 const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {

@@ -17,16 +17,19 @@ export interface ShareRecord {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-  /** In milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly timestamp: number;
   readonly key: Bytes | null;
   readonly value: Bytes | null;
   readonly headers: readonly ShareRecordHeader[];
-  /** 1 for the first delivery. After the last one that the group allows (`share.delivery.count.limit`), a record is given up. */
+  /**
+   * 1 for the first delivery. After the last one that the group allows (`share.delivery.count.limit`), a record is
+   * archived.
+   */
   readonly deliveryCount: number;
   /**
-   * Aborted when the record is no longer locked for this consumer, for example because its broker failed: another consumer may
-   * receive it now. Also aborted when the consumer stops and the time for its handlers is over.
+   * Aborted when the record is no longer locked for this consumer, for example because its broker failed: another
+   * consumer may receive it now. Also aborted when the consumer stops and the time for its handlers is over.
    */
   readonly signal: Signal;
   /** The value as UTF-8; empty for null. */
@@ -44,12 +47,12 @@ export interface ShareRecord {
   /** Gives the record back, to be delivered again at once. @throws ShareError as {@link accept} */
   release(): Promise<void>;
   /**
-   * Gives the record back, to be delivered again after a time. The broker keeps it back for up to a day; Apache Kafka cannot, so this
-   * consumer does, and resolves at the end of that time. Counts as a delivery.
+   * Releases the record for redelivery after a delay. StreamBus brokers delay it for up to a day. Apache Kafka cannot,
+   * so this consumer holds the record and resolves when the delay is over. Counts as a delivery.
    *
-   * @throws ShareError as {@link accept}; RangeError for an invalid time
+   * @throws ShareError as {@link accept}; RangeError for an invalid delay
    */
   retryLater(options: RetryOptions): Promise<void>;
-  /** Gives the record up: nobody can process it, so it is not delivered again. @throws ShareError as {@link accept} */
+  /** Rejects the record as unprocessable, so that it is not delivered again. @throws ShareError as {@link accept} */
   reject(): Promise<void>;
 }

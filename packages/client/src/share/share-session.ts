@@ -18,9 +18,9 @@ import { ShareError, toShareError } from './share-error.ts';
 export interface RecordTaker {
   /** Reserves records to request from the broker at this address; undefined while none are wanted. */
   reserve(address: string): Demand | undefined;
-  /** The longest time for which the brokers keep a released record back; 0 if they cannot. */
+  /** The longest redelivery delay that the brokers support; 0 if they support none. */
   readonly maxReleaseDelayMs: number;
-  /** The request for reserved records was answered. */
+  /** Called when the request for reserved records has its response. */
   unreserve(count: number): void;
   onDeliveries(deliveries: readonly Delivery[]): void;
   /** Records are no longer locked. */
@@ -31,7 +31,6 @@ export interface RecordTaker {
   onFailure(error: ShareError): void;
 }
 
-/** Dependencies of a {@link ShareSession}. */
 export interface ShareSessionOptions {
   readonly groupId: string;
   readonly memberId: string;
@@ -44,11 +43,14 @@ export interface ShareSessionOptions {
 }
 
 const retryBounds = { minMs: 50, maxMs: 2000 };
-/** As long as Kafka's consumers. */
+/** The same default as in Kafka's consumers. */
 const maxWaitMs = 500;
-/** The first wait while records are in work: on a connection to Apache Kafka, their acknowledgements queue behind it. */
+/**
+ * The initial fetch wait while records are in progress. It is short because Apache Kafka queues their acknowledgements
+ * behind the fetch.
+ */
 const minWaitMs = 10;
-/** While other brokers wait for their turn. */
+/** The fetch wait while other brokers wait for their turn. */
 const scarceWaitMs = 100;
 const maxFetchBytes = 8 * 1024 * 1024;
 /** Locks no more records than a request asks for, so that other consumers get the rest of a batch. */
@@ -57,7 +59,8 @@ const recordLimitMode = 1;
 type PartitionResponse = ShareFetchResponse['responses'][number]['partitions'][number];
 
 /**
- * The share session on a connection to one broker: fetches records of the partitions that it leads, and acknowledges them.
+ * The share session on a connection to one broker: fetches records of the partitions that it leads, and acknowledges
+ * them.
  *
  * The broker locks records for a connection. When that closes, the locks are gone, and the records are delivered again.
  */
@@ -72,7 +75,7 @@ export class ShareSession implements Acknowledger {
   readonly #renewing = new WeakSet<Delivery>();
   readonly #backoff: Backoff;
   #partitions: ReadonlySet<SharedPartition> = new Set();
-  /** Those that the broker has in its session. */
+  /** The partitions in the broker's session. */
   #fetched: ReadonlySet<SharedPartition> = new Set();
   #isFetching = false;
   #isScheduled = false;
@@ -109,14 +112,17 @@ export class ShareSession implements Acknowledger {
     this.poke();
   }
 
-  /** Asks for records if some are wanted, and sends acknowledgements; those of one turn of the event loop share a request. */
+  /**
+   * Asks for records if some are wanted, and sends acknowledgements; those of one turn of the event loop share a
+   * request.
+   */
   poke(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#options.clock.nextTurn(() => {
       this.#isScheduled = false;
       if (this.#options.connection.isClosed || this.#stop.signal.aborted) return;
-      // The answers keep this order, and that to an acknowledgement waits for a disk.
+      // Fetch first: responses keep the order of requests, and an acknowledgement waits for a disk write.
       void this.#fetch();
       if (this.#epoch.isOpen) this.#sender.send();
     });
@@ -144,7 +150,7 @@ export class ShareSession implements Acknowledger {
     if (!isDone) this.#known.forget(delivery);
     const settle: OnAcknowledged = (error) => {
       if (isDone) this.#known.answer(delivery);
-      // A record that cannot be released is released already.
+      // A failed release is harmless, because the record is already unlocked.
       if (error !== undefined && isDone) this.#options.taker.onUnacknowledged(delivery, error);
       onAcknowledged(error);
     };
@@ -174,7 +180,7 @@ export class ShareSession implements Acknowledger {
       this.#add(delivery, acknowledgeTypes.renew, (error) => {
         this.#renewing.delete(delivery);
         if (error === undefined) this.#held.renewed(delivery, sentAtMs);
-        // A broker that cannot renew locks still keeps them for their time.
+        // If a broker cannot renew a lock, the lock still holds until it expires.
         else if (error.code === 'SHARE_LOCK_LOST' || !this.#held.isLocked(delivery)) {
           this.#known.forget(delivery);
           if (this.#held.remove(delivery)) this.#options.taker.onLost([delivery], error);

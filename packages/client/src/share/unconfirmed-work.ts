@@ -1,6 +1,6 @@
 import type { Delivery } from './delivery.ts';
 
-/** The oldest are forgotten, and then processed once more. */
+/** Above this limit, the oldest records are forgotten, and are processed again if they are redelivered. */
 const maxRecords = 10_000;
 
 interface Work {
@@ -10,8 +10,8 @@ interface Work {
 }
 
 /**
- * Records that this consumer has processed, or is processing, without a lock: their broker has failed. When one of them is delivered to
- * this consumer again, its work is not repeated.
+ * Records that this consumer has processed, or is processing, without a lock: their broker has failed. When one of them
+ * is delivered to this consumer again, its work is not repeated.
  */
 export class UnconfirmedWork {
   readonly #work = new Map<string, Work>();
@@ -27,7 +27,7 @@ export class UnconfirmedWork {
     }
   }
 
-  /** Resolves with whether the record was processed before; waits while it is. */
+  /** Resolves with whether the record was already processed, and waits if it is still in progress. */
   async take(record: Delivery): Promise<boolean> {
     if (this.#work.size === 0) return false;
     const key = keyOf(record);

@@ -1,9 +1,10 @@
 import type { Content } from '../records/outgoing-record.ts';
 
-/** How values become bytes and bytes become values. */
+/** Serializes and deserializes values. */
 export interface Codec<Input, Output = Input> {
   /**
-   * Encodes what an application sends. A codec that has to wait for something, such as a schema of a registry, returns a promise.
+   * Encodes what an application sends. A codec that has to wait for something, such as a schema of a registry, returns
+   * a promise.
    *
    * @throws an error that says what is wrong with the value; nothing is sent then
    */
@@ -12,7 +13,7 @@ export interface Codec<Input, Output = Input> {
   decode(bytes: Uint8Array | null, context: CodecContext): Output | Promise<Output>;
 }
 
-/** The place of a value that is encoded or decoded. */
+/** The topic and the record part that is being encoded or decoded. */
 export interface CodecContext {
   readonly topic: string;
   readonly part: 'key' | 'value';
@@ -21,8 +22,8 @@ export interface CodecContext {
 // biome-ignore lint/suspicious/noExplicitAny: a constraint for codecs of any values, which `unknown` would exclude.
 export type AnyCodec = Codec<any, any>;
 
-/** What a codec encodes. */
+/** The type that a codec encodes. */
 export type InputOf<C extends AnyCodec> = C extends Codec<infer Input, unknown> ? Input : never;
 
-/** What a codec decodes to. */
+/** The type that a codec decodes to. */
 export type OutputOf<C extends AnyCodec> = C extends Codec<never, infer Output> ? Output : never;

@@ -2,13 +2,13 @@ import type { Content } from '../records/outgoing-record.ts';
 import type { AnyCodec, Codec, InputOf, OutputOf } from './codec.ts';
 import { describeIssues, type StandardResult, type StandardSchema } from './standard-schema.ts';
 
-/** Bytes as they are; text is sent as UTF-8. */
+/** Raw bytes. A string is sent as UTF-8. */
 export const bytes: Codec<Content, Buffer> = {
   encode: (value) => value,
   decode: (encoded) => toBuffer(present(encoded)),
 };
 
-/** Text as UTF-8. */
+/** A string as UTF-8. */
 export const text: Codec<string> = {
   encode(value) {
     if (typeof value === 'string') return value;
@@ -17,7 +17,7 @@ export const text: Codec<string> = {
   decode: (encoded) => toBuffer(present(encoded)).toString(),
 };
 
-/** The values of a topic without codecs: anything, also nothing. */
+/** The codec of a topic without codecs: bytes, a string, or null. */
 export const raw: Codec<Content | null | undefined, Buffer | null> = {
   encode: (value) => value ?? null,
   decode: (encoded) => (encoded === null ? null : toBuffer(encoded)),
@@ -46,7 +46,7 @@ export function json<Output = unknown, Input = Output>(schema?: StandardSchema<I
   };
 }
 
-/** Allows null beside the values of another codec: on a compacted topic, it deletes the key. */
+/** Also allows null, which is a tombstone on a compacted topic. */
 export function nullable<C extends AnyCodec>(codec: C): Codec<InputOf<C> | null, OutputOf<C> | null> {
   return {
     encode: (value, context) => (value === null ? null : codec.encode(value, context)),

@@ -7,7 +7,7 @@ import type { RecordFor, Topic } from './topic.ts';
 /**
  * Encodes the key and the value of a record.
  *
- * @returns a promise only if a codec has to wait
+ * @returns a promise only if a codec is asynchronous
  * @throws ClientError `CLIENT_SCHEMA`
  */
 export function encodeRecord<Key extends AnyCodec, Value extends AnyCodec>(

@@ -11,15 +11,15 @@ export interface Topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec
   readonly name: string;
   readonly key: Key;
   readonly value: Value;
-  /** Default: by the key, as Kafka's clients for Java do it. */
+  /** Default: by the key, as in Kafka's Java client. */
   readonly choosePartition?: ChoosePartition | undefined;
 }
 
 /** Options of {@link topic}. */
 export interface TopicDefinition<Key extends AnyCodec, Value extends AnyCodec> {
-  /** Default: bytes or text, or none. */
+  /** Default: bytes, a string, or no key. */
   readonly key?: Key;
-  /** Default: bytes or text, or null. */
+  /** Default: bytes, a string, or null. */
   readonly value?: Value;
   readonly choosePartition?: ChoosePartition;
 }
@@ -30,7 +30,7 @@ export type RecordFor<Key extends AnyCodec, Value extends AnyCodec> = Omit<Outgo
 } & (undefined extends InputOf<Key> ? { readonly key?: InputOf<Key> } : { readonly key: InputOf<Key> });
 
 /**
- * Describes a topic once, for all that send to it and read from it.
+ * Describes a topic once, for all of its producers and consumers.
  *
  * ```ts
  * const orders = topic('orders', { key: text, value: json(Order) });

@@ -1,6 +1,6 @@
 import type { TopicPartition } from '../records/topic-partition.ts';
 
-/** Groups partitions as requests do. */
+/** Groups partitions by topic, as requests require. */
 export function byTopic<From extends TopicPartition, Item>(
   partitions: readonly From[],
   toItem: (partition: From) => Item,

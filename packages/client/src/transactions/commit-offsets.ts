@@ -9,7 +9,7 @@ import { requireSuccess } from './transaction-errors.ts';
 /** The next offset to read of a partition. */
 export interface GroupOffset extends TopicPartition {
   readonly offset: number;
-  /** Of the last record before it. Default: unknown. */
+  /** The leader epoch of the record before the offset. Default: unknown. */
   readonly leaderEpoch?: number;
   readonly metadata?: string | null;
 }
@@ -18,12 +18,15 @@ export interface GroupOffset extends TopicPartition {
 export interface GroupMember {
   readonly groupId: string;
   readonly memberId?: string;
-  /** The generation of the group, or the epoch of the member with the newer protocol. */
+  /** The group generation, or the member epoch with the KIP-848 protocol. */
   readonly generation?: number;
   readonly instanceId?: string | null;
 }
 
-/** Later versions name topics by their ids, and those before add the group to the transaction only if asked. */
+/**
+ * Versions up to `explicit` need the group to be added to the transaction first. Versions after `implicit` identify
+ * topics by topic id.
+ */
 const lastVersions = { explicit: 4, implicit: 5 } as const;
 
 /** Commits offsets of a group as a part of a transaction. @throws ClientError */

@@ -5,14 +5,17 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import { byTopic } from './by-topic.ts';
 import { requireSuccess } from './transaction-errors.ts';
 
-/** From this level of `transaction.version` on, brokers add partitions and groups by themselves, and each transaction has its own epoch. */
+/**
+ * From this level of `transaction.version` on, brokers add partitions and groups implicitly, and each transaction has
+ * its own epoch.
+ */
 const implicitLevel = 2;
 /** Later versions of AddPartitionsToTxn are for brokers. */
 const lastClientVersion = 3;
 /** Later versions of EndTxn change the epoch. */
 const lastExplicitEnd = 4;
 
-/** The requests of a transactional producer to its coordinator. Each is repeated until it has an answer. */
+/** The requests of a transactional producer to its coordinator. Each is retried until it gets a response. */
 export class TransactionCoordinator {
   readonly transactionalId: string;
   readonly #link: ClusterLink;
@@ -25,7 +28,7 @@ export class TransactionCoordinator {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Whether brokers add partitions and groups to the transaction by themselves (KIP-890). */
+  /** Whether brokers add partitions and groups to the transaction implicitly (KIP-890). */
   get isImplicit(): boolean {
     return this.#isImplicit;
   }
@@ -97,7 +100,7 @@ export class TransactionCoordinator {
     const text = `${what} ${this.transactionalId}`;
     return this.#link.retry(text, () => attempt(text), {
       onRetry: ({ kafkaError }) => {
-        // A coordinator that is busy with the previous transaction stays the one to ask.
+        // CONCURRENT_TRANSACTIONS comes from the right coordinator, which is still ending the previous transaction.
         if (kafkaError !== 'CONCURRENT_TRANSACTIONS') this.#link.forgetCoordinator('transaction', this.transactionalId);
       },
     });

@@ -3,8 +3,8 @@ import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 
 /**
- * Errors after which the coordinator has to say whether this producer may continue (KIP-588). Whoever commits while the coordinator
- * aborts, because of the timeout, gets INVALID_TXN_STATE.
+ * Errors after which the coordinator must decide whether this producer may continue (KIP-588). A producer that commits
+ * while the coordinator aborts on timeout gets INVALID_TXN_STATE.
  */
 const staleEpoch: ReadonlySet<string> = new Set([
   ...['INVALID_PRODUCER_EPOCH', 'INVALID_PRODUCER_ID_MAPPING', 'INVALID_TXN_STATE'],

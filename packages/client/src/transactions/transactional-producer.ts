@@ -22,7 +22,10 @@ export interface Transaction {
     record: RecordFor<Key, Value>,
   ): Promise<SentRecord>;
   send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
-  /** Commits offsets of a consumer group with the transaction, so that what was read counts as read if the results are written. */
+  /**
+   * Commits a group's offsets with the transaction, so that the input counts as consumed only if the results are
+   * written.
+   */
   commitOffsets(group: string | GroupMember, offsets: readonly GroupOffset[]): Promise<void>;
 }
 
@@ -34,7 +37,7 @@ export class TransactionalProducer {
   readonly #sender: TopicSender;
   readonly #turns = new SerialQueue();
   #identity: ProducerIdentity | undefined;
-  /** The coordinator has to give another epoch before the next transaction. */
+  /** Whether the coordinator must issue a new epoch before the next transaction. */
   #needsEpoch = true;
   /** Whether the coordinator knows of the transaction. */
   #hasBegun = false;
@@ -54,7 +57,7 @@ export class TransactionalProducer {
     this.#sender = new TopicSender(this.#producer);
   }
 
-  /** Compresses what is sent from now on with another codec than that of the client's options. */
+  /** Overrides the client's compression codec for subsequent records. */
   compressWith(codec: BatchCodec): void {
     this.#producer.compressWith(codec);
   }
@@ -78,7 +81,7 @@ export class TransactionalProducer {
     const pending = new Set<Promise<unknown>>();
     let failure: unknown;
     let isOpen = true;
-    /** Waits for what the application does not wait for, and handles its failure, which ends the transaction. */
+    /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
     const track = <R>(begin: () => Promise<R>): Promise<R> => {
       if (!isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
       this.#hasBegun = true;
@@ -142,7 +145,7 @@ export class TransactionalProducer {
     const isEnded = isStale(reason);
     this.#needsEpoch ||= this.#producer.isUncertain || isEnded;
     try {
-      // Only a request for the next epoch tells whether another process has ended it, or the time.
+      // Only a request for the next epoch tells whether the producer was fenced or the transaction timed out.
       if (isEnded) await this.#renewEpoch();
       else await this.#end(false);
     } catch (thrown) {

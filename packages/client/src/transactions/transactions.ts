@@ -4,11 +4,14 @@ import { type Transaction, TransactionalProducer } from './transactional-produce
 
 /** Options of a transaction. */
 export interface TransactionOptions {
-  /** After which the cluster aborts the transaction, in milliseconds. The first transaction of an id decides. Default 60,000. */
+  /**
+   * The transaction timeout, after which the cluster aborts the transaction, in milliseconds. The first transaction of
+   * an id sets it. Default 60,000.
+   */
   readonly timeoutMs?: number;
 }
 
-/** Beyond this, the id that was idle for the longest time begins anew when it is used again. */
+/** Above this limit, the least recently used id is evicted, and is initialized again on its next use. */
 const maxTransactionalIds = 100;
 
 /** The transactional ids of one client. */
@@ -31,7 +34,7 @@ export class Transactions {
       throw new ClientError('CLIENT_INVALID', message);
     }
     const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, options.timeoutMs ?? 60_000);
-    // The map has them in the order of their last use.
+    // Reinserting keeps the map in least-recently-used order.
     this.#producers.delete(id);
     this.#producers.set(id, producer);
     this.#running.set(producer, (this.#running.get(producer) ?? 0) + 1);

@@ -7,10 +7,10 @@ import type { SendRequest } from '../http/http.ts';
 import type { CredentialPorts, Credentials } from './credentials.ts';
 import type { SharedFiles } from './shared-file.ts';
 
-/*
- * The credential providers of the AWS SDK. This module is loaded only when one is configured. Each call creates its provider again,
- * since the SDK would otherwise return cached credentials that the store has just refused. The SDK's default chain is not used: it ends
- * at the instance metadata service.
+/**
+ * The credential providers of the AWS SDK. This module is loaded only when one is configured. Each call creates its
+ * provider again, since the SDK would otherwise return cached credentials that the store has just refused. The SDK's
+ * default chain is not used: it ends at the instance metadata service.
  */
 
 type Identity = Awaited<ReturnType<ReturnType<typeof fromIni>>>;
@@ -51,7 +51,7 @@ export async function fromProfile(
   const profiles = new Map(Object.entries(await parseKnownFiles(files)));
   const settings = profiles.get(profile) ?? {};
   if (!sourceSettings.some((name) => name in settings)) return undefined;
-  // A set visits what is added during the loop, and each name once.
+  // Iterating a Set also visits the names added during the loop, each once.
   const chain = new Set([profile]);
   for (const name of chain) {
     const { credential_source: source, source_profile: next } = profiles.get(name) ?? {};

@@ -1,20 +1,19 @@
 import type { Clock, Disk } from '@streambus/runtime';
 import type { SendRequest } from '../http/http.ts';
 
-/** What signs requests. */
+/** The credentials that sign requests. */
 export interface Credentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Belongs to credentials that expire. */
+  /** Set for temporary credentials. */
   readonly sessionToken?: string;
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly expiresMs?: number;
 }
 
-/** Gets credentials, anew for each call. Undefined if this source is not configured. */
+/** Fetches credentials on every call. Returns undefined if this source is not configured. */
 export type CredentialSource = () => Promise<Credentials | undefined>;
 
-/** Dependencies of the sources. */
 export interface CredentialPorts {
   readonly clock: Clock;
   readonly disk: Disk;
@@ -27,10 +26,10 @@ export interface CredentialPorts {
 
 /** Credentials are renewed this long before they expire, so that no request is signed with old ones. */
 const renewBeforeMs = 5 * 60_000;
-/** Credentials that lack a right are not read again more often than this. */
+/** After an access-denied error, credentials are reloaded at most this often. */
 const doubtAfterMs = 10_000;
 
-/** Keeps the credentials of a source until shortly before they expire. */
+/** Caches the credentials of a source until shortly before they expire. */
 export class CachedCredentials {
   readonly #source: CredentialSource;
   readonly #clock: Clock;
@@ -55,7 +54,7 @@ export class CachedCredentials {
     });
   }
 
-  /** The store has refused a request. The source may have others by now. */
+  /** Called when the store has denied a request, since the source may have new credentials by now. */
   doubt(credentials: Credentials | undefined): void {
     if (this.#clock.monotonicMs() - this.#askedMs >= doubtAfterMs) this.refuse(credentials);
   }

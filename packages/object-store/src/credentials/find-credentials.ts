@@ -9,9 +9,10 @@ import { fromSharedFile, mentionsProfile, sharedFilesOf } from './shared-file.ts
 const providerTimeoutMs = 120_000;
 
 /**
- * The first source that is configured: environment, web identity, profile, container. Static keys do not load the AWS SDK.
+ * The first source that is configured: environment, web identity, profile, container. Static keys do not load the AWS
+ * SDK.
  *
- * The machine is asked only if `instanceEndpoint` says where, and then no other source is.
+ * The instance metadata service is used only if `instanceEndpoint` is set, and is then the only source.
  */
 export function findCredentials(
   ports: CredentialPorts,
@@ -79,7 +80,7 @@ async function withSdk(
     return await Promise.race([provide(), ended.promise]);
   } catch (thrown) {
     rethrowProgrammingError(thrown);
-    // Without the cause: errors of the SDK carry its response, which would be logged with them.
+    // The cause is omitted, because SDK errors carry the response, which would be logged with them.
     const message = `cannot get credentials of ${what}: ${toError(thrown).message}`;
     throw new ObjectStoreError('STORE_DENIED', message, { retriable: true });
   } finally {

@@ -3,14 +3,15 @@ import { textOf } from '../http/http.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import type { CredentialPorts, Credentials } from './credentials.ts';
 
-/** How long the session with the metadata service lasts that each call opens. */
+/** The lifetime of the metadata service session that each call opens. */
 const sessionSeconds = '60';
 
 /**
- * Gets the credentials of the machine's role from its metadata service (IMDSv2). The AWS SDK's provider is not used: it has no option for the
- * address, and falls back to IMDSv1.
+ * Gets the credentials of the machine's role from its metadata service (IMDSv2). The AWS SDK's provider is not used: it
+ * has no option for the address, and falls back to IMDSv1.
  *
- * @param endpoint - the address of the service. It has no default: only a user who names it wants this machine to be asked
+ * @param endpoint - the address of the service. It has no default: the service is contacted only if the user configures
+ * it
  */
 export async function fromInstance({ send }: Pick<CredentialPorts, 'send'>, endpoint: URL): Promise<Credentials> {
   const ask = async (method: string, path: string, headers: Readonly<Record<string, string>>): Promise<string> => {

@@ -7,7 +7,9 @@ export interface SharedFiles {
   readonly profile: string;
   readonly credentialsPath: string;
   readonly configPath: string;
-  /** Whether the environment asks for credentials from there, so that their absence is an error. */
+  /**
+   * Whether the environment explicitly selects these files or this profile, so that missing credentials are an error.
+   */
   readonly isNamed: boolean;
 }
 

@@ -26,10 +26,9 @@ import { conditionFailed, isMet, partsInMemory } from '../store/writes.ts';
 import { beganMs, keyOf, lockName, nameOf, pathOf, unfinishedPath } from './key-path.ts';
 import { withLock } from './lock.ts';
 
-/** Longer than any write takes, and than clocks differ. */
+/** Longer than any write, and than any plausible clock skew. */
 const leftoverAfterMs = 24 * 3_600_000;
 
-/** Dependencies of a folder. */
 export interface FolderStoreDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -37,8 +36,8 @@ export interface FolderStoreDependencies {
 }
 
 /**
- * Opens an existing folder as a store. Each object is a file; it appears as a whole, and is synced when {@link ObjectStore.put} resolves. Several
- * machines may share the folder through a network file system.
+ * Opens an existing directory as a store. Each object is a file that appears atomically, and is synced when
+ * {@link ObjectStore.put} resolves. Several machines may share the directory through a network file system.
  */
 export function openFolderStore(folder: string, dependencies: FolderStoreDependencies): ObjectStore {
   return new FolderStore(folder.replace(/(?<=.)\/+$/, ''), dependencies);
@@ -48,7 +47,10 @@ class FolderStore implements ObjectStore {
   readonly location: string;
   readonly #folder: string;
   readonly #dependencies: FolderStoreDependencies;
-  /** A subdirectory that was seen. The store never removes one, so it tells an unmounted file system from an empty store. */
+  /**
+   * A subdirectory that was seen. The store never removes one, so it tells an unmounted file system from an empty
+   * store.
+   */
   #seenDirectory: string | undefined;
 
   constructor(folder: string, dependencies: FolderStoreDependencies) {
@@ -117,7 +119,7 @@ class FolderStore implements ObjectStore {
     await this.#try('list', prefix, async () => {
       await this.#requireFolder();
       await this.#collect(prefix.slice(0, prefix.lastIndexOf('/') + 1), options, found);
-      // What disappeared during the walk was left out.
+      // The walk skips whatever disappears, so check that the store itself still exists.
       await this.#requireFolder();
     });
     yield* pagesOf(found, options);
@@ -174,7 +176,7 @@ class FolderStore implements ObjectStore {
     for (const { name, kind } of await disk.list(path)) {
       const key = keyOf(name);
       if (key === undefined) {
-        // The user may only be allowed to read.
+        // The process may have read-only access.
         if (this.#isLeftover(name)) await disk.remove(`${path}/${name}`).catch(() => {});
         continue;
       }
@@ -184,7 +186,7 @@ class FolderStore implements ObjectStore {
         const mayMatch = inner.startsWith(prefix) || prefix.startsWith(inner);
         const isAfter = inner > after || after.startsWith(inner);
         if (!mayMatch || !isAfter) continue;
-        // One object stands for the folder.
+        // A single object is enough to list the directory.
         if (inFolders && inner.length > prefix.length && inner.startsWith(prefix)) {
           if (await this.#hasObject(`${path}/${name}`)) found.push({ key: `${inner}0`, sizeBytes: 0 });
         } else await this.#collect(inner, options, found);
@@ -216,7 +218,7 @@ class FolderStore implements ObjectStore {
     if (key.includes('/')) this.#seenDirectory ??= pathOf(this.#folder, key.slice(0, key.indexOf('/')));
   }
 
-  /** An absent file means an absent object only while the store itself is there. */
+  /** A missing file means a missing object only if the store's directory still exists. */
   async #requireFolder(): Promise<void> {
     const { disk } = this.#dependencies;
     const seen = this.#seenDirectory;

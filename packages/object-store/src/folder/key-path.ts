@@ -1,29 +1,29 @@
-/** In the names of files that are no objects. Keys have it encoded. */
+/** Marks the names of files that are not objects. In keys, this character is escaped. */
 const ownMark = '~';
 
-/** Excludes other writers where the file system cannot. */
+/** The lock that excludes other writers where the file system has no suitable atomic operation. */
 export const lockName: string = `writes${ownMark}`;
 
 const plain = /[^\w.=+@,() -]/gu;
 
-/** The file of a key. Characters that some file systems lack are encoded as in a URL. */
+/** The path for a key. Characters that some file systems forbid are percent-encoded. */
 export function pathOf(folder: string, key: string): string {
   const names = key.split('/').map((name) => name.replace(plain, (character) => encode(character)));
   return [folder, ...names].join('/');
 }
 
-/** A name for a file until it is complete. */
+/** The temporary name of a file while it is written. */
 export function unfinishedPath(path: string, nowMs: number, unique: Uint8Array): string {
   return `${path}.${nowMs}-${Buffer.from(unique).toString('hex')}${ownMark}`;
 }
 
-/** When a file was begun that is not complete. Undefined for any other file. */
+/** The creation time of a temporary file. Undefined for any other file. */
 export function beganMs(name: string): number | undefined {
   const time = /\.(\d+)-[0-9a-f]+~$/.exec(name)?.[1];
   return time === undefined ? undefined : Number(time);
 }
 
-/** The part of a key that a file name stands for. Undefined if it stands for none. */
+/** Decodes a file name to a key segment. Undefined if the file is not an object. */
 export function keyOf(name: string): string | undefined {
   if (name.includes(ownMark)) return undefined;
   try {

@@ -4,7 +4,7 @@ import { ObjectStoreError } from '../store/errors.ts';
 const retryMs = 20;
 const lockTimeoutMs = 10_000;
 
-/** Does some work while no other process, and no other call in this one, has the lock. The system releases it if the process ends. */
+/** Runs `work` under a lock that excludes other processes and other calls. The OS releases it if the process exits. */
 export async function withLock<Result>(
   path: string,
   { disk, clock }: { readonly disk: Disk; readonly clock: Clock },

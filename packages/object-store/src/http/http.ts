@@ -8,7 +8,6 @@ import {
 import { request as requestSecure, Agent as SecureAgent } from 'node:https';
 import type { Clock, Timer } from '@streambus/runtime';
 
-/** An HTTP request. */
 export interface HttpRequest {
   readonly method: string;
   readonly url: URL;
@@ -16,39 +15,38 @@ export interface HttpRequest {
   readonly body?: Uint8Array;
 }
 
-/** A whole answer. */
+/** A complete HTTP response. */
 export interface HttpAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string | undefined>>;
   readonly body: Uint8Array;
 }
 
-/** Sends a request; rejects if there is no complete answer. Redirects are not followed. */
+/** Sends a request; rejects if there is no complete response. Redirects are not followed. */
 export type SendRequest = (request: HttpRequest) => Promise<HttpAnswer>;
 
-/** Connections that are kept for later requests. */
+/** A pool of keep-alive connections. */
 export interface HttpClient {
   readonly send: SendRequest;
   /** Ends all requests. */
   close(): void;
 }
 
-/** Options of {@link createHttpClient}. */
 export interface HttpClientOptions {
   /** A request fails when nothing is sent or received for this long, also within a body. */
   readonly silenceMs: number;
   readonly maxConnections: number;
-  /** With the proxy: `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. */
+  /** Supplies the proxy settings `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. */
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
 
-/** Written in pieces, so that progress is noticed. */
+/** A body is written in chunks, so that progress resets the idle timeout. */
 const pieceBytes = 256 * 1024;
 
 /** Creates a client with connections of its own. */
 export function createHttpClient(options: HttpClientOptions, clock: Clock): HttpClient {
   const { maxConnections: maxSockets, environment } = options;
-  // `proxyEnv` is newer than the types.
+  // The type definitions do not have `proxyEnv` yet.
   const agentOptions: object = { keepAlive: true, maxSockets, proxyEnv: { ...environment } };
   const [plain, secure] = [new PlainAgent(agentOptions), new SecureAgent(agentOptions)];
   const open = new Set<ClientRequest>();
@@ -62,7 +60,7 @@ export function createHttpClient(options: HttpClientOptions, clock: Clock): Http
   };
 }
 
-/** The text of an answer. */
+/** The body of a response as a string. */
 export function textOf({ body }: HttpAnswer): string {
   return new TextDecoder().decode(body);
 }

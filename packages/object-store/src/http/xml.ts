@@ -1,6 +1,6 @@
 const entities = new Map(Object.entries({ lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" }));
 
-/** The text of the first element with this name. Enough for the answers of S3, whose elements have no attributes. */
+/** The text of the first element with this name. Enough for the responses of S3, whose elements have no attributes. */
 export function elementOf(text: string, name: string): string | undefined {
   return elementsOf(text, name).next().value;
 }

@@ -10,7 +10,7 @@ const parameters = ['endpoint', 'region', 'addressing', 'instance'] as const;
 const forms = 's3://BUCKET/PREFIX or file:/DIRECTORY';
 
 /**
- * Opens the store that a text names: `s3://BUCKET/PREFIX` or `file:/FOLDER`. Options of S3 may follow as in a URL:
+ * Opens the store at a location: `s3://BUCKET/PREFIX` or `file:/DIRECTORY`. Options of S3 may follow as in a URL:
  * `s3://backups/main?endpoint=https://minio.example:9000&region=eu-central-1&addressing=path&instance=http://METADATA-SERVICE`.
  *
  * @throws ObjectStoreError `STORE_INVALID`
@@ -20,7 +20,7 @@ export function openObjectStore(location: string, dependencies: S3Dependencies):
   return typeof place === 'string' ? openFolderStore(place, dependencies) : openS3Store(place, dependencies);
 }
 
-/** Reads a location without opening it. @returns a folder, or a bucket. @throws ObjectStoreError `STORE_INVALID` */
+/** Parses a location without opening it. @returns a directory or a bucket @throws ObjectStoreError `STORE_INVALID` */
 export function parseLocation(location: string): string | S3Options {
   const folder = /^file:(?:\/\/(?=\/))?(.+)$/.exec(location)?.[1];
   if (folder !== undefined) return folder;

@@ -4,7 +4,7 @@ import type { S3Options } from './options.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Whether a text can be the region in a host name. */
+/** Whether a string is valid as the region in a host name. */
 export function isRegion(text: string): boolean {
   return /^[a-z0-9-]{1,63}$/i.test(text);
 }
@@ -14,7 +14,10 @@ function isOn(environment: Environment, name: string): boolean {
   return environment[name]?.toLowerCase() === 'true';
 }
 
-/** Returns the URL of a bucket in a region. A custom endpoint is the same for all regions. @throws ObjectStoreError `STORE_INVALID` */
+/**
+ * Returns the URL of a bucket in a region. A custom endpoint is the same for all regions.
+ * @throws ObjectStoreError `STORE_INVALID`
+ */
 export function bucketUrl({ bucket, addressing, endpoint }: S3Options, environment: Environment, region: string): URL {
   if (!/^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$/i.test(bucket)) {
     const rule = '3 to 63 letters, digits, dots and hyphens';
@@ -45,7 +48,7 @@ function domainOf(region: string): string {
 export function parseEndpoint(text: string): URL {
   const invalid = (why: string): ObjectStoreError =>
     new ObjectStoreError('STORE_INVALID', `${quoteWithoutSecrets(text)} ${why}`);
-  // Not by the parsed URL, which takes a password with a slash for a path.
+  // Checked on the raw string, because the URL parser treats a password with a slash as a path.
   if (text.includes('@'))
     throw invalid('contains credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY instead');
   const url = URL.parse(text);

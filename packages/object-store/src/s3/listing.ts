@@ -8,10 +8,11 @@ export interface Listing extends ListPage {
 }
 
 /**
- * Parses a response of ListObjectsV2. Callers delete data by what a listing lacks, so anything doubtful is refused.
+ * Parses a ListObjectsV2 response. Callers delete data based on what is absent from a listing, so anything doubtful is
+ * rejected.
  *
  * @param sent - the prefix and continuation token of the request
- * @returns the reason if the text is not a complete listing
+ * @returns the reason if the body is not a complete listing
  */
 export function parseListing(
   text: string,

@@ -21,16 +21,15 @@ export interface S3Call {
   readonly body?: Uint8Array;
   /** Statuses that the caller handles. */
   readonly expected?: readonly number[];
-  /** Says why a response with a status of success cannot be one of this operation. The request is then retried. */
+  /** Returns why a successful response is not valid for this operation. The request is then retried. */
   problemOf?(answer: HttpAnswer): string | undefined;
 }
 
-/** An answer, and whether an earlier attempt may have had an effect that nobody has heard of. */
+/** A response, and whether an earlier attempt may have taken effect unnoticed. */
 export interface S3Answer extends HttpAnswer {
   readonly mayRepeat: boolean;
 }
 
-/** Dependencies of {@link S3Client}. */
 export interface S3ClientDependencies {
   readonly send: SendRequest;
   readonly credentials: CachedCredentials;
@@ -39,7 +38,7 @@ export interface S3ClientDependencies {
   readonly location: string;
   bucketUrl(region: string): URL;
   readonly maxAttempts: number;
-  /** Aborted when the store is closed: nothing is tried again then. */
+  /** Aborted when the store is closed, which stops all retries. */
   readonly signal: AbortSignal;
 }
 
@@ -50,11 +49,14 @@ const noBodyHash = createHash('sha256').digest('hex');
 const maxOffsetMs = 10 * 60_000;
 
 const denied = ['AccessDenied', 'InvalidAccessKeyId', 'SignatureDoesNotMatch', 'AccountProblem', 'AllAccessDisabled'];
-/** Sent with status 400, although the same request may succeed: the upload stalled, or was damaged on its way. */
+/** Sent with status 400, although the same request may succeed: the upload stalled, or was corrupted in transit. */
 const transient = ['RequestTimeout', 'RequestTimeoutException', 'IncompleteBody', 'BadDigest'];
 const expired = ['ExpiredToken', 'ExpiredTokenException', 'TokenRefreshRequired', 'InvalidToken'];
 
-/** Signs requests, and repeats those that failed for a reason that may pass: too many requests, lost connections, an old token, a wrong clock or region. */
+/**
+ * Signs requests, and retries transient failures: throttling, lost connections, an expired token, clock skew or a wrong
+ * region.
+ */
 export class S3Client {
   readonly #dependencies: S3ClientDependencies;
   /** How far the clock of the store is ahead. */
@@ -76,7 +78,7 @@ export class S3Client {
       const failure = await this.#attempt(sent, bodyHash);
       if (failure.answer !== undefined) return { ...failure.answer, mayRepeat };
       mayRepeat ||= failure.error.outcome === 'unknown';
-      // Each of clock, region and credentials can be wrong once.
+      // The clock, the region and the credentials may each need one correction.
       if (failure.isCorrected && ++corrections <= 3) continue;
       if (!failure.error.retriable || attempt >= maxAttempts || signal.aborted) throw failure.error;
       await delay(clock, backoffMs(attempt, pauses, random), signal).catch(() => {
@@ -125,7 +127,7 @@ export class S3Client {
       return { error: this.#error('STORE_FAILED', call, why), isCorrected: region !== sentRegion };
     }
     const offsetMs = Date.parse(headers['date'] ?? '') - this.#dependencies.clock.wallTimeMs();
-    // The answer to HEAD has no code.
+    // The response to HEAD has no body, and so no error code.
     const isUnexplained = status >= 400 && status <= 403 && code === '';
     if (code === 'RequestTimeTooSkewed' || (isUnexplained && Math.abs(offsetMs - this.#clockOffsetMs) > maxOffsetMs)) {
       const isKnown = Number.isFinite(offsetMs);
@@ -139,7 +141,7 @@ export class S3Client {
     }
     if (code === 'NoSuchBucket') return { error: this.#error('STORE_MISSING', call, 'the bucket does not exist') };
     if (status === 401 || status === 403 || denied.includes(code)) {
-      // An operator may have replaced them.
+      // An operator may have replaced the credentials.
       this.#dependencies.credentials.doubt(identity);
       const why = identity === undefined ? `${reason}; no credentials were found` : reason;
       return { error: this.#error('STORE_DENIED', call, why) };
@@ -176,20 +178,23 @@ function urlOf(bucket: URL, { key, query = {} }: S3Call): URL {
   const url = new URL(bucket);
   if (key !== undefined)
     url.pathname = `${url.pathname.replace(/\/$/, '')}/${key.split('/').map(encodeStrictly).join('/')}`;
-  // As the signature has it: `URLSearchParams` would write a space as a plus.
+  // Encoded as in the signature, because `URLSearchParams` would write a space as a plus.
   url.search = Object.entries(query)
     .map(([name, value]) => `${encodeStrictly(name)}=${encodeStrictly(value)}`)
     .join('&');
   return url;
 }
 
-/** Buckets with Object Lock refuse uploads without it. OpenSSL has no MD5 in FIPS mode. */
+/** Buckets with Object Lock refuse uploads without a checksum. OpenSSL has no MD5 in FIPS mode. */
 async function checksumOf({ method, body }: S3Call, clock: Clock): Promise<Readonly<Record<string, string>>> {
   if (method !== 'PUT' || body === undefined || getFips() === 1) return {};
   return { 'content-md5': Buffer.from(await hashInTurns(body, clock, 'md5'), 'hex').toString('base64') };
 }
 
-/** Proxies and portals send pages with any status, which say nothing about an object. A stored page has an ETag. */
+/**
+ * Proxies and captive portals return HTML pages with any status, which say nothing about an object. A stored page has
+ * an ETag.
+ */
 function isWebPage({ headers }: HttpAnswer): boolean {
   return headers['etag'] === undefined && /^text\/html\b/i.test(headers['content-type'] ?? '');
 }

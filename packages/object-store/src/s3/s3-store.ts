@@ -23,21 +23,23 @@ import { type Listing, parseListing } from './listing.ts';
 import type { S3Options } from './options.ts';
 import { type S3Answer, S3Client } from './s3-client.ts';
 
-/** Dependencies of an S3 bucket. */
 export interface S3Dependencies {
   readonly clock: Clock;
   readonly random: Random;
-  /** For files with credentials. */
+  /** Used to read credential files. */
   readonly disk: Disk;
   /** Such as `process.env`: the variables of the AWS tools, and of proxies. */
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
 
-/** Names the attempt that wrote an object, to recognise an own one after a lost answer. */
+/** Identifies the write that created an object, so that a writer recognizes its own object after a lost response. */
 const writerHeader = 'x-amz-meta-writer';
 const removedAtOnce = 16;
 
-/** Opens a bucket of Amazon S3 or a compatible store. Nothing is sent before the first call. @throws ObjectStoreError `STORE_INVALID` */
+/**
+ * Opens a bucket of Amazon S3 or a compatible store. Nothing is sent before the first call.
+ * @throws ObjectStoreError `STORE_INVALID`
+ */
 export function openS3Store(options: S3Options, dependencies: S3Dependencies): ObjectStore {
   return new S3Store(options, dependencies);
 }
@@ -138,7 +140,7 @@ class S3Store implements ObjectStore {
       const answer = await this.#client.call({ what, method: 'DELETE', key: this.#wholeKey(key), expected: [404] });
       if (answer.status === 404) this.#requireBucket(answer);
     };
-    // Some compatible stores cannot remove several objects with one request, and S3 does not bill these.
+    // Some compatible stores cannot delete several objects in one request, and S3 does not bill DELETE requests.
     await Promise.all(keys.map((key) => limited(() => removeOne(key))));
   }
 
@@ -236,7 +238,7 @@ class S3Store implements ObjectStore {
     const { status, headers, mayRepeat } = answer;
     if (status < 300) return { sizeBytes, etag: headers['etag'] ?? elementOf(textOf(answer), 'ETag') ?? '' };
     this.#requireBucket(answer);
-    // The answer to an earlier attempt was lost, and that attempt may be the one that has written the object.
+    // An earlier attempt whose response was lost may be the one that wrote the object.
     const found = mayRepeat ? await this.#head(key) : undefined;
     if (found?.writer === writer) return found.facts;
     throw conditionFailed(key, this.location);

@@ -11,12 +11,12 @@ export interface UnsignedRequest {
   readonly bodyHash: string;
 }
 
-/** Where and when a request is valid. */
+/** The scope in which a signature is valid. */
 export interface SigningScope {
   readonly region: string;
   /** Default `s3`. */
   readonly service?: string;
-  /** Milliseconds since 1970. The store refuses requests that differ from its clock by 15 minutes. */
+  /** Unix time in milliseconds. The store refuses requests that differ from its clock by 15 minutes. */
   readonly timeMs: number;
 }
 

@@ -5,14 +5,14 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  *
  * - `STORE_NOT_FOUND`: there is no such object.
  * - `STORE_CONDITION_FAILED`: the condition of a write is not met; nothing was written.
- * - `STORE_DENIED`: the credentials are missing, wrong or lack a right.
- * - `STORE_MISSING`: the bucket or folder does not exist.
+ * - `STORE_DENIED`: the credentials are missing, wrong or lack a permission.
+ * - `STORE_MISSING`: the bucket or directory does not exist.
  * - `STORE_FULL`: no space is left. Retriable.
- * - `STORE_UNREACHABLE`: no connection, or none that lasted. Retriable.
- * - `STORE_BUSY`: the store asked for fewer requests, or failed inside, again and again. Retriable.
+ * - `STORE_UNREACHABLE`: the connection failed or was lost. Retriable.
+ * - `STORE_BUSY`: the store kept throttling requests or returning internal errors. Retriable.
  * - `STORE_UNCONDITIONAL`: the store ignores the conditions of writes.
- * - `STORE_INVALID`: a key, a location or an option is not allowed.
- * - `STORE_FAILED`: any other answer.
+ * - `STORE_INVALID`: a key, a location or an option is invalid.
+ * - `STORE_FAILED`: any other response.
  */
 export const objectStoreErrorCodes = [
   'STORE_NOT_FOUND',

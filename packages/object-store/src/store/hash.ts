@@ -3,7 +3,7 @@ import { type Clock, createTurns } from '@streambus/runtime';
 
 const hashedAtOnce = 1024 * 1024;
 
-/** The hash of many bytes, in hex, without blocking the event loop. */
+/** Hashes a large buffer in slices, so that the event loop is not blocked. Returns hex. */
 export async function hashInTurns(
   bytes: Uint8Array,
   clock: Clock,

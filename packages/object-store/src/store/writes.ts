@@ -1,7 +1,7 @@
 import { ObjectStoreError } from './errors.ts';
 import type { ObjectFacts, Upload, WriteCondition } from './object-store.ts';
 
-/** An upload that is written when it is complete. */
+/** An upload that buffers its parts in memory and writes them on completion. */
 export function partsInMemory(write: (body: Uint8Array, condition?: WriteCondition) => Promise<ObjectFacts>): Upload {
   const parts: Uint8Array[] = [];
   return {

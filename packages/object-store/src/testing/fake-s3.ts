@@ -4,7 +4,7 @@ import { createMemoryStore } from '../memory/memory-store.ts';
 import { isStoreError } from '../store/errors.ts';
 import type { ObjectStore, WriteCondition } from '../store/object-store.ts';
 
-/** An answer in place of the server's own. */
+/** A response to send instead of the normal one. */
 export interface FakeS3Answer {
   readonly status: number;
   readonly body?: string;
@@ -12,12 +12,12 @@ export interface FakeS3Answer {
 }
 
 /**
- * What happens to a request: another answer, or
+ * What happens to a request: another response, or
  *
- * - `away`: the connection is closed without an answer.
- * - `cut`: the answer ends in the middle.
- * - `hang`: there is no answer.
- * - `lost`: the request takes effect, and its answer gets lost.
+ * - `away`: the connection is closed without a response.
+ * - `cut`: the response is truncated.
+ * - `hang`: there is no response.
+ * - `lost`: the request takes effect, and its response is lost.
  */
 export type FakeS3Fault = FakeS3Answer | 'away' | 'cut' | 'hang' | 'lost';
 
@@ -26,14 +26,14 @@ export interface FakeS3 {
   readonly endpoint: string;
   /** All requests so far, the oldest first. */
   readonly requests: IncomingMessage[];
-  /** Decides about each request; undefined for the server's own answer. */
+  /** Chooses the fault for each request; undefined for the normal response. */
   fault: (request: IncomingMessage) => FakeS3Fault | undefined;
-  /** Some compatible stores do. */
+  /** Ignores write conditions, as some compatible stores do. */
   ignoresConditions: boolean;
   close(): Promise<void>;
 }
 
-/** The answer with an error code of S3, such as 503 and `SlowDown`. */
+/** A response with an S3 error code, such as 503 and `SlowDown`. */
 export function s3Failure(status: number, code: string, headers: Readonly<Record<string, string>> = {}): FakeS3Answer {
   const body = `<?xml version="1.0"?><Error><Code>${code}</Code><Message>It says &lt;${code}&gt;.</Message></Error>`;
   return { status, body, headers };
@@ -62,7 +62,7 @@ class FakeS3Server implements FakeS3 {
   ignoresConditions = false;
   readonly #store: ObjectStore = createMemoryStore();
   readonly #uploads = new Map<string, { readonly parts: Map<number, Uint8Array>; readonly writer: string }>();
-  /** Who has written each object. */
+  /** The writer id of each object. */
   readonly #writers = new Map<string, string>();
   readonly #server: Server = createServer((request, response) => {
     const chunks: Uint8Array[] = [];

@@ -33,7 +33,7 @@ function storeCase(name: string, run: (store: ObjectStore) => Promise<void>): Co
 
 const partBytes = 5 * 1024 * 1024;
 
-/** What every store does. */
+/** The behavior that every store must have. */
 export const objectStoreCompliance: readonly ComplianceCase<ObjectStoreSubject>[] = [
   storeCase('put: replaces an object as a whole, get: returns it', async (store) => {
     await store.put('a/b', bytes('first, and longer'));

@@ -52,7 +52,6 @@ export type AppendResult =
       readonly whenRoom?: () => Promise<void>;
     };
 
-/** Options of {@link Partition.endTransaction}. */
 export interface EndTransactionOptions {
   /**
    * The `transaction.version` of the transaction. From 2 on, the marker must have a higher producer epoch than the

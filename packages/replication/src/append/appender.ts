@@ -14,7 +14,6 @@ import {
 } from './validate-records.ts';
 import type { GateState, WriteGate, WriteGateParts } from './write-gate.ts';
 
-/** Dependencies of an {@link Appender}. */
 export interface AppenderParts extends WriteGateParts {
   readonly gate: WriteGate;
   readonly processor: RecordProcessor;

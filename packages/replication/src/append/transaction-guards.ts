@@ -1,6 +1,6 @@
 /**
- * Permission to open a producer's transaction in a partition. It becomes void when the transaction begins or ends there, so
- * that a late batch cannot open a transaction that no coordinator ends.
+ * Permission to open a producer's transaction in a partition. It becomes void when the transaction begins or ends
+ * there, so that a late batch cannot open a transaction that no coordinator ends.
  */
 export interface TransactionGuard {
   readonly producerId: number;

@@ -55,7 +55,7 @@ export interface RefusedBatch {
 /** The result of validating a batch; see {@link Partition.inspect}. */
 export type InspectedBatch = CheckedBatch | RefusedBatch;
 
-/** What a batch has to comply with. */
+/** The settings against which a batch is validated. */
 export interface InspectionSettings extends PartitionSettings {
   /** See {@link InspectOptions.isUnsequenced}. */
   readonly allowUnsequenced?: boolean;
@@ -111,8 +111,8 @@ function concludeRecompressed(result: RecompressedBatch, { maxMessageBytes }: Pa
 const none = new Uint8Array();
 
 /**
- * Validates a batch without waiting for a thread. Uncompressed records are read now, however large they are: coordinators write such
- * batches.
+ * Validates a batch without waiting for a thread. Uncompressed records are read now, however large they are:
+ * coordinators write such batches.
  */
 export function checkAtOnce(
   records: Uint8Array,

@@ -10,7 +10,6 @@ export interface WriteRejection {
   readonly monotonicMs: number;
 }
 
-/** Dependencies of a {@link WriteGate}. */
 export interface WriteGateParts {
   /** Topic and partition, for messages. */
   readonly name: string;
@@ -34,7 +33,7 @@ export type GateState =
   | { readonly kind: 'failed'; readonly error: Error }
   | { readonly kind: 'closed' };
 
-/** What an operator reads about a rejection, and does about it. */
+/** The message for the operator about each rejection, with the remedy. */
 const rejectionMessages: Readonly<Partial<Record<LogErrorCode, string>>> = {
   LOG_FULL: 'the disk is full: records are rejected until there is room',
   LOG_TOO_MANY_FILES:
@@ -103,7 +102,7 @@ export class WriteGate {
   /**
    * Changes the log with appends blocked, and then rebuilds the partition state.
    *
-   * @throws PartitionError if the change failed; the partition state is rebuilt all the same
+   * @throws PartitionError if the change failed; the partition state is rebuilt anyway
    */
   async rewrite(change: () => Promise<void>): Promise<void> {
     while (this.#rebuild !== undefined) await this.#rebuild;
@@ -129,7 +128,7 @@ export class WriteGate {
     while (this.#rebuild !== undefined) await this.#rebuild;
   }
 
-  /** Stops accepting records for good. Resolves when no rebuild is running. */
+  /** Stops accepting records permanently. Resolves when no rebuild is running. */
   async close(): Promise<void> {
     this.#state = { kind: 'closed' };
     await this.idle();

@@ -43,7 +43,6 @@ export interface CompactionRules {
   isOnlyMarked(producerId: number, producerEpoch: number): boolean;
 }
 
-/** Dependencies of {@link compactBatch}. */
 export interface BatchWork {
   readonly processor: RecordProcessor;
   /** Called every few thousand records. Yields to the event loop if this turn has taken long. */
@@ -58,8 +57,8 @@ const maxHorizonMs = 2 ** 51 - 1;
  * The batch covers the same offsets as before. An empty batch keeps its producer fields if the producer state needs
  * them.
  *
- * Records of aborted transactions are removed. Those of committed ones leave their transaction, so that they do not need
- * its marker any longer.
+ * Records of aborted transactions are removed. Those of committed ones leave their transaction, so that they do not
+ * need its marker any longer.
  *
  * @returns `batch` itself if nothing changes
  * @throws KafkaError if the records cannot be read

@@ -29,8 +29,8 @@ export interface CompactionBacklog {
 }
 
 /**
- * Determines which part of a log can be compacted and whether it is due. The last segment, records above the last stable
- * offset and records that are too new are excluded.
+ * Determines which part of a log can be compacted and whether it is due. The last segment, records above the last
+ * stable offset and records that are too new are excluded.
  */
 export function compactionBacklog(log: CompactionLog, settings: CompactionSettings): CompactionBacklog {
   const { segments, compactedOffset, nowMs } = log;

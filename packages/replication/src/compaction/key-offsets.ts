@@ -10,7 +10,6 @@ const smallestCapacity = 16;
 /** Limits the search for a key, so that keys which were chosen to collide cannot slow down compaction. */
 const maxProbes = 1024;
 
-/** Options of {@link KeyOffsets}. */
 export interface KeyOffsetsOptions {
   /** Memory for keys and offsets. The first key is always accepted. */
   readonly memoryBytes: number;

@@ -16,7 +16,6 @@ const maxTurnMs = 4;
 /** Number of records between two checks of the clock. */
 const recordsPerLook = 1024;
 
-/** Options of {@link Partition.compact}. */
 export interface CompactOptions {
   /**
    * Memory for the keys of the uncompacted part, in bytes. Keys that do not fit are left for the next run
@@ -49,7 +48,6 @@ export interface CompactionReport {
   readonly durationMs: number;
 }
 
-/** Dependencies of a {@link LogCompactor}. */
 export interface LogCompactorParts {
   readonly log: Log;
   readonly partitionState: PartitionState;

@@ -11,7 +11,6 @@ const dayMs = 24 * 3_600_000;
 /** The default segment size of a log. */
 const usualSegmentBytes = 128 * 1024 * 1024;
 
-/** Dependencies of a {@link PartitionCompactor}. */
 export interface PartitionCompactorParts {
   /** Topic and partition, for messages. */
   readonly name: string;
@@ -35,7 +34,7 @@ export class PartitionCompactor {
     this.#parts = parts;
   }
 
-  /** What can be compacted; undefined if the topic is not compacted. */
+  /** The compactable part of the log; undefined if the topic is not compacted. */
   get backlog(): CompactionBacklog | undefined {
     const { log, partitionState, clock, settings, lastStableOffset } = this.#parts;
     const { compacted, compaction = {} } = settings();

@@ -3,7 +3,7 @@ import type { FetchErrorName, FetchReader, PartitionFetchRequest } from './parti
 /** The current role of a replica. */
 export type ReplicaRole = 'leader' | 'follower' | 'none';
 
-/** The properties of a replica that determine the answer to a fetch. */
+/** The properties of a replica that determine the response to a fetch. */
 export interface FetchedReplica {
   readonly name: string;
   readonly role: ReplicaRole;
@@ -22,7 +22,7 @@ export interface FetchedReplica {
   epochEndOffset(epoch: number): { readonly epoch: number; readonly endOffset: number } | undefined;
 }
 
-/** How to answer a fetch. */
+/** How to respond to a fetch. */
 export type FetchDecision =
   /** Return the records from the requested offset up to `endOffset`. */
   | { readonly kind: 'read'; readonly endOffset: number }
@@ -39,7 +39,7 @@ export function leaderEpochProblem(
 }
 
 /**
- * Decides how to answer a fetch: whether this replica may answer it, whether the logs agree, and up to which offset
+ * Decides how to respond to a fetch: whether this replica may serve it, whether the logs agree, and up to which offset
  * the reader may read. Followers read up to the end of the log, consumers up to the high watermark or the last stable
  * offset.
  *

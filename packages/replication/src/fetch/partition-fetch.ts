@@ -2,7 +2,7 @@ import type { ErrorName } from '@streambus/kafka';
 import type { StoredBatches } from '../records/partition-reader.ts';
 import type { AbortedTransaction } from '../state/aborted-block.ts';
 
-/** What a consumer reads: `committed` ends at the last stable offset, the default at the high watermark. */
+/** The isolation level of a consumer: `committed` ends at the last stable offset, the default at the high watermark. */
 export type Isolation = 'committed';
 
 /** The client that fetches. */
@@ -43,7 +43,7 @@ export interface PartitionFetchRequest {
   readonly toSend?: boolean;
 }
 
-/** Names of the Kafka errors with which a fetch can be answered. */
+/** The names of the Kafka errors that a fetch can return. */
 export type FetchErrorName = Extract<
   ErrorName,
   | 'FENCED_LEADER_EPOCH'
@@ -54,7 +54,7 @@ export type FetchErrorName = Extract<
   | 'UNKNOWN_LEADER_EPOCH'
 >;
 
-/** Offsets in every answer to a fetch, -1 if unknown. */
+/** The offsets in every fetch response; -1 if unknown. */
 export interface PartitionEnds {
   readonly highWatermark: number;
   readonly logStartOffset: number;
@@ -66,7 +66,7 @@ export interface ReadableEnds extends PartitionEnds {
   readonly lastStableOffset: number;
 }
 
-/** The answer to a fetch of one partition. */
+/** The response to a fetch of one partition. */
 export type PartitionFetchAnswer = ReadableEnds &
   (
     | {
@@ -81,7 +81,7 @@ export type PartitionFetchAnswer = ReadableEnds &
          * offset.
          */
         readonly abortedTransactions?: readonly AbortedTransaction[];
-        /** The remote storage has not answered yet: there are records, and the next fetch gets them. */
+        /** The remote storage has not responded yet: there are records, and the next fetch gets them. */
         readonly isLate?: boolean;
       }
     /** The logs diverge at or before `endOffset`, where this log's last epoch that is not above the reader's ends. */
@@ -98,7 +98,7 @@ export interface FollowerFetch {
   readonly logStartOffset: number;
 }
 
-/** The answer of a leader, with the fields of Kafka's Fetch response. */
+/** The response of a leader, with the fields of Kafka's Fetch response. */
 export interface LeaderAnswer extends PartitionEnds {
   /** 0 without an error; see `errorByCode`. */
   readonly errorCode: number;
@@ -108,17 +108,17 @@ export interface LeaderAnswer extends PartitionEnds {
   readonly records: Uint8Array | null;
 }
 
-/** What a follower did with the answer of its leader. */
+/** The result of applying the leader's response on a follower. */
 export type FollowerOutcome =
   /** The records were appended and are durable. */
   | { readonly kind: 'appended'; readonly sizeBytes: number }
-  /** The answer contained no records, possibly a new high watermark. */
+  /** The response contained no records, possibly a new high watermark. */
   | { readonly kind: 'unchanged' }
   /** The end of the log was truncated, because it differed from the leader's log. */
   | { readonly kind: 'truncated'; readonly endOffset: number }
   /** The leader has none of the records any more, so the log was restarted. */
   | { readonly kind: 'restarted'; readonly startOffset: number }
-  /** The answer belongs to an epoch in which this replica no longer follows. */
+  /** The response belongs to an epoch in which this replica no longer follows. */
   | { readonly kind: 'stale' }
   /** Nothing was changed. Fetch again later. */
   | { readonly kind: 'failed'; readonly message: string };
@@ -129,7 +129,7 @@ export interface StreamedAnswer extends PartitionEnds {
   readonly records: Uint8Array;
 }
 
-/** What a follower did with {@link StreamedAnswer}. */
+/** The result of applying a {@link StreamedAnswer} on a follower. */
 export type StreamedOutcome =
   /** The records were appended and will be safe soon. */
   | { readonly kind: 'appended'; readonly endOffset: number }

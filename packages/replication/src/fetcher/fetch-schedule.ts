@@ -17,7 +17,7 @@ export interface FollowedSlot {
   isThrottled: boolean;
   /** While it is throttled and fetched without a break: what came during a break would be copied all at once. */
   newRecords: NewRecords | undefined;
-  /** Whether its last answer is being processed, or its log is waiting for the disk. */
+  /** Whether its last response is being processed, or its log is waiting for the disk. */
   isBusy: boolean;
   /** Whether it lags so far behind that no producer waits for it. */
   isCatchingUp: boolean;
@@ -67,7 +67,6 @@ export interface FetchPlan {
   readonly isCut: boolean;
 }
 
-/** Options of {@link FetchSchedule.plan}. */
 export interface PlanOptions {
   /** Whether settled partitions are checked as well. Default true. */
   readonly isComplete?: boolean;
@@ -243,8 +242,8 @@ export class FetchSchedule {
   }
 
   /**
-   * The leader has answered the request. Partitions that its session contains are skipped until something happens to
-   * them.
+   * The leader has responded to the request. Partitions that its session contains are skipped until something happens
+   * to them.
    */
   settle({ fetches }: FetchPlan): void {
     for (const { slot } of fetches) {

@@ -13,13 +13,13 @@ export interface SessionRequest {
 }
 
 /**
- * The follower's side of an incremental fetch session (KIP-227): a request contains only what the leader does not
- * know. Pure.
+ * The follower's side of an incremental fetch session (KIP-227): a request contains only what the leader does not know.
+ * Pure.
  *
- * A request whose response was lost is repeated with the same epoch. It contains everything that differs from the
- * last known state of the leader's session, so it does not matter whether the leader processed the first one.
- * (Kafka's clients start a new session instead; a leader that requires this answers with an error.) A leader without
- * sessions answers with session 0 and gets full requests.
+ * A request whose response was lost is repeated with the same epoch. It contains everything that differs from the last
+ * known state of the leader's session, so it does not matter whether the leader processed the first one. (Kafka's
+ * clients start a new session instead; a leader that requires this returns an error.) A leader without sessions returns
+ * session 0 and gets full requests.
  */
 export class FetchSessionHandler {
   #id = 0;
@@ -47,7 +47,7 @@ export class FetchSessionHandler {
     return request;
   }
 
-  /** The request was answered. */
+  /** Called when the request has a response. */
   answered(sessionId: number): void {
     const request = this.#request;
     if (request === undefined) return;

@@ -31,7 +31,6 @@ export interface LeaderStreamListener {
   onDown(): void;
 }
 
-/** Dependencies of a {@link LeaderStream}. */
 export interface LeaderStreamParts {
   readonly link: LeaderStreamLink;
   readonly clock: Clock;
@@ -53,7 +52,9 @@ interface Entry {
   toldLogStartOffset: number;
 }
 
-/** Maximum number of partitions that one message adds, so that a change of leader does not occupy the leader for long. */
+/**
+ * Maximum number of partitions that one message adds, so that a change of leader does not occupy the leader for long.
+ */
 const maxStarted = 1000;
 
 /**
@@ -191,7 +192,7 @@ export class LeaderStream {
     entry.slot.isStreamed = false;
   }
 
-  /** What becomes safe in one turn is reported together. */
+  /** Offsets that become safe in one event-loop turn are reported together. */
   #wantReport(): void {
     if (this.#isReportWanted) return;
     this.#isReportWanted = true;

@@ -1,6 +1,6 @@
 /**
- * Tells apart how much of what a replica copies only makes up for records that its leader has got meanwhile. Leaders tell offsets, so the
- * bytes are shared out by them.
+ * Tells apart how much of what a replica copies only makes up for records that its leader has got meanwhile. Leaders
+ * tell offsets, so the bytes are shared out by them.
  */
 export class NewRecords {
   #highWatermark: number | undefined;

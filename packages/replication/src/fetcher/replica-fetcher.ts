@@ -29,15 +29,14 @@ export interface LeaderLink {
   /**
    * Sends a Fetch request and resolves with its response. Its records may be views of the received bytes.
    *
-   * @param signal - if it is aborted, reject soon and ignore the response. The leader should answer a request that it
-   * is holding back.
+   * @param signal - if it is aborted, reject soon and ignore the response. The leader should respond to a request that
+   * it is holding back.
    */
   fetch(request: FetchRequestInput, signal: AbortSignal): Promise<FetchResponse>;
   /** Lets the leader send new records without a request for each. Default: all records are fetched. */
   readonly stream?: LeaderStreamLink;
 }
 
-/** Options of {@link createReplicaFetcher}. */
 export interface ReplicaFetcherOptions {
   /** The broker to fetch from. */
   readonly leaderId: number;
@@ -46,7 +45,7 @@ export interface ReplicaFetcherOptions {
   /** The broker epoch of this process in the metadata (KIP-903). A function if the process may register again. */
   readonly brokerEpoch: number | (() => number);
   /**
-   * How long the leader may wait for new records before it answers, in milliseconds (`replica.fetch.wait.max.ms`).
+   * How long the leader may wait for new records before it responds, in milliseconds (`replica.fetch.wait.max.ms`).
    * Default 500.
    */
   readonly waitMs?: number;
@@ -63,7 +62,6 @@ export interface ReplicaFetcherOptions {
   readonly maxBackoffMs?: number;
 }
 
-/** Dependencies of {@link createReplicaFetcher}. */
 export interface ReplicaFetcherDependencies {
   readonly link: LeaderLink;
   readonly clock: Clock;
@@ -71,8 +69,8 @@ export interface ReplicaFetcherDependencies {
   /** The rate limit of all throttled partitions, which several fetchers may share. Default: no limit. */
   readonly throttle?: ByteRate;
   /**
-   * Whether records that a leader gets meanwhile are copied on top of the throttle, so that a replica catches up however busy its partition is.
-   * Default: they count, as in Apache Kafka.
+   * Whether records that a leader gets meanwhile are copied on top of the throttle, so that a replica catches up
+   * however busy its partition is. Default: they count, as in Apache Kafka.
    */
   readonly exemptsNewRecords?: () => boolean;
 }
@@ -86,7 +84,6 @@ export interface ReplicaFetcherCounters {
   readonly bytes: number;
 }
 
-/** Options of {@link ReplicaFetcher.add}. */
 export interface FollowOptions {
   /** The UUID of the topic, 36 characters. */
   readonly topicId: string;
@@ -270,7 +267,7 @@ class Fetcher implements ReplicaFetcher {
       const plan = this.#schedule.plan(nowMs, { isComplete, isNewSession, maxAdded: this.#maxAdded });
       for (const slot of plan.unready) this.#makeReady(slot);
       this.#setTimer(plan.nextDueMs);
-      // The leader's session must not answer for partitions that are streamed.
+      // The leader's session must not return partitions that are streamed.
       const isWorth = plan.fetches.length + plan.settledCount > 0 || plan.omitted.some(isToForget);
       if (!isWorth) await this.#whenWoken();
       else await this.#ask(plan);
@@ -357,7 +354,7 @@ class Fetcher implements ReplicaFetcher {
     await Promise.all(appends);
   }
 
-  /** Do not interrupt a request that is about to be answered: its records would be lost. */
+  /** Do not interrupt a request that is about to get its response: its records would be lost. */
   #caughtUpOn(slot: FollowedSlot, highWatermark: number): void {
     slot.isCatchingUp &&= (slot.partition.nextFetch()?.fetchOffset ?? highWatermark) < highWatermark;
     this.#startStream(slot);
@@ -451,7 +448,8 @@ class Fetcher implements ReplicaFetcher {
 
   #onTimer(): void {
     this.#timer = undefined;
-    // The leader answers it at once and the next one follows. Interrupted again and again, none would be answered.
+    // The leader responds to it at once, and the next request follows. If every request were interrupted, none would
+    // complete.
     if (this.#poll?.isCut === true) return;
     // A request that was just sent is not interrupted yet, so that further changes are collected.
     if (this.#poll !== undefined && this.#clock.monotonicMs() - this.#poll.sinceMs < undisturbedMs) {
@@ -510,7 +508,7 @@ function fetchRequest(
   return {
     replicaId: brokerId,
     replicaState: { replicaId: brokerId, replicaEpoch: typeof brokerEpoch === 'number' ? brokerEpoch : brokerEpoch() },
-    // A request that only removes partitions, or that another one must follow, is answered at once.
+    // A request that only removes partitions, or that another one must follow, gets its response at once.
     ...(isWaiting ? { maxWaitMs: waitMs, minBytes: 1 } : { maxWaitMs: 0, minBytes: 0 }),
     maxBytes: maxResponseBytes,
     sessionId,

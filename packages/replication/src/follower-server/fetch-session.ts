@@ -54,7 +54,7 @@ interface Entry {
 /** Records for a partition that catches up. */
 interface CatchUpItem {
   readonly entry: Entry;
-  /** The fetch that they answer. They are discarded if it has changed. */
+  /** The fetch to which the records respond. They are discarded if it has changed. */
   readonly asked: AskedPartition;
   readonly answer: AnsweredPartition;
 }

@@ -4,7 +4,6 @@ import { decodeFollowerMessage, encodeLeaderMessage } from '../fetch/stream-mess
 import { FetchSession, type FindServed, type ServedFollower } from './fetch-session.ts';
 import { RecordStream } from './record-stream.ts';
 
-/** Options of {@link createFollowerServer}. */
 export interface FollowerServerOptions {
   /**
    * Maximum size of a response in bytes, whatever the follower requests. Default 10 MiB. The first batch is always
@@ -23,18 +22,17 @@ export interface FollowerServerOptions {
   readonly maxStreamedBytes?: number;
 }
 
-/** Dependencies of {@link createFollowerServer}. */
 export interface FollowerServerDependencies {
   readonly clock: Clock;
   readonly find: FindServed;
   /**
-   * Sends a message to the {@link LeaderStreamListener} of a follower, in order, so that messages are lost only with the
-   * connection. Returns false if the message was dropped. Default: followers have to fetch all records.
+   * Sends a message to the {@link LeaderStreamListener} of a follower, in order, so that messages are lost only with
+   * the connection. Returns false if the message was dropped. Default: followers have to fetch all records.
    */
   readonly stream?: (brokerId: number, chunks: readonly Uint8Array[]) => boolean;
 }
 
-/** Answers the fetches of followers, for all partitions that this broker leads. */
+/** Serves the fetches of followers, for all partitions that this broker leads. */
 export interface FollowerServer {
   /** Number of brokers with a session. */
   readonly sessionCount: number;
@@ -43,7 +41,7 @@ export interface FollowerServer {
   /** Bytes of records sent to each broker, by broker id. */
   readonly sentBytes: ReadonlyMap<number, number>;
   /**
-   * Answers one fetch: at once if there are records, otherwise when there are some or the follower's wait time is
+   * Responds to one fetch: at once if there are records, otherwise when there are some or the follower's wait time is
    * over. The next fetch of the same broker ends the wait.
    *
    * @param brokerId - the follower, as authenticated by its connection
@@ -56,7 +54,7 @@ export interface FollowerServer {
   disconnected(brokerId: number): void;
   /** Ends the session of a broker that is not expected to return soon, and the stream of records to it. */
   forget(brokerId: number): void;
-  /** Ends all sessions and answers all waiting requests. */
+  /** Ends all sessions and responds to all waiting requests. */
   close(): void;
 }
 
@@ -71,7 +69,7 @@ export function createFollowerServer(
 /** The session of one broker. */
 interface Served {
   session: FetchSession;
-  /** Answers the requests one after the other. */
+  /** Handles the requests sequentially. */
   readonly queue: SerialQueue;
   /** Number of requests. Only the last one may wait. */
   requests: number;

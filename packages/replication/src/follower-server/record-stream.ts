@@ -14,7 +14,6 @@ import type { FindServed, ServedFollower, ServedPartition } from './fetch-sessio
 /** The part of a partition that records are streamed from. */
 export type StreamedPartition = ServedPartition & Pick<Partition, 'followerAdvanced'>;
 
-/** Dependencies of a {@link RecordStream}. */
 export interface RecordStreamParts {
   readonly brokerId: number;
   readonly clock: Clock;
@@ -39,12 +38,15 @@ interface Entry {
   lastFetchedEpoch: number;
   isAgreed: boolean;
   toldLogStartOffset: number;
-  /** The answer of a read from the disk: running, or finished and not yet sent. */
+  /** The result of a disk read: running, or finished and not yet sent. */
   read: 'running' | PartitionFetchAnswer | undefined;
   stops: readonly (() => void)[];
 }
 
-/** Maximum size of a message, exceeded by its first batch only. It limits the length of a turn of the follower's event loop. */
+/**
+ * Maximum size of a message, exceeded by its first batch only. It limits the length of a turn of the follower's event
+ * loop.
+ */
 const maxMessageBytes = 1024 * 1024;
 
 /** Maximum length of a turn of the event loop. After a change of leader, thousands of partitions start at once. */
@@ -59,7 +61,7 @@ const endsAfterMs = 100;
  *
  * Invariants:
  * 1. A partition starts with an ordinary fetch, which checks the leader epoch and that the logs agree. It ends when
- *    that fetch, or a later one in the same leader epoch, is answered with anything but records.
+ *    that fetch, or a later one in the same leader epoch, returns anything but records.
  * 2. Records that were sent do not count as replicated until the follower reports them as safe.
  * 3. A partition with something for the follower is in `#news`, or its read is running.
  */

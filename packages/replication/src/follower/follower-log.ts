@@ -15,7 +15,6 @@ import type { LogCut } from '../leader/registration.ts';
 import { type FollowerEnds, followerStep } from './follower-rules.ts';
 import { type Received, type ReceivedBatch, readBatch, receiveBatches } from './received-batches.ts';
 
-/** Dependencies of a {@link FollowerLog}. */
 export interface FollowerLogParts extends WriteGateParts {
   readonly gate: WriteGate;
   /** Resolves when all records below `endOffset` are as durable as the sync policy requires. @throws LogError */
@@ -41,7 +40,7 @@ export interface FollowerCounters {
 
 const rejected = 'the log of this replica accepts no records at the moment';
 
-/** Applies the answers of the leader, so that the log becomes a copy of the leader's log. */
+/** Applies the responses of the leader, so that the log becomes a copy of the leader's log. */
 export class FollowerLog {
   readonly #parts: FollowerLogParts;
   readonly #ends: FollowerEnds;

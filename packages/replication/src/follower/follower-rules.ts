@@ -9,7 +9,7 @@ export interface FollowerEnds {
   epochEndOffset(epoch: number): { readonly epoch: number; readonly endOffset: number } | undefined;
 }
 
-/** What a follower has to do with an answer. */
+/** The action that a follower must take on a response. */
 export type FollowerStep =
   /** Validate and append the records, and adopt the leader's offsets. */
   | { readonly kind: 'append' }
@@ -20,7 +20,7 @@ export type FollowerStep =
   /** Change nothing and fetch again later. */
   | { readonly kind: 'wait'; readonly message: string };
 
-/** Decides what a follower has to do with the answer of its leader. */
+/** Decides what a follower must do with the response of its leader. */
 export function followerStep(ends: FollowerEnds, answer: LeaderAnswer): FollowerStep {
   if (answer.errorCode !== 0) return stepAfterError(ends, answer);
   const { epoch, endOffset } = answer.divergingEpoch;
@@ -29,9 +29,9 @@ export function followerStep(ends: FollowerEnds, answer: LeaderAnswer): Follower
 }
 
 /**
- * The highest offset up to which both logs can be equal, given the end of the leader's last epoch that is not above
- * the follower's (KIP-101, KIP-595). If the follower does not have that epoch, its own previous epoch decides, and
- * the next answer may truncate further.
+ * The highest offset up to which both logs can be equal, given the end of the leader's last epoch that is not above the
+ * follower's (KIP-101, KIP-595). If the follower does not have that epoch, its own previous epoch decides, and the next
+ * response may truncate further.
  */
 function commonEndOffset({ logEndOffset, epochEndOffset }: FollowerEnds, epoch: number, endOffset: number): number {
   const own = epochEndOffset(epoch)?.endOffset ?? logEndOffset;
@@ -43,7 +43,8 @@ function stepAfterError(ends: FollowerEnds, { errorCode, logStartOffset }: Leade
   const name = errorByCode(errorCode)?.name ?? `error ${errorCode}`;
   if (name !== 'OFFSET_OUT_OF_RANGE' || logStartOffset < 0)
     return { kind: 'wait', message: `the leader answered ${name}` };
-  // Restart only if the leader has deleted these records, or if the log is empty. Records that the leader lacks are truncated by epoch instead.
+  // Restart only if the leader has deleted these records, or if the log is empty. Records that the leader lacks are
+  // truncated by epoch instead.
   if (logStartOffset > ownEnd || (ownStart === ownEnd && logStartOffset !== ownEnd)) {
     return { kind: 'restart', startOffset: logStartOffset };
   }

@@ -51,7 +51,7 @@ export function unseenFollower(brokerId: number, caughtUpMs: number): FollowerPr
  *
  * Under steady load, followers never report the leader's current end. So the leader marks its end at some time, and
  * once the follower has reached the mark, it was caught up at that time, and the next mark is set (as KIP-16, but
- * several reports may be on their way before a mark is reached).
+ * several reports may be in flight before a mark is reached).
  *
  * Example: the leader's log ended at 100 at the last mark, and ends at 120 now. A report of 90 changes nothing. A
  * report of 100 shows that the follower was caught up at the time of the mark; the next mark is 120.

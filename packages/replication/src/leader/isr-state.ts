@@ -65,7 +65,7 @@ export class IsrState {
     this.#pending = proposal;
   }
 
-  /** Applies the answer to a proposal, which may arrive late. @returns whether anything changed */
+  /** Applies the response to a proposal, which may arrive late. @returns whether anything changed */
   answered(proposal: IsrProposal, answer: IsrAnswer): boolean {
     if (proposal.leaderEpoch !== this.#registration.leaderEpoch) return false;
     if (answer.kind === 'accepted') {

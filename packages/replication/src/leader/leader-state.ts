@@ -12,8 +12,7 @@ import type { BrokerDirectory, IsrAnswer, IsrProposal, PartitionRegistration, Pr
 /** Actions that the leader has to perform. */
 export type LeaderEffect =
   /**
-   * All required replicas have the records below this offset. Consumers may read them, and waiting requests are
-   * answered.
+   * All required replicas have the records below this offset. Consumers may read them, and waiting requests complete.
    */
   | { readonly kind: 'raiseHighWatermark'; readonly highWatermark: number }
   /** Propose this change of the ISR to the metadata. */
@@ -53,8 +52,8 @@ const none: readonly LeaderEffect[] = [];
 const tooFewInSync: LeaderEffect = { kind: 'reportTooFewInSync' };
 
 /**
- * The state of a partition's leader in one leader epoch: the progress of the followers, the high watermark and the
- * ISR. Pure: the inputs are the time, the end of the log, fetches and answers of the metadata, and the outputs are
+ * The state of a partition's leader in one leader epoch: the progress of the followers, the high watermark and the ISR.
+ * Pure: the inputs are the time, the end of the log, fetches and responses to ISR proposals, and the outputs are
  * effects.
  *
  * Invariants:
@@ -179,9 +178,10 @@ export class LeaderState {
     return joined(awaiting, effects === none ? this.#maybeExpand(nowMs) : effects);
   }
 
-  /** Applies the answer to a proposal, which may arrive late or belong to another epoch. */
+  /** Applies the response to a proposal, which may arrive late or belong to another epoch. */
   answered(proposal: IsrProposal, answer: IsrAnswer, nowMs: number): readonly LeaderEffect[] {
-    // If a later registration has ended the proposal, a new one was made then. Nothing else would trigger it, because followers without new records do not fetch.
+    // If a later registration has ended the proposal, a new one was made then. Nothing else would trigger it, because
+    // followers without new records do not fetch.
     const isPending = this.#isr.pending === proposal;
     if (answer.kind !== 'accepted' && isPending) this.#proposeNotBeforeMs = nowMs + proposeAgainAfterMs;
     return this.#isr.answered(proposal, answer) ? this.#afterIsrChange() : none;

@@ -16,12 +16,11 @@ import { encodeEndOfMirror } from '../records/end-of-mirror.ts';
 export type CopyResult =
   /** The log ends at `endOffset`. `Partition.whenAcknowledged` resolves when all in-sync replicas have it. */
   | { readonly kind: 'copied'; readonly endOffset: number; readonly sizeBytes: number }
-  /** The records cannot be stored, whoever tries again. */
+  /** The records are invalid, so a retry cannot succeed. */
   | { readonly kind: 'invalid'; readonly message: string }
   /** This replica accepts no records now: it does not lead, or its disk or write queue is full. */
   | { readonly kind: 'unavailable'; readonly message: string };
 
-/** Dependencies of a {@link CopiedLog}. */
 export interface CopiedLogParts extends WriteGateParts {
   readonly gate: WriteGate;
   /** -1 while this replica is not the leader. */
@@ -34,8 +33,8 @@ export interface CopiedLogParts extends WriteGateParts {
 const maxSpan = 2 ** 31 - 1;
 
 /**
- * Appends the batches of another cluster's partition to the leader's log, with their offsets, timestamps and bytes. Only the leader epoch
- * changes, which no checksum covers.
+ * Appends the batches of another cluster's partition to the leader's log, with their offsets, timestamps and bytes.
+ * Only the leader epoch changes, which no checksum covers.
  */
 export class CopiedLog {
   readonly #parts: CopiedLogParts;
@@ -45,11 +44,12 @@ export class CopiedLog {
   }
 
   /**
-   * Appends whole batches. Empty batches take the place of offsets that compaction has left out there. Batches that the log has are skipped.
+   * Appends whole batches. Empty batches take the place of offsets that compaction has left out there. Batches that the
+   * log has are skipped.
    *
    * With an invalid batch, those before it are appended first; the next call with the same records reports it.
    *
-   * @param sourceEndOffset - where the other cluster's log ends
+   * @param sourceEndOffset - the log end offset in the source cluster
    */
   append(records: Uint8Array, sourceEndOffset: number = Number.POSITIVE_INFINITY): CopyResult {
     const { log } = this.#parts;
@@ -81,7 +81,7 @@ export class CopiedLog {
     return this.#copied(sizeBytes);
   }
 
-  /** Continues at an offset: the other cluster has no records before it that this log lacks. */
+  /** Continues at an offset: the source cluster has no records before it that this log lacks. */
   skipTo(offset: number): CopyResult {
     return this.#unavailable() ?? this.#fill(offset) ?? this.#copied(0);
   }
@@ -114,8 +114,8 @@ export class CopiedLog {
   }
 
   /**
-   * Ends the open transactions and forgets the producers of the source cluster. Producers of this cluster can write afterwards. May be
-   * repeated.
+   * Ends the open transactions and forgets the producers of the source cluster. Producers of this cluster can write
+   * afterwards. May be repeated.
    *
    * @param isCommitted - see {@link endTransactions}. Default: all are aborted
    */
@@ -186,7 +186,10 @@ export class CopiedLog {
   }
 }
 
-/** No checksum covers the first offset of a batch. If it is too high, a gap would take the place of the records that follow. */
+/**
+ * No checksum covers the first offset of a batch. If it is too high, a gap would take the place of the records that
+ * follow.
+ */
 function offsetProblem(
   { bytes, firstOffset, endOffset }: ReceivedBatch,
   records: Uint8Array,

@@ -16,7 +16,6 @@ import type { PartitionState } from '../state/partition-state.ts';
 import { orderAbortedTransactions } from './order-aborted-transactions.ts';
 import type { ReplicaRoleDriver } from './replica-role.ts';
 
-/** Dependencies of {@link FetchAnswers}. */
 export interface FetchAnswersParts {
   /** Topic and partition, for messages. */
   readonly name: string;
@@ -27,7 +26,7 @@ export interface FetchAnswersParts {
   readonly remote: RemoteLog;
 }
 
-/** Answers the fetches of consumers and followers, and reports the progress of followers to the leader state. */
+/** Serves the fetches of consumers and followers, and reports the progress of followers to the leader state. */
 export class FetchAnswers implements FetchedReplica {
   readonly #parts: FetchAnswersParts;
 
@@ -83,7 +82,8 @@ export class FetchAnswers implements FetchedReplica {
     const leadsIn = this.#parts.role.leaderState?.leaderEpoch ?? -1;
     if (epoch < 0) return undefined;
     if (epoch <= epochs.latest || epoch > leadsIn) return epochs.endOffsetFor(epoch, endOffset);
-    // No leader wrote records in this epoch or a later one, so the epoch ends with the log, and a follower at that offset does not truncate.
+    // No leader wrote records in this epoch or a later one, so the epoch ends with the log, and a follower at that
+    // offset does not truncate.
     const isCurrent = epoch === leadsIn || epochs.latest < 0;
     return { epoch: isCurrent ? epoch : epochs.latest, endOffset };
   }

@@ -70,7 +70,8 @@ export async function openPartition(
     }
     const missing = missingRecords(log, memory);
     replica = new Replica(options, dependencies, { log, partitionState, logger });
-    // Compacted topics need to decompress every batch to check its keys, so the codecs are loaded before the first append.
+    // Compacted topics need to decompress every batch to check its keys, so the codecs are loaded before the first
+    // append.
     if (settings.compacted && !('inspect' in compression)) await loadCodecs(compression);
     return { partition: replica, recovery, missing };
   } catch (thrown) {

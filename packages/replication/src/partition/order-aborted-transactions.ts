@@ -5,8 +5,9 @@ import type { AbortedTransaction } from '../state/aborted-block.ts';
 /**
  * Puts the aborted transactions of a fetch response into the order of their first batches in it.
  *
- * The protocol defines no order, and Apache Kafka uses the order of the markers. kafkajs 2.2 takes the transactions from the list in turn while it
- * goes through the records, at most one for each record, so it returns aborted records if the list has another order.
+ * The protocol defines no order, and Apache Kafka uses the order of the markers. kafkajs 2.2 takes the transactions
+ * from the list in turn while it goes through the records, at most one for each record, so it returns aborted records
+ * if the list has another order.
  */
 export function orderAbortedTransactions(
   aborted: readonly AbortedTransaction[],

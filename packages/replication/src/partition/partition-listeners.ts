@@ -15,7 +15,10 @@ export class PartitionListeners {
     this.#listeners.tell((listener) => listener());
   }
 
-  /** Calls every listener for the last time. A listener that is added later is called at once, because there is nothing left to wait for. */
+  /**
+   * Calls every listener for the last time. A listener that is added later is called at once, because there is nothing
+   * left to wait for.
+   */
   end(): void {
     this.#ended = true;
     this.call();

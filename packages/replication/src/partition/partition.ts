@@ -38,19 +38,18 @@ import type { EpochStart } from '../state/leader-epochs.ts';
 import type { DescribedProducer } from '../state/producer-state.ts';
 import type { ReplicaMemory } from './replica-memory.ts';
 
-/** Options of {@link openPartition}. */
 export interface PartitionOptions {
   readonly topic: string;
   /** The partition number. */
   readonly partition: number;
   /** The broker of this replica. */
   readonly brokerId: number;
-  /** The folder of the partition, created with the first record. */
+  /** The directory of the partition, created with the first record. */
   readonly folder: string;
-  /** Skips reading the folder. Set it only if the folder is missing. Default false. */
+  /** Skips reading the directory. Set it only if the directory is missing. Default false. */
   readonly isNew?: boolean;
   readonly settings: PartitionSettings;
-  /** What is stored about this replica outside its folder. Without it, missing files go unnoticed. */
+  /** The state of this replica that is stored outside its directory. Without it, missing files go unnoticed. */
   readonly memory?: ReplicaMemory;
   /** Opens the partition in the remote storage, when {@link PartitionSettings.local} is set. Default: there is none. */
   readonly remote?: () => RemoteRecords;
@@ -104,7 +103,6 @@ export interface LostRecords {
   readonly highWatermark: number;
 }
 
-/** Dependencies of a partition. */
 export interface PartitionDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
@@ -144,7 +142,6 @@ export interface PartitionCounters {
   readonly truncations: number;
 }
 
-/** Options of {@link Partition.whenAcknowledged}. */
 export interface WaitOptions {
   /** In milliseconds. Default: until the high watermark reaches the offset or this replica stops being the leader. */
   readonly timeoutMs?: number;
@@ -168,11 +165,16 @@ export interface Partition extends AsyncDisposable {
   readonly settings: PartitionSettings;
   /** The first offset that this replica has. */
   readonly logStartOffset: number;
-  /** The first offset that clients can read: below {@link logStartOffset} if older records are in the remote storage. */
+  /**
+   * The first offset that clients can read: below {@link logStartOffset} if older records are in the remote storage.
+   */
   readonly earliestOffset: number;
   /** All records below it are in the remote storage; undefined if there is none, or this replica does not know. */
   readonly remoteEndOffset: number | undefined;
-  /** Retention removes records from the disks once those below this offset are in the remote storage; 0 if it waits for none. */
+  /**
+   * Retention removes records from the disks once those below this offset are in the remote storage; 0 if it waits for
+   * none.
+   */
   readonly awaitedCopyOffset: number;
   /**
    * The offset after the last record that consumers may read. A follower learns it from its leader with a short
@@ -186,8 +188,8 @@ export interface Partition extends AsyncDisposable {
    */
   readonly lastStableOffset: number;
   /**
-   * How long the open transaction has been silent in which nothing was written for longest, 0 without one. A restart of the
-   * broker counts as a write.
+   * How long the open transaction has been silent in which nothing was written for longest, 0 without one. A restart of
+   * the broker counts as a write.
    */
   readonly openTransactionSilenceMs: number;
   /** The offset after the last record. */
@@ -227,7 +229,7 @@ export interface Partition extends AsyncDisposable {
   readonly highWatermarkAgeMs: number;
   /** The log is compacted up to this offset, if the topic is compacted. */
   readonly compactedOffset: number;
-  /** What can be compacted; undefined if the topic is not compacted. */
+  /** The compactable part of the log; undefined if the topic is not compacted. */
   readonly compactionBacklog: CompactionBacklog | undefined;
   /** Number of requests that wait in {@link whenAcknowledged}. */
   readonly waiterCount: number;
@@ -261,8 +263,8 @@ export interface Partition extends AsyncDisposable {
    * Writes the base offset and the leader epoch into the batch and appends it. The bytes are referenced, not copied,
    * and must not be changed afterwards.
    *
-   * A batch that was not inspected is validated now. If it is compressed and cannot be opened without waiting, its header is
-   * trusted, and a compacted topic refuses it.
+   * A batch that was not inspected is validated now. If it is compressed and cannot be opened without waiting, its
+   * header is trusted, and a compacted topic refuses it.
    *
    * A transactional batch is refused with `INVALID_TXN_STATE` unless its transaction is open in this partition, or a
    * valid {@link AppendOptions.guard} allows to open it.
@@ -270,8 +272,9 @@ export interface Partition extends AsyncDisposable {
   append(batch: Uint8Array | InspectedBatch, options?: AppendOptions): AppendResult;
   /**
    * Asks whether a producer's next transactional batch would open a transaction in this partition. If so, ask the
-   * transaction coordinator whether the partition is part of the transaction, and then pass the guard to {@link append}.
-   * Otherwise the transaction would never end, and readers of committed records would wait for it for ever.
+   * transaction coordinator whether the partition is part of the transaction, and then pass the guard to
+   * {@link append}. Otherwise the transaction would never end, and readers of committed records would wait for it for
+   * ever.
    *
    * @param firstSequence - of the batch. If the coordinator refuses, the producer has to send this batch again before
    * later ones. Default: unknown
@@ -283,7 +286,8 @@ export interface Partition extends AsyncDisposable {
    * resolves. A marker may be repeated, and may end nothing.
    *
    * Refusals are `TRANSACTION_COORDINATOR_FENCED` if a later coordinator has written a marker for this producer,
-   * `INVALID_PRODUCER_EPOCH` if the producer has written in a later epoch, and those of {@link append} with `acks: 'all'`.
+   * `INVALID_PRODUCER_EPOCH` if the producer has written in a later epoch, and those of {@link append} with `acks:
+   * 'all'`.
    */
   endTransaction(marker: TransactionMarker, options?: EndTransactionOptions): AppendResult;
   /**
@@ -314,12 +318,13 @@ export interface Partition extends AsyncDisposable {
    */
   whenStored(endOffset: number): Promise<void>;
   /**
-   * Answers the fetch of a consumer or a follower, without waiting if the records are in memory. The fetch of a
-   * follower reports its progress.
+   * Serves the fetch of a consumer or a follower, without waiting if the records are in memory. The fetch of a follower
+   * reports its progress.
    */
   fetch(request: PartitionFetchRequest): PartitionFetchAnswer | Promise<PartitionFetchAnswer>;
   /**
-   * Reads whole batches below the high watermark, starting with the one that contains `fromOffset`, also from the remote storage.
+   * Reads whole batches below the high watermark, starting with the one that contains `fromOffset`, also from the
+   * remote storage.
    *
    * @returns the batches if they are in memory, otherwise a promise
    * @throws PartitionError `PARTITION_OFFSET_OUT_OF_RANGE`, `PARTITION_STORAGE_FAILED`, `PARTITION_DAMAGED`
@@ -334,8 +339,8 @@ export interface Partition extends AsyncDisposable {
   /** The leader epoch of the record at `offset`, -1 if unknown. */
   epochOf(offset: number): number;
   /**
-   * Adds a listener that is called after the high watermark or the last stable offset has changed, and when the partition is destroyed. Returns
-   * a function that removes it.
+   * Adds a listener that is called after the high watermark or the last stable offset has changed, and when the
+   * partition is destroyed. Returns a function that removes it.
    */
   onHighWatermark(listener: () => void): () => void;
   /**
@@ -357,7 +362,7 @@ export interface Partition extends AsyncDisposable {
   /** Resolves when the disk is ready, so that {@link nextFetch} may return a fetch. @throws PartitionError */
   whenFetchable(): Promise<void>;
   /**
-   * Applies the leader's answer to a fetch: appends the records, or truncates records that the leader does not have.
+   * Applies the leader's response to a fetch: appends the records, or truncates records that the leader does not have.
    * One call at a time. Resolves when the records are as durable as the sync policy requires, so that the next fetch
    * can report them.
    */
@@ -405,6 +410,6 @@ export interface Partition extends AsyncDisposable {
    * effect.
    */
   close(): Promise<void>;
-  /** Closes the partition and removes its folder. */
+  /** Closes the partition and removes its directory. */
   destroy(): Promise<void>;
 }

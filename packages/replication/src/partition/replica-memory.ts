@@ -3,9 +3,9 @@ import type { RememberedEpoch } from '../state/epoch-replay.ts';
 import type { EpochStart } from '../state/leader-epochs.ts';
 
 /**
- * What is stored about a replica outside its folder. Without it, a replica whose files are missing or end too early
- * looks like one that never had more records. It could be elected, and the other replicas would truncate the records
- * that it lost.
+ * The state of a replica that is stored outside its directory. Without it, a replica whose files are missing or end too
+ * early looks like one that never had more records. It could be elected, and the other replicas would truncate the
+ * records that it lost.
  */
 export interface ReplicaMemory {
   /** Records below this offset were replicated; undefined if the replica never had records. */
@@ -21,7 +21,7 @@ export interface ReplicaMemory {
    */
   raise(highWatermark: number, epoch?: EpochStart): void;
   /**
-   * Records from this offset on are no longer expected, because they are truncated or lost for good. Resolves when
+   * Records from this offset on are no longer expected, because they are truncated or permanently lost. Resolves when
    * this is stored durably.
    */
   lower(endOffset: number): Promise<void>;
@@ -93,7 +93,7 @@ export class RememberedLog {
     this.#memory?.raise(highWatermark, epoch);
   }
 
-  /** The replica is the leader. If it has fewer records than expected, an unclean election has given up the rest. */
+  /** The replica is the leader. If it has fewer records than expected, an unclean election has discarded the rest. */
   leads({ endOffset }: Log): void {
     this.willEnd(endOffset).catch(ignored);
   }

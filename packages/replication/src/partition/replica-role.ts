@@ -27,7 +27,6 @@ import { epochDamage } from '../state/partition-state.ts';
 import type { LostRecords, WaitOptions } from './partition.ts';
 import { RememberedLog, type ReplicaMemory } from './replica-memory.ts';
 
-/** Dependencies of a {@link ReplicaRoleDriver}. */
 export interface ReplicaRoleParts extends WriteGateParts {
   readonly gate: WriteGate;
   readonly topic: string;
@@ -77,7 +76,7 @@ export class ReplicaRoleDriver {
   #role: Role = nobody;
   /** The latest leader epoch from the metadata. */
   #leaderEpoch = -1;
-  /** The state of the latest epoch as a leader. Its proposals may still be answered. */
+  /** The state of the latest epoch as a leader. Its proposals may still get responses. */
   #lastState: LeaderState | undefined;
   #highWatermark: number;
   #readableEndOffset: number;
@@ -149,7 +148,8 @@ export class ReplicaRoleDriver {
     const role = this.#role;
     if (role.kind === 'leader' && role.state.leaderEpoch === leaderEpoch) {
       this.#apply(role.state.update(registration));
-      // No other replica could be added during the last proposal, and a follower without new records does not fetch again.
+      // No other replica could be added during the last proposal, and a follower without new records does not fetch
+      // again.
       this.#apply(role.state.tick(this.#nowMs));
       return;
     }
@@ -419,7 +419,7 @@ export class ReplicaRoleDriver {
   }
 
   /**
-   * Whether an answer to this fetch is still valid. It may have been delayed or duplicated, and refers to the end of
+   * Whether a response to this fetch is still valid. It may have been delayed or duplicated, and refers to the end of
    * the log at the time of the fetch.
    */
   #isCurrent(fetch: FollowerFetch): boolean {

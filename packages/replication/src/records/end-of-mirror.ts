@@ -1,14 +1,14 @@
 import { batchIsControl, decodeRecords, encodeRecordBatch } from '@streambus/kafka';
 
-/** What a control batch says that ends the copy of another cluster's partition. */
+/** The content of the control batch that ends the mirroring of a partition. */
 export const endOfMirror = 'end of mirror';
 
 /** The key of the control record: the version, and a type that Apache Kafka does not use. Consumers skip it. */
 const controlKey = Uint8Array.of(0, 0, 0x53, 0x43);
 
 /**
- * Encodes the control batch after the last copied record. The producers before it belong to the other cluster: from here on, the same
- * ids can be those of other producers.
+ * Encodes the control batch after the last copied record. The producers before it belong to the source cluster: from
+ * here on, the same ids can be those of other producers.
  */
 export function encodeEndOfMirror(timestampMs: number): Uint8Array {
   return encodeRecordBatch([{ key: controlKey, value: null }], { timestamp: timestampMs, isControl: true });

@@ -17,7 +17,9 @@ import { findLatest, findTimestamp } from './timestamps.ts';
 
 /** Whole record batches in a file of the log. */
 export interface StoredBatches extends StoredRecords {
-  /** Must be called when they were sent or are not needed, so that the file can be closed. A second call has no effect. */
+  /**
+   * Must be called when they were sent or are not needed, so that the file can be closed. A second call has no effect.
+   */
   release(): void;
 }
 
@@ -42,7 +44,6 @@ export interface ReadWish {
   readonly toSend?: boolean;
 }
 
-/** Dependencies of a {@link PartitionReader}. */
 export interface PartitionReaderDependencies {
   readonly logger: Logger;
   readonly compression: Compression;

@@ -1,7 +1,6 @@
 import { type FrameView, framesIn, type Log } from '@streambus/log';
 import { assert } from '@streambus/runtime';
 
-/** Options of {@link readFrames}. */
 export interface FrameRange {
   readonly fromOffset: number;
   /**

@@ -7,7 +7,7 @@ import {
 } from '@streambus/kafka';
 import { endOfMirror, isEndOfMirror } from './end-of-mirror.ts';
 
-/** What a control batch changes in the state of producers: it ends a transaction, or the copy of another cluster's partition. */
+/** The effect of a control batch on the producer state: it ends a transaction, or the mirroring of a partition. */
 export type Marker = TransactionMarker | typeof endOfMirror;
 
 /** The marker in a batch; undefined for all other batches. */

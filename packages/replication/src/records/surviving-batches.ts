@@ -2,9 +2,8 @@ import { batchBaseOffset, batchBytes, batchHeaderBytes, batchLastOffset, validat
 import { parseSegmentFileName } from '@streambus/log';
 import { type Disk, DiskError, type DiskFile } from '@streambus/runtime';
 
-/** Options of {@link survivingBatches}. */
 export interface SurvivingBatchesOptions {
-  /** Folders with segment files of one partition. Missing folders are ignored. */
+  /** Directories with segment files of one partition. Missing directories are ignored. */
   readonly folders: readonly string[];
   /** The offset at which the first batch must start. */
   readonly fromOffset: number;
@@ -45,7 +44,7 @@ export async function survivingBatches(
   return undefined;
 }
 
-/** The files that may contain an offset: in each folder, the last one that starts at or before it. */
+/** The files that may contain an offset: in each directory, the last one that starts at or before it. */
 async function segmentsWith(disk: Disk, folders: readonly string[], offset: number): Promise<readonly string[]> {
   const found: string[] = [];
   for (const folder of folders) {

@@ -28,7 +28,8 @@ export async function findTimestamp(
   const processor = createRecordProcessor(compression);
   const frame = await log.offsetForTimestamp(timestampMs);
   let next = frame?.firstOffset ?? endOffset;
-  // The first matching frame may lie partly below the log start. Then its later records and the next frames are searched.
+  // The first matching frame may lie partly below the log start. Then its later records and the next frames are
+  // searched.
   while (next < endOffset) {
     const batch = await readBatch(log, Math.max(next, log.startOffset), endOffset);
     if (batch === undefined) return undefined;

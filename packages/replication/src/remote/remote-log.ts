@@ -7,7 +7,6 @@ import type { AbortedTransaction } from '../state/aborted-block.ts';
 import { findMarkers } from './find-markers.ts';
 import type { RemoteBatches, RemoteRead, RemoteRecords } from './remote-records.ts';
 
-/** Dependencies of a {@link RemoteLog}. */
 export interface RemoteLogParts {
   /** Topic and partition, for messages. */
   readonly name: string;
@@ -70,14 +69,21 @@ export class RemoteLog {
     return { ...batches, aborted: aborted.sort((one, other) => one.lastOffset - other.lastOffset), undecided: [] };
   }
 
-  /** Returns the first record that the replicas no longer have with a timestamp at or after `timestampMs`. @throws PartitionError */
+  /**
+   * Returns the first record that the replicas no longer have with a timestamp at or after `timestampMs`.
+   * @throws PartitionError
+   */
   async findTimestamp(timestampMs: number, endOffset: number): Promise<TimestampedOffset | undefined> {
     const { startOffset } = this;
     const end = Math.min(endOffset, this.#parts.log.startOffset);
     return startOffset < end ? this.#required().findTimestamp(timestampMs, startOffset, end) : undefined;
   }
 
-  /** Returns the first record with the latest timestamp in the whole partition. @param findLocal - searches the log @throws PartitionError */
+  /**
+   * Returns the first record with the latest timestamp in the whole partition.
+   * @param findLocal - searches the log
+   * @throws PartitionError
+   */
   async latestTimestamp(
     endOffset: number,
     findLocal: () => Promise<TimestampedOffset | undefined>,
@@ -91,8 +97,9 @@ export class RemoteLog {
   }
 
   /**
-   * Deletes the records below an offset that the replicas may no longer have. The metadata learns of it even if all records are on the disks: a later leader
-   * that has not heard of it would let the partition begin with records that never reach the remote storage.
+   * Deletes the records below an offset that the replicas may no longer have. The metadata learns of it even if all
+   * records are on the disks: a later leader that has not heard of it would let the partition begin with records that
+   * never reach the remote storage.
    *
    * @throws PartitionError
    */
@@ -116,7 +123,8 @@ export class RemoteLog {
     const [oldest] = log.segments;
     // The other brokers must know where the partition begins before records are removed here.
     const isAnnounced = records.startOffset !== undefined;
-    // Until then each has applied the retention by itself. One that begins later could not serve the records before, unless they are copied.
+    // Until the start is announced, each replica has applied retention independently. A replica that starts later could
+    // not serve the earlier records unless they are copied.
     const neededOffset = isAnnounced ? 0 : this.#parts.followersStartOffset();
     const belowOffset = copiedOffset >= neededOffset ? copiedOffset : 0;
     if (oldest !== undefined && oldest.endOffset <= belowOffset && !isAnnounced) await this.#moveStart(before);
@@ -140,7 +148,10 @@ export class RemoteLog {
     return log.startOffset !== before;
   }
 
-  /** The range includes the last offset that has left the disk: a storage without it is an outdated copy, and must not get the only copy of more records. */
+  /**
+   * The range includes the last offset that has left the disk: a storage without it is an outdated copy, and must not
+   * get the only copy of more records.
+   */
   async #isCopied(records: RemoteRecords, toOffset: number): Promise<boolean> {
     const { startOffset } = this.#parts.log;
     const fromOffset = Math.max(records.startOffset ?? startOffset, startOffset - 1);
@@ -155,7 +166,8 @@ export class RemoteLog {
     for (const segment of segments) {
       const { sizeBytes, endOffset, maxTimestampMs, lastAppendMs } = segment;
       remainingBytes -= sizeBytes;
-      // A timestamp in the future must not keep this segment and all later ones. The active segment is only sealed by its timestamps.
+      // A timestamp in the future must not keep this segment and all later ones. The active segment is only sealed by
+      // its timestamps.
       const limitMs = segment === segments.at(-1) ? maxTimestampMs : lastAppendMs;
       const latestMs = maxTimestampMs >= 0 ? Math.min(maxTimestampMs, limitMs) : lastAppendMs;
       const isOld = retentionMs !== undefined && nowMs - latestMs > retentionMs;

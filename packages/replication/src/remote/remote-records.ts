@@ -28,11 +28,11 @@ export interface RemoteBatches {
   readonly undecided: readonly UndecidedTransaction[];
 }
 
-/** What the whole partition keeps. */
+/** The retention limits of the whole partition. */
 export interface RemoteRetention {
   readonly nowMs: number;
   readonly retentionMs: number | undefined;
-  /** For the records below {@link endOffset}. */
+  /** The size limit for the records below {@link endOffset}. */
   readonly retentionBytes: number | undefined;
   readonly endOffset: number;
 }
@@ -40,7 +40,7 @@ export interface RemoteRetention {
 /**
  * The records of one partition in the remote storage (KIP-405).
  *
- * Methods reject with a retriable `PartitionError` while the storage does not answer.
+ * Methods reject with a retriable `PartitionError` while the storage does not respond.
  */
 export interface RemoteRecords {
   /** The first offset of the partition, as the metadata has it; undefined if the replicas have all records. */
@@ -50,16 +50,18 @@ export interface RemoteRecords {
   /**
    * Reads batches, beginning with the one that contains the first offset.
    *
-   * @returns undefined if the storage has not answered in time. It is still being asked, so repeat the read.
+   * @returns undefined if the storage has not responded in time. The request continues, so retry the read.
    */
   read(request: RemoteRead): Promise<RemoteBatches | undefined>;
   /** Returns the first record between two offsets with a timestamp at or after `timestampMs`. */
   findTimestamp(timestampMs: number, fromOffset: number, endOffset: number): Promise<TimestampedOffset | undefined>;
-  /** Returns the first record with the latest timestamp between two offsets. Default: only the replicas' records count. */
+  /**
+   * Returns the first record with the latest timestamp between two offsets. Default: only the replicas' records count.
+   */
   latestTimestamp?(fromOffset: number, endOffset: number): Promise<TimestampedOffset | undefined>;
   /**
-   * Asks the storage whether it has all offsets of a range now. The leader calls it immediately before it removes them from its disk, and keeps them unless
-   * the result is true. Default: {@link copiedEndOffset} is trusted.
+   * Asks the storage whether it has all offsets of a range now. The leader calls it immediately before it removes them
+   * from its disk, and keeps them unless the result is true. Default: {@link copiedEndOffset} is trusted.
    */
   confirmCopied?(fromOffset: number, toOffset: number): Promise<boolean>;
   /** The first offset that the retention of the partition keeps. */

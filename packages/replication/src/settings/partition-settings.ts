@@ -21,7 +21,7 @@ export interface CompactionSettings {
   readonly deleteRetentionMs?: number;
 }
 
-/** What stays on the disks of the brokers, if old records are in the remote storage only (KIP-405). */
+/** The retention on the brokers' disks, if old records are in the remote storage only (KIP-405). */
 export interface LocalRetention {
   /** Whether this broker has a remote storage. Without one, the disks keep as much as the whole partition. */
   readonly hasStorage: boolean;

@@ -9,8 +9,8 @@ const readBytes = 1024 * 1024;
 
 /**
  * The file `aborted-transactions`. Each save appends the new blocks only, so its cost does not depend on the age of the
- * log. A snapshot names the last marker in the file that it counts on. Later blocks are left over from truncated records
- * or from a save that did not finish, and are overwritten.
+ * log. A snapshot names the last marker in the file that it counts on. Later blocks are left over from truncated
+ * records or from a save that did not finish, and are overwritten.
  */
 export class AbortedTransactionsFile {
   readonly #disk: Disk;
@@ -52,7 +52,7 @@ export class AbortedTransactionsFile {
     }
   }
 
-  /** Makes all blocks durable. Only those that the file does not have are written. The caller syncs the folder. */
+  /** Makes all blocks durable. Only those that the file does not have are written. The caller syncs the directory. */
   async save(blocks: readonly AbortedBlock[]): Promise<void> {
     const added = blocks.filter((block) => !this.has(block));
     const last = added.at(-1);
@@ -80,7 +80,7 @@ export class AbortedTransactionsFile {
     this.#endPosition = keptBytes;
   }
 
-  /** Removes the file. The caller syncs the folder. */
+  /** Removes the file. The caller syncs the directory. */
   async remove(): Promise<void> {
     this.#lastOffset = -1;
     this.#endPosition = 0;

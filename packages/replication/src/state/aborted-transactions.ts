@@ -39,7 +39,9 @@ export class AbortedTransactions {
     if (this.#latest.length >= blockLength) this.#seal();
   }
 
-  /** The transactions with a marker at or after `firstOffset` that begin before `toOffset`, in the order of the markers. */
+  /**
+   * The transactions with a marker at or after `firstOffset` that begin before `toOffset`, in the order of the markers.
+   */
   between(firstOffset: number, toOffset: number): readonly AbortedTransaction[] {
     const fromOffset = Math.max(firstOffset, this.#trimmedOffset);
     if (this.lastOffset < fromOffset) return [];
@@ -57,9 +59,9 @@ export class AbortedTransactions {
   }
 
   /**
-   * Forgets the transactions that ended before an offset, because the log starts there now, or is compacted up to there.
-   * Compaction removes their records and later the markers. Without its marker, readers would apply a transaction that is
-   * still listed to the producer's next ones.
+   * Forgets the transactions that ended before an offset, because the log starts there now, or is compacted up to
+   * there. Compaction removes their records and later the markers. Without its marker, readers would apply a
+   * transaction that is still listed to the producer's next ones.
    */
   trim(startOffset: number): void {
     this.#trimmedOffset = Math.max(this.#trimmedOffset, startOffset);

@@ -23,14 +23,13 @@ export interface AppendedBatch {
   readonly sizeBytes: number;
 }
 
-/** Dependencies of a {@link PartitionState}. */
 export interface PartitionStateDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
   /** The current high watermark. It is saved with the snapshot and shows which records may be truncated later. */
   readonly highWatermark: () => number;
   readonly logger: Logger;
-  /** The latest leader epoch, which is stored outside the folder of the partition. */
+  /** The latest leader epoch, which is stored outside the directory of the partition. */
   readonly rememberedEpoch?: RememberedEpoch | undefined;
 }
 

@@ -36,10 +36,10 @@ export interface ProducerRefusal {
   readonly message: string;
 }
 
-/** What to do with a batch; see {@link ProducerStateTable.check}. */
+/** The decision about a batch; see {@link ProducerStateTable.check}. */
 export type ProducerVerdict =
   | { readonly kind: 'append' }
-  /** The producer sent the batch again. Answer with the offsets of the first time. */
+  /** The batch is a duplicate. Respond with the offsets of the original. */
   | ({ readonly kind: 'duplicate' } & StoredBatch)
   | ProducerRefusal;
 
@@ -65,7 +65,7 @@ interface ProducerState {
   heardMs: number;
   /** The coordinator epoch of the last marker, -1 without one. */
   coordinatorEpoch: number;
-  /** Where its open transaction begins, -1 without one. */
+  /** The first offset of its open transaction; -1 if there is none. */
   openSinceOffset: number;
   /** Its last marker, unless it has written a batch since. Not saved in snapshots. */
   marker: { readonly offset: number; readonly committed: boolean } | undefined;
@@ -150,7 +150,7 @@ export class ProducerStateTable {
   checkMarker(marker: TransactionMarker, transactionVersion: number): ProducerRefusal | undefined {
     const state = this.#find(marker.producerId);
     if (state === undefined) return undefined;
-    // A coordinator repeats a marker after a lost answer. Its epoch has then been raised already.
+    // A coordinator resends a marker after a lost response. Its epoch has then been raised already.
     const mustRise = transactionVersion >= 2 && state.openSinceOffset >= 0;
     if (marker.producerEpoch < state.epoch + (mustRise ? 1 : 0)) return oldEpoch(marker, state.epoch);
     if (marker.coordinatorEpoch >= state.coordinatorEpoch) return undefined;

@@ -105,7 +105,7 @@ export class StateFiles {
 
   /** Removes all files durably. */
   async remove(): Promise<void> {
-    // A log without records has no folder.
+    // A log without records has no directory.
     if ((await this.#disk.stat(this.#folder)) === undefined) return;
     for (const name of [fileName, earlierFileName]) await this.#remove(name);
     await this.#aborted.remove();

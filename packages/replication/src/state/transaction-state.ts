@@ -54,7 +54,10 @@ export class TransactionState {
     if (!committed) this.aborted.add({ producerId, firstOffset, lastOffset });
   }
 
-  /** The end of the records whose transactions are decided for every future leader; see {@link Partition.lastStableOffset}. */
+  /**
+   * The end of the records whose transactions are decided for every future leader; see
+   * {@link Partition.lastStableOffset}.
+   */
   stableEndOffset(highWatermark: number): number {
     const open = this.producers.firstOpenOffset ?? highWatermark;
     const ended = this.#ended.firstOffset(highWatermark) ?? highWatermark;

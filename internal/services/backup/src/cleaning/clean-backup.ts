@@ -24,26 +24,24 @@ import {
 } from '../format/positions.ts';
 import { readRecentIndex } from '../format/recent-object.ts';
 
-/** Options of {@link cleanBackup}. */
 export interface CleanBackupOptions {
   readonly clusterId: string;
-  /** How long earlier states can be restored. */
+  /** How far back a point-in-time restore can go. */
   readonly retentionMs: number;
 }
 
-/** Dependencies of {@link cleanBackup}. */
 export interface CleanBackupDependencies {
   readonly store: ObjectStore;
-  /** How far the brokers have saved. */
+  /** The positions up to which the brokers have saved. */
   readonly state: { refresh(): Promise<void>; readonly positions: SavedPositions };
   readonly clock: Clock;
-  /** The metadata with all changes until now. Rejects while the cluster has no controller. */
+  /** Returns up-to-date metadata. Rejects while the cluster has no controller. */
   readonly currentMetadata: () => Promise<MetadataState>;
 }
 
 /**
- * Removes objects that no restore needs: recent records that are in segments as well, older metadata, and segments whose records the cluster has deleted, each after
- * the retention of the backup.
+ * Removes objects that no restore needs, each after the backup retention: recent records that are also in segments,
+ * older metadata, and segments whose records the cluster has deleted.
  */
 export async function cleanBackup(options: CleanBackupOptions, dependencies: CleanBackupDependencies): Promise<void> {
   const { store, state, clock, currentMetadata } = dependencies;
@@ -70,7 +68,7 @@ export async function cleanBackup(options: CleanBackupOptions, dependencies: Cle
 
 type Topics = Iterable<Topic>;
 
-/** A state of the cluster, as far as the cleaning needs it. */
+/** The parts of a cluster state that the cleanup needs. */
 interface SavedTopics {
   readonly topics: Topics;
   readonly positions: SavedPositions;
@@ -82,7 +80,7 @@ function* keysOf(topics: Topics): Generator<string> {
   }
 }
 
-/** The earliest state that can be restored: that at the horizon, or the first one if the backup is younger. */
+/** The earliest restorable state: the one at the retention horizon, or the first one if the backup is younger. */
 async function readEarliest(
   store: ObjectStore,
   clusterId: string,
@@ -112,7 +110,7 @@ async function oldestOf(store: ObjectStore, prefix: string): Promise<ListedObjec
   return oldest;
 }
 
-/** The time since when a restore of a state needs recent records: what is older is in segments of that time. */
+/** The time from which a restore of a state needs recent objects. Older records are in segments. */
 function neededSince({ topics, positions }: SavedTopics, latestMs: number): number {
   let neededMs = latestMs;
   for (const key of keysOf(topics)) neededMs = Math.min(neededMs, positions.get(key)?.segmentsMs ?? neededMs);
@@ -129,7 +127,7 @@ async function removeOlder(store: ObjectStore, prefix: string, beforeMs: number)
   }
 }
 
-/** Removes the segments of lists that are old enough. A list only proposes: each segment is checked again. */
+/** Removes the segments in expired removal lists. A list is only a proposal: each segment is checked again. */
 async function removeListed(clusterId: string, beforeMs: number, dependencies: CleanBackupDependencies): Promise<void> {
   const { store } = dependencies;
   const prefix = removedPrefix(clusterId);
@@ -147,7 +145,7 @@ async function removeListed(clusterId: string, beforeMs: number, dependencies: C
   }
 }
 
-/** Lists the unneeded segments. They are removed when no state that can be restored has them. */
+/** Writes a removal list of the unneeded segments. They are removed once no restorable state includes them. */
 async function listUnneeded(clusterId: string, dependencies: CleanBackupDependencies): Promise<void> {
   const { store, clock } = dependencies;
   const listed = new Set<string>();
@@ -162,8 +160,8 @@ async function listUnneeded(clusterId: string, dependencies: CleanBackupDependen
 }
 
 /**
- * The keys of segments whose topic or records the cluster has deleted, or that newer ones replace. The metadata is read after the segments were listed, so a
- * topic that it lacks was deleted, and is not a new one.
+ * The keys of segments whose topic or records the cluster has deleted, or that newer ones replace. The metadata is read
+ * after the segments were listed, so a topic that it lacks was deleted, and is not a new one.
  */
 async function findUnneeded(
   segments: readonly StoredSegment[],
@@ -184,7 +182,7 @@ async function findUnneeded(
     const { topicId, partition } = parsePartitionKey(key);
     const topic = topics.get(topicNamesById.get(topicId) ?? '');
     const savedStart = state.positions.get(key)?.startOffset ?? 0;
-    // Consumers read from the start in the metadata, whatever the positions in the store say.
+    // Consumers read from the start offset in the metadata, regardless of the positions in the store.
     const startOffset = Math.min(savedStart, topic?.partitions[partition]?.startOffset ?? savedStart);
     const needed = new Set(topic === undefined ? [] : neededSegments(own, startOffset));
     for (const segment of own) if (!needed.has(segment)) unneeded.push(segment.key);

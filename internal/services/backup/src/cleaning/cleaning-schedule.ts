@@ -4,7 +4,9 @@ const cleanEveryMs = 6 * 3_600_000;
 /** Larger than what NTP corrects on a working machine. */
 const jumpMs = 3_600_000;
 
-/** Decides when the backup is cleaned. Objects expire by the wall clock, so cleaning is suspended after that has jumped. */
+/**
+ * Decides when the backup is cleaned. Objects expire by the wall clock, so cleaning is suspended after a clock jump.
+ */
 export class CleaningSchedule {
   readonly #retentionMs: number;
   readonly #clock: Clock;

@@ -3,7 +3,7 @@ import { gunzip, gunzipSync, gzip, gzipSync } from 'node:zlib';
 
 const [gzipInThread, gunzipInThread] = [promisify(gzip), promisify(gunzip)];
 
-/** With fewer bytes, the way to a thread takes longer than the work. A restore reads many small objects. */
+/** For smaller inputs, the handoff to a thread takes longer than the work. A restore reads many small objects. */
 const smallBytes = 16 * 1024;
 
 /** gzip, which adds a checksum. */

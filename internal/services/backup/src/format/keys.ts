@@ -15,7 +15,7 @@ const lastTimeMs = 9_999_999_999_999;
 const timeDigits = 13;
 const offsetDigits = 16;
 
-/** A time that sorts before earlier ones. */
+/** Encodes a time so that it sorts before earlier times. */
 function latestFirst(timeMs: number): string {
   return String(lastTimeMs - timeMs).padStart(timeDigits, '0');
 }
@@ -40,10 +40,10 @@ export const recentKey = (clusterId: string, brokerId: number, timeMs: number): 
 export const removedKey = (clusterId: string, timeMs: number): string =>
   `${removedPrefix(clusterId)}${latestFirst(timeMs)}`;
 
-/** A list that begins after this key has the objects from before a time, for prefixes whose newest object comes first. */
+/** For prefixes that sort newest first: a listing that starts after this key returns the objects from before a time. */
 export const beforeTime = (prefix: string, timeMs: number): string => `${prefix}${latestFirst(timeMs)}`;
 
-/** The time in the name of an object whose newest comes first. Undefined for a foreign object. */
+/** Parses the time from a key that sorts newest first. Undefined for an unrelated object. */
 export function timeOf(key: string): number | undefined {
   const digits = /\/(\d{13})(?:-\d+)?$/.exec(key)?.[1];
   return digits === undefined ? undefined : lastTimeMs - Number(digits);
@@ -66,7 +66,7 @@ export function segmentKey(clusterId: string, name: SegmentName): string {
   return `${segmentsPrefix(clusterId)}${name.topicId}/${name.partition}/${from}-${to}-${name.epoch}-${name.savedMs}`;
 }
 
-/** Undefined for a foreign object. */
+/** Undefined for an unrelated object. */
 export function parseSegmentKey(key: string): SegmentName | undefined {
   const match = /\/segments\/([^/]+)\/(\d+)\/(\d{16})-(\d{16})-(\d+)-(\d+)$/.exec(key);
   if (match === null) return undefined;

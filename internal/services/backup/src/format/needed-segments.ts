@@ -13,9 +13,10 @@ interface Range {
 }
 
 /**
- * The segments of a partition without those whose records are below its first offset, or in newer segments: a compacted log is saved anew from time to time.
+ * Filters out the segments of a partition whose records are below its start offset or also in newer segments, since a
+ * compacted log is periodically saved again.
  *
- * @returns in the order of their first offsets
+ * @returns the needed segments, ordered by first offset
  */
 export function neededSegments(segments: readonly StoredSegment[], startOffset: number): readonly StoredSegment[] {
   let covered: readonly Range[] = [];
@@ -29,12 +30,14 @@ export function neededSegments(segments: readonly StoredSegment[], startOffset: 
   return needed.sort((one, other) => one.name.fromOffset - other.name.fromOffset);
 }
 
-/** An earlier leader that does not know of its successor may save later than that one, and have records that the successor lacks. */
+/**
+ * The epoch decides first: a deposed leader may save later than its successor, with records that the successor lacks.
+ */
 function latestFirst({ name: one }: StoredSegment, { name: other }: StoredSegment): number {
   return other.epoch - one.epoch || other.savedMs - one.savedMs;
 }
 
-/** Adjacent ranges become one, so the list stays short. */
+/** Adjacent ranges are merged, so the array stays short. */
 function withRange(ranges: readonly Range[], added: Range): readonly Range[] {
   const touches = ({ from, to }: Range): boolean => from <= added.to && to >= added.from;
   const joined = ranges

@@ -1,6 +1,6 @@
 /** How far a partition was saved, as its leader knew it. */
 export interface SavedPosition {
-  /** The leader epoch of the broker that saved it. A higher one is right. */
+  /** The leader epoch of the broker that saved it. The position with the higher epoch wins. */
   readonly epoch: number;
   /** The first offset that the partition had. */
   readonly startOffset: number;
@@ -8,11 +8,11 @@ export interface SavedPosition {
   readonly endOffset: number;
   /** The leader epoch of the last saved record, -1 without one. */
   readonly lastEpoch: number;
-  /** All records that were acknowledged before this wall time are saved, whoever led; 0 if unknown. */
+  /** All records that were acknowledged before this wall time are saved, by whichever leader; 0 if unknown. */
   readonly completeMs: number;
   /** Records below it are in segments. */
   readonly segmentsEndOffset: number;
-  /** Objects with recent records up to this time are not needed for this partition. */
+  /** Recent objects up to this time are not needed for this partition. */
   readonly segmentsMs: number;
   /** Bytes of the partition's segments since the last one that began at the start of the log. */
   readonly segmentsBytes: number;
@@ -21,7 +21,7 @@ export interface SavedPosition {
 /** Positions by {@link partitionKey}. */
 export type SavedPositions = ReadonlyMap<string, SavedPosition>;
 
-/** A partition in a map. */
+/** The map key of a partition. */
 export function partitionKey(topicId: string, partition: number): string {
   return `${topicId}/${partition}`;
 }
@@ -32,7 +32,7 @@ export function parsePartitionKey(key: string): { readonly topicId: string; read
   return { topicId: key.slice(0, end), partition: Number(key.slice(end + 1)) };
 }
 
-/** Positions as they are stored: short, since every object with recent records has all of them. */
+/** The stored form of a position. It is compact, because every recent object has all positions. */
 export type PositionRow = readonly (number | string)[];
 
 export function positionToRow(key: string, position: SavedPosition): PositionRow {
@@ -51,7 +51,7 @@ export function positionOfRow([key, ...rest]: PositionRow): readonly [string, Sa
   return [String(key), { ...ends, segmentsEndOffset, segmentsMs, segmentsBytes }];
 }
 
-/** Adds the positions that another broker knew: the latest ones of the latest leader count. */
+/** Merges the positions that another broker knew. The latest position of the latest leader wins. */
 export function mergePositions(into: Map<string, SavedPosition>, others: SavedPositions): void {
   for (const [key, other] of others) {
     const known = into.get(key);

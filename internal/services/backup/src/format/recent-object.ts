@@ -19,27 +19,30 @@ export interface RecentPart {
   readonly epoch: number;
   readonly fromOffset: number;
   readonly toOffset: number;
-  /** Where its batches are in the object. */
+  /** The byte position of its batches in the object. */
   readonly position: number;
   readonly sizeBytes: number;
   /** CRC-32 of the batches. */
   readonly checksum: number;
 }
 
-/** The description at the end of an object with recent records. */
+/** The index at the end of a recent object. */
 export interface RecentIndex {
   readonly brokerId: number;
-  /** All positions that are complete contain every record that was acknowledged before. */
+  /** Every complete position includes all records that were acknowledged before this time. */
   readonly savedMs: number;
   readonly positions: SavedPositions;
   readonly parts: readonly RecentPart[];
   /** The longest time between two objects of this broker while it works. Older versions write none. */
   readonly heartbeatMs?: number | undefined;
-  /** The defaults for topics and offsets that the broker was started with, by the names of broker settings. Older versions write none. */
+  /**
+   * The defaults for topics and offsets that the broker was started with, by the names of broker settings. Older
+   * versions write none.
+   */
   readonly settings?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The batches of a part, before it has a place in an object. */
+/** The batches of a part, before their position in an object is known. */
 export interface RecordsToSave extends Omit<RecentPart, 'checksum' | 'position' | 'sizeBytes'> {
   readonly chunks: readonly Uint8Array[];
 }
@@ -50,7 +53,7 @@ export interface RecordsToSave extends Omit<RecentPart, 'checksum' | 'position' 
 const footerBytes = 16;
 const magic = 0x53424b31;
 const version = 1;
-/** Read at once from the end of an object. Most indexes are smaller. */
+/** The number of bytes first read from the end of an object. Most indexes are smaller. */
 const tailBytes = 64 * 1024;
 
 type PartRow = readonly [string, number, number, number, number, number, number];
@@ -79,7 +82,7 @@ export async function encodeRecentObject(
   return Buffer.concat([...pieces, index, footer]);
 }
 
-/** Reads the description of an object. @throws BackupError `BACKUP_DAMAGED`, `BACKUP_UNREADABLE`; ObjectStoreError */
+/** Reads the index of an object. @throws BackupError `BACKUP_DAMAGED`, `BACKUP_UNREADABLE`; ObjectStoreError */
 export async function readRecentIndex(
   store: Pick<ObjectStore, 'get'>,
   { key, sizeBytes }: { readonly key: string; readonly sizeBytes: number },

@@ -2,7 +2,7 @@ import type { ObjectStore } from '@streambus/object-store';
 import { metadataPrefix, timeOf } from '../format/keys.ts';
 import { listClusters, readContents } from '../restoring/backup-contents.ts';
 
-/** What a location has of one cluster. */
+/** A summary of one cluster's backup in a location. */
 export interface BackupSummary {
   readonly clusterId: string;
   /** Wall times of the first state that can be restored, and of the latest. */

@@ -18,7 +18,7 @@ export interface Verification extends Losses {
   readonly objects: number;
   readonly sizeBytes: number;
   readonly damaged: readonly DamagedObject[];
-  /** The verdict: empty if the backup is intact and complete. Each names an object or a partition, and what is wrong. */
+  /** Empty if the backup is intact and complete. Each entry names an object or a partition, and what is wrong. */
   readonly problems: readonly string[];
 }
 
@@ -27,7 +27,8 @@ type Range = Pick<IntactRun, 'fromOffset' | 'toOffset'>;
 const maxReads = 8;
 
 /**
- * Reads all objects of a state, and checks that they are intact and that every partition of the metadata is saved without gaps.
+ * Reads all objects of a state, and checks that they are intact and that every partition of the metadata is saved
+ * without gaps.
  *
  * @throws BackupError, ObjectStoreError
  */

@@ -6,11 +6,11 @@ import { firstObject, gapsIn, listSegments, type OffsetRange } from '../format/l
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { partitionKey, type SavedPositions } from '../format/positions.ts';
 
-/** What a location is compared with. */
+/** The cluster state against which a location is checked. */
 export interface Expected {
   readonly clusterId: string;
   readonly metadata: MetadataState;
-  /** As the location has them. */
+  /** The positions that the location has. */
   readonly positions: SavedPositions;
   /** The first offset on the leader's disk; undefined if unknown. */
   readonly localOffset: (topicId: string, partition: number) => number | undefined;
@@ -18,7 +18,9 @@ export interface Expected {
 
 const maxListings = 8;
 
-/** Whether the location has the backup of another cluster with the same id, such as this one before it lost its disks. */
+/**
+ * Whether the location has the backup of another cluster with the same id, such as this one before it lost its disks.
+ */
 export async function isForeign(store: ObjectStore, clusterId: string, own: MetadataState): Promise<boolean> {
   const newest = await firstObject(store, { prefix: metadataPrefix(clusterId) });
   if (newest === undefined) return false;
@@ -31,7 +33,7 @@ export async function isForeign(store: ObjectStore, clusterId: string, own: Meta
   return !(sharesTopic || sharesBroker || (saved.topics.size === 0 && saved.version <= own.version));
 }
 
-/** Names the records of remote topics that have left the disks and that the location lacks. */
+/** Describes the records of topics with remote storage that are neither on local disks nor in the location. */
 export async function findLacking(store: ObjectStore, expected: Expected): Promise<readonly string[]> {
   const { clusterId, metadata, positions, localOffset } = expected;
   const limited = createLimiter(maxListings);

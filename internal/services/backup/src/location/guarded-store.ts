@@ -1,8 +1,8 @@
 import type { ObjectStore } from '@streambus/object-store';
 
 /**
- * A store that is used only while `check` resolves. A share can be unmounted at any moment, so a write counts only if the check passes before and after it,
- * and a page of a listing only if it passes afterwards.
+ * A store that is used only while `check` resolves. A network share can be unmounted at any moment, so a write counts
+ * only if the check passes before and after it, and a page of a listing only if it passes afterwards.
  */
 export function guardStore(store: ObjectStore, check: () => Promise<void>): ObjectStore {
   return {

@@ -1,7 +1,7 @@
 import { backupIdentitySetting, type ConfigChange, type MetadataState } from '@streambus/metadata';
 
-// The setting is a list of `<cluster id>:<identity>`. Brokers append to it and the first entry counts, so they agree without a compare-and-set. A restored
-// cluster has a new id, and ignores the entries of the saved one.
+// The setting is a list of `<cluster id>:<identity>`. Brokers append to it and the first entry counts, so they agree
+// without a compare-and-set. A restored cluster has a new id, and ignores the entries of the saved one.
 
 const entryPrefix = (clusterId: string): string => `${encodeURIComponent(clusterId)}:`;
 

@@ -3,7 +3,7 @@ import { createLimiter } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import { metadataPrefix, recentPrefix, removedPrefix, segmentsPrefix } from '../format/keys.ts';
 
-/** How much was copied. */
+/** The amount copied so far. */
 export interface MoveProgress {
   readonly objects: number;
   readonly sizeBytes: number;
@@ -13,12 +13,12 @@ export interface ObjectCopierOptions {
   readonly clusterId: string;
   readonly source: ObjectStore;
   readonly target: ObjectStore;
-  /** Whether an object of the target with other bytes is replaced. Otherwise it is an error. */
+  /** Whether a target object with different content is replaced. Otherwise it is an error. */
   readonly mayReplace: boolean;
   readonly onProgress: (progress: MoveProgress) => void;
 }
 
-/** Each holds up to three segments of 32 MiB in memory. */
+/** Each copy holds up to three segments of 32 MiB in memory. */
 const maxCopies = 4;
 const maxAttempts = 3;
 
@@ -36,12 +36,12 @@ export class ObjectCopier {
     return { objects: this.#copied.size, sizeBytes: this.#sizeBytes };
   }
 
-  /** Copies what the source has got since the last call. @returns the number of objects */
+  /** Copies the objects added to the source since the last call. @returns the number of objects */
   async copyNew(): Promise<number> {
     const { clusterId, source } = this.#options;
     const before = this.#copied.size;
     const limited = createLimiter(maxCopies);
-    // Each kind refers to objects of the later kinds that were written before it, so the target lacks nothing that it refers to.
+    // Each kind refers only to earlier objects of the kinds after it, so this order leaves no dangling references.
     for (const prefixOf of [metadataPrefix, removedPrefix, recentPrefix, segmentsPrefix]) {
       for await (const { objects } of source.list({ prefix: prefixOf(clusterId) })) {
         const keys = objects.map(({ key }) => key).filter((key) => !this.#copied.has(key));
@@ -51,12 +51,15 @@ export class ObjectCopier {
     return this.#copied.size - before;
   }
 
-  /** The copy is read back and compared with a second read of the source, so that a bit that flips in either direction is noticed. */
+  /**
+   * The copy is read back and compared with a second read of the source, so that a bit that flips in either direction
+   * is noticed.
+   */
   async #copy(key: string): Promise<void> {
     const { source, target, mayReplace, onProgress } = this.#options;
     for (let writes = 0; ; writes++) {
       const [original, copy] = await Promise.all([bytesOf(source, key), bytesOf(target, key)]);
-      // The cluster has cleaned it away since it was listed.
+      // The cleanup has removed the object since it was listed.
       if (original === undefined) return;
       if (copy !== undefined && Buffer.compare(original, copy) === 0) {
         this.#copied.add(key);

@@ -8,7 +8,6 @@ import { findLacking, isForeign } from '../location/adoption.ts';
 import { readContents } from '../restoring/backup-contents.ts';
 import { type MoveProgress, ObjectCopier } from './copy-objects.ts';
 
-/** Options of {@link moveBackup}. */
 export interface MoveOptions {
   /** Required if the source has backups of several clusters. */
   readonly clusterId?: string | undefined;
@@ -16,7 +15,6 @@ export interface MoveOptions {
   readonly acceptLoss?: boolean | undefined;
 }
 
-/** Dependencies of {@link moveBackup}. */
 export interface MoveDependencies {
   readonly source: ObjectStore;
   readonly target: ObjectStore;
@@ -29,19 +27,19 @@ export interface MoveReport extends MoveProgress {
   readonly clusterId: string;
   /** Whether the target is the cluster's backup location now. Otherwise the source still is. */
   readonly isMoved: boolean;
-  /** What the copy lacks, or has damaged. */
+  /** The missing or damaged parts of the copy. */
   readonly problems: readonly string[];
 }
 
-/** Brokers write for one request after the source has become read-only. Those of older versions never stop. */
+/** Brokers may write one more request after the source has become read-only. Older versions never stop writing. */
 const maxFinalPasses = 10;
 
 /**
  * Moves a cluster's backup while its brokers run. It can be repeated after an interruption.
  *
  * 1. All objects are copied, and the copy is verified.
- * 2. The source's identity is marked as moved. A broker reads it after each write and before it removes local segments, so whatever a broker relies on was
- *    written before this step.
+ * 2. The source's identity is marked as moved. A broker reads it after each write and before it removes local segments,
+ *    so whatever a broker relies on was written before this step.
  * 3. The objects that have come in the meantime are copied.
  * 4. The target gets the identity, which lets brokers use it.
  *
@@ -68,7 +66,7 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
   const problems = [...(await verifyBackup({ clusterId }, { store: target, clock })).problems];
   const mark = (store: ObjectStore, identity: LocationIdentity) =>
     store.put(identityKey(clusterId), encodeIdentity(identity));
-  // An interrupted attempt may have left the source read-only. If brokers may use the target already, it must stay so.
+  // Makes the source writable again after an interrupted attempt, unless brokers may already be using the target.
   const giveBack = async (): Promise<void> => {
     if (!wasTargetInUse) await mark(source, { id });
   };
@@ -113,7 +111,7 @@ async function checkIdentities(
   return { id: own.id, wasTargetInUse: other !== undefined && other.movedTo === undefined };
 }
 
-/** @returns what the target lacks of remote topics */
+/** @returns the records of topics with remote storage that the target lacks */
 async function copyRest(
   clusterId: string,
   copier: ObjectCopier,

@@ -9,8 +9,8 @@ export interface Piece {
 }
 
 /**
- * Chooses an object for each offset of a partition. Where several have it, the one of the latest leader counts: after an unclean election, earlier ones
- * have records that were lost.
+ * Chooses an object for each offset of a partition. Where several have it, the latest leader's object wins: after an
+ * unclean election, earlier ones have records that were lost.
  *
  * @returns pieces in the order of their offsets, without overlaps
  */

@@ -3,17 +3,20 @@ import type { RemoteRead } from '@streambus/replication';
 import type { CachedSegment } from './segment-cache.ts';
 import { positionBefore } from './segment-index.ts';
 
-/** Batches of a segment, in one piece. */
+/** Contiguous batches of a segment. */
 export interface ReadBatches {
   readonly bytes: Uint8Array;
   /** The offset after the last batch. */
   readonly nextOffset: number;
 }
 
-/** The least that is read from the disk at once: the index names a batch every 64 KiB. */
+/** The minimum size of a disk read. The index has an entry every 64 KiB. */
 const leastBytes = 128 * 1024;
 
-/** Reads whole batches with records, beginning with the one that contains an offset. @returns undefined if the segment ends before */
+/**
+ * Reads whole batches with records, beginning with the one that contains an offset.
+ * @returns undefined if the segment ends before
+ */
 export async function readSegment(
   segment: CachedSegment,
   { fromOffset, endOffset, maxBytes, minOneBatch, localOffset }: Omit<RemoteRead, 'isolation'>,
@@ -29,7 +32,7 @@ export async function readSegment(
   while (end + batchHeaderBytes <= bytes.length) {
     const [next, lastOffset] = [end + batchBytes(bytes, end), batchLastOffset(bytes, end)];
     if (next > bytes.length || lastOffset >= endOffset) break;
-    // The replicas or a later segment may have others from there on, and may begin inside of a batch.
+    // From that offset on, the replicas or a later segment may have different records, and may start inside a batch.
     if (end > 0 && lastOffset >= localOffset) break;
     end = next;
     nextOffset = lastOffset + 1;
@@ -50,7 +53,7 @@ export async function findBatchByTime(
   return found && segment.read(found.position, found.sizeBytes);
 }
 
-/** Looks at the headers of batches, one after the other. */
+/** Scans batch headers sequentially. */
 async function findBatch(
   { index, read }: CachedSegment,
   fromPosition: number,

@@ -27,18 +27,17 @@ import { findBatchByTime, readSegment } from './read-segment.ts';
 import type { SegmentCache } from './segment-cache.ts';
 import { DamagedSegmentError, endOfBatch, isIntactBatch, type SegmentIndex } from './segment-index.ts';
 
-/** Dependencies of a {@link RemotePartition}. */
 export interface RemotePartitionDependencies {
   readonly store: ObjectStore;
   readonly cache: SegmentCache;
   readonly compression: Compression;
   /** The present leader epoch, as far as this broker knows. */
   readonly leaderEpoch: () => number;
-  /** The listing lacks an offset that the partition has. */
+  /** Called when the listing lacks an offset that the partition should have. */
   readonly onMissing: () => void;
 }
 
-/** Read from the start of a segment to get its first batch. Most batches are smaller. */
+/** The number of bytes read from the start of a segment to get its first batch. Most batches are smaller. */
 const headBytes = 64 * 1024;
 
 /** The segments of one partition in the backup, as a log. */
@@ -46,9 +45,9 @@ export class RemotePartition {
   readonly #prefix: string;
   readonly #dependencies: RemotePartitionDependencies;
   #pieces: readonly Piece[] = [];
-  /** Records below it do not change any more in {@link #pieces}. */
+  /** The records in {@link #pieces} below this offset no longer change. */
   #validOffset = 0;
-  /** The leader epoch in which they were listed. */
+  /** The leader epoch in which the pieces were listed. */
   #validEpoch = -1;
   #listing: Promise<void> | undefined;
   /** By key, for segments of the last listing that {@link latestTimestamp} has read. */
@@ -63,7 +62,8 @@ export class RemotePartition {
    * Reads batches with records.
    *
    * @param localOffset - the replicas have all records from here on, and the store those before
-   * @returns no batches and `localOffset` or more as the next offset if the store has no records from the first offset on
+   * @returns no batches and `localOffset` or more as the next offset if the store has no records from the first offset
+   * on
    */
   async read(request: RemoteRead, localOffset: number): Promise<RemoteBatches> {
     const { cache } = this.#dependencies;
@@ -93,7 +93,10 @@ export class RemotePartition {
     return { chunks: [], sizeBytes: 0, nextOffset: fromOffset, ...noTransactions };
   }
 
-  /** Returns the first record between two offsets with a timestamp at or after `timestampMs`, if timestamps rise from segment to segment. */
+  /**
+   * Returns the first record between two offsets with a timestamp at or after `timestampMs`, if timestamps rise from
+   * segment to segment.
+   */
   async findTimestamp(
     timestampMs: number,
     fromOffset: number,
@@ -118,7 +121,10 @@ export class RemotePartition {
     return undefined;
   }
 
-  /** Returns the first record with the latest timestamp between two offsets. Objects have no index, so the first call fetches all segments. */
+  /**
+   * Returns the first record with the latest timestamp between two offsets. Objects have no index, so the first call
+   * fetches all segments.
+   */
   async latestTimestamp(fromOffset: number, endOffset: number): Promise<TimestampedOffset | undefined> {
     let latest: { readonly piece: Piece; readonly timestampMs: number } | undefined;
     for (const piece of this.#consecutive(await this.#list(endOffset), fromOffset, endOffset)) {
@@ -129,9 +135,10 @@ export class RemotePartition {
   }
 
   /**
-   * The first offset that retention keeps. The time at which a segment was saved counts for its records.
+   * The first offset that retention keeps. A segment's records count as being as old as the segment.
    *
-   * Only a listed segment that has expired moves the start: whatever lies before it has expired too. An absent one says nothing.
+   * Only a listed, expired segment moves the start, since everything before it has expired too. A missing segment
+   * proves nothing.
    *
    * @throws BackupError if the first offset is in no segment, and no later segment has expired
    */
@@ -154,7 +161,7 @@ export class RemotePartition {
     return Math.min(startOffset, endOffset);
   }
 
-  /** The pieces of a range, cut to it. @throws BackupError when the iteration reaches a gap */
+  /** The pieces of a range, clipped to it. @throws BackupError when the iteration reaches a gap */
   *#consecutive(pieces: readonly Piece[], fromOffset: number, endOffset: number): Generator<Piece> {
     for (let at = pieceIndexAt(pieces, fromOffset), offset = fromOffset; offset < endOffset; at++) {
       const piece = pieces[at];
@@ -204,8 +211,8 @@ export class RemotePartition {
   }
 
   /**
-   * Lists the objects again if the replicas have removed records since the last time: a leader may have saved them anew until then. After an unclean election,
-   * a later leader saves other records at offsets that were in the list.
+   * Lists the objects again if the replicas have removed records since the last listing, because a leader may have
+   * saved those again before that. After an unclean election, a later leader saves different records at listed offsets.
    */
   async #list(localOffset: number): Promise<readonly Piece[]> {
     while (this.#validOffset < localOffset || this.#validEpoch < this.#dependencies.leaderEpoch()) {
@@ -227,7 +234,7 @@ export class RemotePartition {
     this.#validEpoch = leaderEpoch;
   }
 
-  /** Objects were removed or are missing: list them again with the next read. */
+  /** Invalidates the listing after objects were removed or found missing. */
   forget(): void {
     this.#validOffset = 0;
   }
@@ -244,7 +251,7 @@ export class RemotePartition {
     return isIntactBatch(batch) && batchRecordCount(batch) > 0 && batchMaxTimestamp(batch) < timestampMs;
   }
 
-  /** The transactions of some records that are aborted, or whose marker is at or above `localOffset`. */
+  /** The transactions in a range of records that are aborted, or whose marker is at or above `localOffset`. */
   async #transactionsIn(
     pieces: readonly Piece[],
     { ended, open }: SegmentIndex,
@@ -278,7 +285,7 @@ export class RemotePartition {
     return { aborted, undecided: [...undecided.values()] };
   }
 
-  /** The markers of a piece; with `damage`, only its first ones. */
+  /** The markers of a piece; with `damage`, only those before the damage. */
   async #markersOf({
     segment,
     fromOffset,
@@ -311,7 +318,7 @@ export class RemotePartition {
 
 const noTransactions: Pick<RemoteBatches, 'aborted' | 'undecided'> = { aborted: [], undecided: [] };
 
-/** The bytes of a piece, if all records of its segment have the same size. */
+/** Estimates the size of a piece, assuming that all records of its segment have the same size. */
 function sizeOf({ fromOffset, toOffset, segment }: Piece): number {
   const { name, sizeBytes } = segment;
   return (sizeBytes * (toOffset - fromOffset)) / (name.toOffset - name.fromOffset);

@@ -17,17 +17,15 @@ import type { CopiedRecords } from '../saving/saved-state.ts';
 import { RemotePartition } from './remote-partition.ts';
 import { SegmentCache } from './segment-cache.ts';
 
-/** Options of a {@link RemoteStorage}. */
 export interface RemoteStorageOptions {
   readonly clusterId: string;
-  /** Where segments are kept while they are being read. */
+  /** The directory that caches segments while they are read. */
   readonly folder: string;
   readonly maxCacheBytes: number;
   /** How long a fetch waits for the store. */
   readonly maxWaitMs: () => number;
 }
 
-/** Dependencies of a {@link RemoteStorage}. */
 export interface RemoteStorageDependencies {
   /** Closed with the storage. */
   readonly store: ObjectStore;
@@ -36,11 +34,11 @@ export interface RemoteStorageDependencies {
   readonly logger: Logger;
   readonly compression: Compression;
   readonly metadata: Pick<MetadataStore, 'changePartition' | 'read' | 'state'>;
-  /** What segments of the backup have of a partition that this broker leads; undefined if it does not know. */
+  /** The offsets that backup segments cover for a partition that this broker leads; undefined if unknown. */
   readonly copiedRecords: (topicId: string, partition: number, leaderEpoch: number) => CopiedRecords | undefined;
   /** Whether the cluster's backup location has segments with all of these offsets now. */
   readonly confirmCopied: (topicId: string, partition: number, range: OffsetRange) => Promise<boolean>;
-  /** The store lacks records of a partition. */
+  /** Called when the store lacks records of a partition. */
   readonly onMissing: (topicId: string, partition: number) => void;
 }
 
@@ -52,9 +50,9 @@ export interface RemoteStorageStatus {
   readonly cachedBytes: number;
 }
 
-/** After a failure, reads are refused at once for this time. */
+/** After a failure, reads fail fast for this long. */
 const pauseMs = 1_000;
-/** A failure that lasts is logged again after this time. */
+/** A persistent failure is logged again after this time. */
 const remindAfterMs = 10 * 60_000;
 
 /** Reads old records from the backup, for topics with `remote.storage.enable`. */
@@ -132,18 +130,18 @@ export class RemoteStorage {
       const found = find();
       if (found?.partition.leaderEpoch !== epoch) return false;
       const { partitionEpoch, startOffset: present = -1 } = found.partition;
-      // An earlier change whose answer was lost may have moved it further.
+      // An earlier change whose response was lost may have moved it further.
       if (present >= startOffset) return true;
       const where = { name: found.topic.name, partition, partitionEpoch, leaderEpoch: leaderEpoch(epoch) };
       let isChanged = true;
       try {
         await metadata.changePartition({ ...where, startOffset });
       } catch (thrown) {
-        // The replicas in sync have changed meanwhile, or the leader, or the topic was deleted.
+        // The ISR or the leader has changed meanwhile, or the topic was deleted.
         if (!(thrown instanceof MetadataError && changedSince.includes(thrown.code))) throw unchanged(found, thrown);
         isChanged = false;
       }
-      // Clients are told the new start before records are removed.
+      // Clients must see the new start offset before records are removed.
       await metadata.read({ barrier: true }).catch((thrown: unknown) => {
         throw unchanged(found, thrown);
       });
@@ -151,7 +149,7 @@ export class RemoteStorage {
     }
   }
 
-  /** A slow answer is kept: the next read finds the segment on the disk. */
+  /** A slow download continues after the timeout, so that the next read finds the segment on disk. */
   async #inTime(answer: Promise<RemoteBatches>): Promise<RemoteBatches | undefined> {
     const enough = new AbortController();
     const timeout = delay(this.#dependencies.clock, this.#options.maxWaitMs(), enough.signal).catch(() => {});
@@ -159,7 +157,7 @@ export class RemoteStorage {
       return (await Promise.race([answer, timeout])) ?? undefined;
     } finally {
       enough.abort();
-      // Nobody waits for it any more.
+      // No caller awaits the result any more.
       answer.catch(reportIfProgrammingError);
     }
   }
@@ -172,7 +170,7 @@ export class RemoteStorage {
     this.#counters.requests++;
     try {
       const answer = await work().catch((thrown: unknown) => {
-        // The cleaning of the backup replaces objects.
+        // The backup cleanup may have replaced the object.
         if (!isStoreError(thrown, 'STORE_NOT_FOUND')) throw thrown;
         segments.forget();
         return work();
@@ -202,7 +200,7 @@ export class RemoteStorage {
   }
 }
 
-/** Codes of refusals after which the metadata has to be read again. */
+/** Error codes after which the metadata must be read again. */
 const changedSince: readonly string[] = ['STALE_PARTITION_EPOCH', 'STALE_LEADER_EPOCH', 'UNKNOWN_TOPIC'];
 
 function unchanged({ topic }: FoundPartition, thrown: unknown): PartitionError {

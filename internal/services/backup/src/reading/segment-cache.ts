@@ -3,14 +3,12 @@ import { type Clock, createLimiter, type Disk, type Limiter, reportIfProgramming
 import type { StoredSegment } from '../format/needed-segments.ts';
 import { DamagedSegmentError, indexSegment, type SegmentIndex } from './segment-index.ts';
 
-/** Options of a {@link SegmentCache}. */
 export interface SegmentCacheOptions {
-  /** Its contents are removed first. */
+  /** The cache directory. It is emptied before the first use. */
   readonly folder: string;
   readonly maxBytes: number;
 }
 
-/** Dependencies of a {@link SegmentCache}. */
 export interface SegmentCacheDependencies {
   readonly store: Pick<ObjectStore, 'get'>;
   readonly disk: Disk;
@@ -29,21 +27,21 @@ export interface CachedSegment {
 interface Entry {
   readonly path: string;
   readonly index: SegmentIndex;
-  /** Reads that are running: its file stays. */
+  /** The number of reads in progress. The file is not evicted while there are any. */
   users: number;
 }
 
-/** Segments in memory at once, on their way to the disk. */
+/** The limit on concurrent downloads, each of which holds a segment in memory. */
 const maxFetches = 2;
 /** A damaged segment is fetched again after this time: the damage may have happened in transit. */
 const damagedForMs = 5_000;
 
-/** Keeps segments of the backup on the disk while they are being read. Those that were read longest ago make room for others. */
+/** An on-disk LRU cache of backup segments. */
 export class SegmentCache {
   readonly #options: SegmentCacheOptions;
   readonly #dependencies: SegmentCacheDependencies;
   readonly #limited: Limiter = createLimiter(maxFetches);
-  /** The one that was read last is the last one. */
+  /** In least-recently-used order. */
   readonly #entries = new Map<string, Entry>();
   readonly #fetching = new Map<string, Promise<Entry>>();
   readonly #damaged = new Map<string, { readonly error: DamagedSegmentError; readonly untilMs: number }>();
@@ -62,7 +60,7 @@ export class SegmentCache {
     return sum;
   }
 
-  /** Does something with a segment, which is fetched first if necessary. @throws ObjectStoreError, DiskError, BackupError */
+  /** Runs `work` on a segment, and downloads it first if necessary. @throws ObjectStoreError, DiskError, BackupError */
   async use<Result>(segment: StoredSegment, work: (cached: CachedSegment) => Promise<Result>): Promise<Result> {
     const entry = this.#entries.get(segment.key) ?? (await this.#fetch(segment));
     entry.users++;
@@ -75,10 +73,10 @@ export class SegmentCache {
     }
   }
 
-  /** Fetches a segment that will be read soon. */
+  /** Prefetches a segment that will be read soon. */
   prepare(segment: StoredSegment): void {
     if (this.#entries.has(segment.key) || this.#fetching.size > 0) return;
-    // The read that needs it tries again.
+    // The read that needs it retries.
     this.#fetch(segment).catch(reportIfProgrammingError);
   }
 
@@ -133,7 +131,7 @@ export class SegmentCache {
     await disk.makeDirectory(this.#options.folder);
   }
 
-  /** The segment that was read last stays, since the new one may be the next. */
+  /** The most recently read segment is never evicted, since the new one may be its prefetched successor. */
   async #makeRoom(neededBytes: number): Promise<void> {
     let freeBytes = this.#options.maxBytes - this.sizeBytes - neededBytes;
     for (const [key, { path, index, users }] of [...this.#entries].slice(0, -1)) {

@@ -21,9 +21,9 @@ import { type Clock, createTurns } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
 
-/** Where batches are in a segment, and which transactions it has. */
+/** The positions of batches in a segment, and its transactions. */
 export interface SegmentIndex {
-  /** The first offset and the position of some batches, in their order. The first one is the first batch. */
+  /** A sparse index of base offsets and byte positions, in order. It starts with the first batch. */
   readonly places: readonly BatchPlace[];
   readonly sizeBytes: number;
   /** -1 without records. */
@@ -42,7 +42,7 @@ export interface BatchPlace {
 
 /** None of the segment's records may be served. */
 export class DamagedSegmentError extends BackupError {
-  /** Its first markers, as far as they are certain. They decide transactions of earlier segments. */
+  /** The markers known to precede the damage. They decide transactions of earlier segments. */
   readonly ended: readonly EndedTransaction[];
 
   constructor(key: string, why: string, ended: readonly EndedTransaction[]) {
@@ -51,7 +51,7 @@ export class DamagedSegmentError extends BackupError {
   }
 }
 
-/** Bytes between two places. */
+/** The number of bytes between two index entries. */
 const placeEveryBytes = 64 * 1024;
 /** Positions in the header of a batch. */
 const lengthEnd = 12;
@@ -63,8 +63,8 @@ const markerBytes = encodeTransactionMarker(
 ).length;
 
 /**
- * Checks and indexes all batches, in as many turns as necessary. A batch's CRC covers neither its base offset nor its leader epoch, so those are compared with
- * the neighbouring batches and the segment's name.
+ * Checks and indexes all batches, yielding to the event loop as necessary. A batch's CRC covers neither its base offset
+ * nor its leader epoch, so those are compared with the neighbouring batches and the segment's name.
  *
  * @throws DamagedSegmentError
  */
@@ -92,7 +92,7 @@ export async function indexSegment(
     }
     const firstOffset = batchBaseOffset(bytes, at);
     const toOffset = batchLastOffset(bytes, at) + 1;
-    // After DeleteRecords a segment may start inside of its first batch, which then has no gap behind it.
+    // After DeleteRecords a segment may start inside its first batch, which then has no gap after it.
     const followingOffset = next + magicPosition < bytes.length ? batchBaseOffset(bytes, next) : name.toOffset;
     const mayOverlap = at === 0 && toOffset > endOffset && toOffset === followingOffset;
     if (!(firstOffset >= endOffset || mayOverlap) || !(toOffset <= name.toOffset)) {

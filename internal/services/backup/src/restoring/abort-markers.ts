@@ -11,11 +11,11 @@ import {
 import { parseSegmentFileName } from '@streambus/log';
 import type { Disk, DiskFile } from '@streambus/runtime';
 
-/** Headers are read in pieces of this size, since most batches are small. */
+/** Headers are read in chunks of this size, since most batches are small. */
 const readBytes = 256 * 1024;
 
 /**
- * Turns markers of committed transactions into those of aborted ones, in the files of a closed log. They have the same size.
+ * Rewrites commit markers as abort markers in the files of a closed log. Both have the same size.
  *
  * @param offsets - in ascending order
  */

@@ -17,7 +17,7 @@ import { type DamagedObject, isDamage } from './damaged-object.ts';
 import { isoTime, nameSome } from './describe-losses.ts';
 import { type FoundMetadata, findMetadata, type MetadataObject } from './find-metadata.ts';
 
-/** Which state of which cluster is meant. */
+/** Selects a cluster and a point in time. */
 export interface BackupSelection {
   /** Required if the location has backups of several clusters. */
   readonly clusterId?: string | undefined;
@@ -25,7 +25,7 @@ export interface BackupSelection {
   readonly untilMs?: number | undefined;
   /** Only this topic, with the groups. Default: all. */
   readonly topic?: string | undefined;
-  /** Leaves out what works by itself: mirrors, schedules and delayed records. Default false. */
+  /** Omits everything that runs automatically: mirrors, schedules and delayed records. Default false. */
   readonly isAtRest?: boolean | undefined;
 }
 
@@ -51,16 +51,19 @@ export interface BackupContents {
   readonly brokers: readonly RecentIndex[];
   /** How much the wall times of different objects may disagree. */
   readonly clockSkewMs: number;
-  /** Those that were found while looking for the state. */
+  /** The damaged objects that were found while looking for the state. */
   readonly damaged: readonly DamagedObject[];
   /** Losses whose extent is unknown, as sentences. */
   readonly problems: readonly string[];
 }
 
-/** Clocks of brokers may differ by this. */
+/** The tolerated clock skew between brokers. */
 const maxClockSkewMs = 2_000;
 
-/** Finds what belongs to a state. Reads no records. @throws BackupError `BACKUP_NOT_FOUND`; ObjectStoreError */
+/**
+ * Finds the objects that belong to a state. Reads no records.
+ * @throws BackupError `BACKUP_NOT_FOUND`; ObjectStoreError
+ */
 export async function readContents(store: ObjectStore, selection: BackupSelection): Promise<BackupContents> {
   const clusterId = await findCluster(store, selection.clusterId);
   const { untilMs = Number.MAX_SAFE_INTEGER } = selection;
@@ -97,7 +100,10 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
   };
 }
 
-/** The newest object of a broker has the positions of all partitions that it has led. If it is damaged, the one before it counts. */
+/**
+ * The newest object of a broker has the positions of all partitions that it has led. If it is damaged, the previous one
+ * is used.
+ */
 async function readNewestIndexes(store: ObjectStore, recent: readonly RecentObject[]) {
   const [brokers, damaged, problems]: [RecentIndex[], DamagedObject[], string[]] = [[], [], []];
   for (const [broker, objects] of Map.groupBy(recent, ({ key }) => key.split('/').at(-2))) {
@@ -126,7 +132,10 @@ async function readNewestIndexes(store: ObjectStore, recent: readonly RecentObje
   return { brokers, damaged, problems };
 }
 
-/** A partition that had a leader after the metadata was saved, and that the metadata lacks, was created later. Deleted ones had theirs before. */
+/**
+ * A partition that is absent from the metadata was created later if it had a leader after the metadata was saved. A
+ * deleted partition had its last leader before that.
+ */
 function findUnknownPartitions(
   { state, timeMs }: FoundMetadata,
   positions: SavedPositions,

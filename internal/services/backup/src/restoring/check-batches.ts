@@ -16,7 +16,7 @@ import {
 } from '@streambus/kafka';
 import type { Turns } from '@streambus/runtime';
 
-/** What the name or the index of an object says about its batches. */
+/** The offsets and the epoch that the name or the index of an object declares. */
 export interface ExpectedBatches {
   /** The first batch may begin before this offset. */
   readonly fromOffset: number;
@@ -55,8 +55,9 @@ const markerBytes = 78;
 /**
  * Finds the intact batches of a segment or of a part of a recent object.
  *
- * The CRC of a batch covers neither its base offset nor its leader epoch, so both are compared with those of its neighbors, and corrected in place if
- * these leave no doubt. Offsets between intact batches are not missing: brokers may omit the empty batches that compaction leaves.
+ * The CRC of a batch covers neither its base offset nor its leader epoch, so both are compared with those of its
+ * neighbors, and corrected in place if these leave no doubt. Offsets between intact batches are not missing: brokers
+ * may omit the empty batches that compaction leaves.
  *
  * @param mayEndInGap - whether omitted batches are plausible at the end too; otherwise the object was truncated
  */

@@ -5,7 +5,7 @@ import type { BackupContents } from './backup-contents.ts';
 import type { ObjectReader } from './object-reader.ts';
 import { staleAfterMs } from './saved-partitions.ts';
 
-/** A partition that was not saved for longer than this, compared with the others, does not hold up the transactions of the others. */
+/** A partition that lags the others by more than this does not hold back their transactions. */
 const behindAfterMs = 10 * 60_000;
 
 interface UnknownPartition {
@@ -14,7 +14,7 @@ interface UnknownPartition {
   readonly partition: number;
 }
 
-/** The wall time up to which all partitions were saved; those that could not be saved for long do not count. */
+/** The wall time up to which all partitions were saved, ignoring those that could not be saved for a long time. */
 export async function commonTime(reader: ObjectReader, contents: BackupContents): Promise<number> {
   const times: number[] = [];
   const unknown: UnknownPartition[] = [];
@@ -34,7 +34,10 @@ export async function commonTime(reader: ObjectReader, contents: BackupContents)
   );
 }
 
-/** A partition that was never saved has no records from before its creation: the last time at which the metadata lacked it. */
+/**
+ * A partition that was never saved has no records from before its creation, which is bounded by the last metadata
+ * without it.
+ */
 async function creationTimes(
   reader: ObjectReader,
   { metadataObjects }: BackupContents,

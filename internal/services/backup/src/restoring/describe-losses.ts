@@ -18,11 +18,14 @@ export interface UnsavedPartition {
 /** The part in one partition of a transaction that was committed, or may have been, and that a restore aborted. */
 export interface AbortedTransaction extends MissingRecords {
   readonly producerId: number;
-  /** `late`: it was committed after the time until which all partitions are saved. `damaged`: its marker may be among missing offsets. */
+  /**
+   * `late`: it was committed after the time until which all partitions are saved. `damaged`: its marker may be among
+   * missing offsets.
+   */
   readonly reason: 'late' | 'damaged';
 }
 
-/** What a state of a backup lacks. */
+/** The data that is missing from a backup state. */
 export interface Losses {
   readonly missing: readonly MissingRecords[];
   readonly unsaved: readonly UnsavedPartition[];
@@ -63,7 +66,7 @@ export function describeAborted(aborted: readonly AbortedTransaction[], transact
 
 export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
 
-/** The first names, and how many others there are. */
+/** Lists the first names, and counts the others. */
 export function nameSome(names: readonly string[]): string {
   const others = names.length - maxNames;
   return `${names.slice(0, maxNames).join(', ')}${others > 0 ? ` and ${others} more` : ''}`;

@@ -23,7 +23,7 @@ export interface FoundMetadata {
   /** All objects until the requested time, newest first. */
   readonly objects: readonly MetadataObject[];
   readonly damaged: readonly DamagedObject[];
-  /** Why this state may not be the wanted one. */
+  /** The reasons why this state may not be the requested one. */
   readonly problems: readonly string[];
 }
 
@@ -92,7 +92,10 @@ async function latestVersion(
   return earlier !== undefined && isSameCluster(earlier, state) ? earlier : state;
 }
 
-/** Without an identity in the location, a cluster that started on empty disks with a fixed `cluster.id` saved over its predecessor. */
+/**
+ * Without an identity in the location, a cluster that started on empty disks with a fixed `cluster.id` saved over its
+ * predecessor.
+ */
 async function findPredecessors(objects: readonly MetadataObject[], read: Read): Promise<string[]> {
   const problems: string[] = [];
   for (const [at, newer] of objects.entries()) {

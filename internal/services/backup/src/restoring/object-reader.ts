@@ -15,7 +15,10 @@ export interface OpenedRecent {
   readonly index: RecentIndex;
 }
 
-/** Reads the intact records of objects, for both restore and verification, and collects the damage. Methods throw ObjectStoreError. */
+/**
+ * Reads the intact records of objects, for both restore and verification, and collects the damage. Methods throw
+ * ObjectStoreError.
+ */
 export class ObjectReader {
   readonly #store: ObjectStore;
   readonly #clock: Clock;
@@ -66,7 +69,10 @@ export class ObjectReader {
     }
   }
 
-  /** The cleanup may remove an object after it was listed. If its records were needed, they are reported as missing offsets. */
+  /**
+   * The cleanup may remove an object after it was listed. If its records were needed, they are reported as missing
+   * offsets.
+   */
   async #get(key: string): Promise<Uint8Array | undefined> {
     try {
       return (await this.#store.get(key)).bytes;

@@ -15,11 +15,11 @@ import { type RestoredSettings, restoredSettings } from './saved-settings.ts';
 import { settleCluster } from './settle-cluster.ts';
 import type { FoundMarker } from './transaction-tail.ts';
 
-/** Where a cluster is restored. */
+/** The target of a restore. */
 export interface RestoreTarget extends RestoredBroker {
   /** The id of the new cluster. */
   readonly clusterId: string;
-  /** The folder of partitions, and that of the metadata's Raft log, in a new data folder. */
+  /** The directories for partitions and for the metadata's Raft log, inside a new data directory. */
   readonly topicsFolder: string;
   readonly raftFolder: string;
 }
@@ -32,24 +32,27 @@ export interface RestoreReport extends Losses {
   readonly savedMs: number;
   /** Every partition was saved until this wall time; 0 if one never was. */
   readonly completeMs: number;
-  /** Wall time until which all transactions are there, with all their records. Later ones are absent. */
+  /** All transactions up to this wall time are restored completely. Later ones are absent. */
   readonly transactionsMs: number;
   readonly topics: number;
   readonly partitions: number;
   /** The number of replicas that each topic had, without internal ones. */
   readonly replicas: Readonly<Record<string, number>>;
   readonly abortedTransactions: readonly AbortedTransaction[];
-  /** Not a problem if other objects had their records. */
+  /** Damaged objects are harmless if other objects had their records. */
   readonly damaged: readonly DamagedObject[];
   readonly settings: RestoredSettings;
-  /** The verdict: empty if the restored cluster is complete. Each names a loss. */
+  /** Empty if the restored cluster is complete. Each entry describes a loss. */
   readonly problems: readonly string[];
 }
 
 /** The marker of a transaction may come this much later than its decision. */
 const lateMarkersMs = 60_000;
 
-/** Restores the state of a cluster into the data folder of a new one with a single broker. @throws BackupError, ObjectStoreError, DiskError, LogError */
+/**
+ * Restores the state of a cluster into the data directory of a new one with a single broker.
+ * @throws BackupError, ObjectStoreError, DiskError, LogError
+ */
 export async function restoreCluster(
   selection: BackupSelection,
   target: RestoreTarget,

@@ -12,7 +12,6 @@ import { RestoredLog, type SavedRecords } from './restored-log.ts';
 import { neededRecent, type SavedPartition, savedPartitions } from './saved-partitions.ts';
 import { mayBeCompacted } from './saved-settings.ts';
 
-/** Dependencies of {@link restoreRecords}. */
 export interface RestoreDependencies {
   readonly store: ObjectStore;
   readonly disk: Disk;
@@ -21,7 +20,7 @@ export interface RestoreDependencies {
   readonly compression: Compression;
   readonly findLostDeliveries: FindLostDeliveries;
   readonly onProgress?: (progress: RestoreProgress) => void;
-  /** Ends the restore after the objects that are being read. */
+  /** Aborts the restore once the current reads have finished. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -33,16 +32,18 @@ export interface DeliveredBatch {
   readonly firstSequence: number;
 }
 
-/** Reads a queue of delayed records. @returns records to append to it, after which it delivers again what partitions lack */
+/**
+ * Reads a queue of delayed records.
+ * @returns records to append to it, which make it redeliver the records that partitions lack
+ */
 export type FindLostDeliveries = (
   records: AsyncIterable<{ readonly key: Uint8Array | null; readonly value: Uint8Array | null }>,
   isThere: (batch: DeliveredBatch) => boolean,
 ) => Promise<readonly RecordInput[]>;
 
-/** How far a restore has come. */
 export interface RestoreProgress {
   readonly readBytes: number;
-  /** Of all objects that it reads. */
+  /** The size of all objects that the restore reads. */
   readonly totalBytes: number;
 }
 
@@ -51,13 +52,13 @@ export interface RestoredPartition extends SavedPartition {
   readonly log: RestoredLog;
 }
 
-/** Objects that are read at once. */
+/** The limit on concurrent object reads. */
 const maxReads = 8;
 const maxOpenFiles = 512;
 const defaultSegmentBytes = 2 ** 30;
 
 /**
- * Reads the intact records of a state into logs, each in `FOLDER/TOPIC/TOPIC ID/PARTITION`.
+ * Reads the intact records of a state into logs, each in `DIRECTORY/TOPIC/TOPIC ID/PARTITION`.
  *
  * @param transactionsSinceMs - see `RestoredLogOptions`
  * @param reader - collects the damaged objects
@@ -95,7 +96,8 @@ export async function restoreRecords(
     dependencies.onProgress?.({ readBytes, totalBytes });
   };
   await restoreSegments(partitions, { reader, onRead });
-  // Older recent objects may still have what a damaged segment lost. In a compacted topic they would bring deleted keys back.
+  // Older recent objects may still have what a damaged segment lost. In a compacted topic they would bring deleted keys
+  // back.
   const repairable = partitions.filter(
     ({ log, configs, position }) =>
       (log.hasGap || log.endOffset < (position?.segmentsEndOffset ?? 0)) && !mayBeCompacted(contents, configs),
@@ -142,7 +144,7 @@ async function restoreRecent(
   const logs = new Map(partitions.map(({ key, log }) => [key, log]));
   const readAhead = ({ key }: RecentObject): Promise<OpenedRecent | undefined> => {
     const read = reader.recent(key);
-    // It is awaited only when its turn has come.
+    // The promise is awaited later, in order, and must not count as an unhandled rejection until then.
     read.catch(() => {});
     return read;
   };
@@ -178,7 +180,7 @@ async function addRuns(
   for (const run of runs) await log.add({ ...run, ...origin, reload: reloader(key, run, reread) });
 }
 
-/** The function keeps no reference to the bytes of the run. */
+/** A separate function, so that the closure does not retain the bytes of the run. */
 function reloader(
   key: string,
   { fromOffset, toOffset }: IntactRun,
@@ -192,12 +194,13 @@ function reloader(
   };
 }
 
-/** Ends the logs. @returns what the backup should have and lacks */
+/** Finishes the logs. @returns the records that the backup should have but lacks */
 export async function finishRecords(
   { positions }: BackupContents,
   restored: ReadonlyMap<string, RestoredPartition>,
 ): Promise<readonly MissingRecords[]> {
-  // One lost object leaves a gap in many partitions. They continue together, so that each later object is read only once more.
+  // One lost object leaves a gap in many partitions. They continue together, so that each later object is read only
+  // once more.
   const waiting = [...restored.values()].map(({ log }) => log).filter(({ hasGap }) => hasGap);
   const times = new Set(waiting.flatMap(({ waitingTimes }) => waitingTimes));
   for (const timeMs of [...times].sort((one, other) => one - other)) {
@@ -210,7 +213,7 @@ export async function finishRecords(
     // After an unclean election, a later leader may have fewer records.
     if (log.endOffset < endOffset && log.savedEpoch <= epoch) {
       ranges.push([log.endOffset, endOffset]);
-      // New records get new offsets all the same.
+      // Fill the gap, so that new records do not reuse its offsets.
       await log.fillTo(endOffset);
     }
     const own: MissingRecords[] = [];

@@ -26,11 +26,10 @@ export interface SavedRecords extends IntactRun {
   readonly startOffset: number;
   /** The leader epoch of the broker that saved them. */
   readonly epoch: number;
-  /** Segments come in the order of their offsets, and recent records after them in the order of time. */
+  /** Segments arrive in offset order, followed by recent records in time order. */
   readonly isSegment: boolean;
 }
 
-/** Options of a {@link RestoredLog}. */
 export interface RestoredLogOptions {
   readonly folder: string;
   readonly segmentBytes: number;
@@ -50,10 +49,10 @@ export interface InterruptedTransaction {
 type WaitingRecords = Omit<SavedRecords, 'bytes'>;
 
 const maxOffsetSpan = 2 ** 31 - 1;
-/** Batches that are not written yet. */
+/** The limit on batches that are queued for writing. */
 const maxQueuedBytes = 8 * 1024 * 1024;
 
-/** Puts the log of a partition together from what several leaders have saved. */
+/** Reassembles the log of a partition from the objects that several leaders have saved. */
 export class RestoredLog {
   readonly #options: RestoredLogOptions;
   readonly #dependencies: LogDependencies & { readonly compression: Compression };
@@ -65,7 +64,7 @@ export class RestoredLog {
   lastBatchEpoch = -1;
   lastProducerId = -1;
   readonly transactions: TransactionTail;
-  /** Records that follow others which have not come yet. */
+  /** Records that wait for earlier ones to arrive. */
   readonly #waiting: WaitingRecords[] = [];
   #isSorted = false;
   /** Ranges of offsets whose records are missing. */
@@ -107,7 +106,7 @@ export class RestoredLog {
     return this.#log;
   }
 
-  /** Adds records. They may repeat earlier ones, and may come before those that they follow. */
+  /** Adds records. They may be duplicates, and may arrive out of order. */
   async add({ bytes, ...records }: SavedRecords): Promise<void> {
     if (records.toOffset <= this.#options.startOffset || this.#isObsolete(records)) return;
     if (records.fromOffset > this.endOffset) {
@@ -137,7 +136,10 @@ export class RestoredLog {
     return this.#waiting.map(({ objectMs }) => objectMs);
   }
 
-  /** Accepts the gaps before the waiting records of objects until a time, and appends these. No records may be added afterwards. */
+  /**
+   * Accepts the gaps before the waiting records of objects up to a time, and appends those records. No records may be
+   * added afterwards.
+   */
   async skipGaps(untilMs: number): Promise<void> {
     if (!this.#isSorted) this.#waiting.sort((one, other) => one.fromOffset - other.fromOffset);
     this.#isSorted = true;
@@ -173,8 +175,9 @@ export class RestoredLog {
   }
 
   /**
-   * Aborts the open transactions at the start of a gap. If their abort markers are in it, the next commit of their producers would expose aborted
-   * records. Those for which the gap has no offset left stay open, and their next marker has to be turned into an abort.
+   * Aborts the open transactions at the start of a gap. If their abort markers are in it, the next commit of their
+   * producers would expose aborted records. Those for which the gap has no offset left stay open, and their next marker
+   * has to be turned into an abort.
    */
   async #abortOpen(gapEndOffset: number): Promise<void> {
     for (const { producerId, producerEpoch, firstOffset } of [...this.transactions.open.values()]) {
@@ -188,7 +191,7 @@ export class RestoredLog {
     }
   }
 
-  /** The broker did not know yet that another one leads, which has saved the same records if they are valid. */
+  /** A deposed leader saved these records. If they are valid, its successor has saved them too. */
   #isObsolete({ epoch, isSegment }: WaitingRecords): boolean {
     return epoch < this.#epoch && !isSegment;
   }
@@ -231,7 +234,7 @@ export class RestoredLog {
     this.lastBatchEpoch = Math.max(this.lastBatchEpoch, batchPartitionLeaderEpoch(batch));
     this.lastProducerId = Math.max(this.lastProducerId, batchProducerId(batch));
     this.transactions.add(batch);
-    // A log refuses more than a segment of the backup has.
+    // A log refuses an append that is larger than a backup segment.
     if (this.#queuedBytes + batch.length > maxQueuedBytes) {
       await log.whenWritten(log.endOffset);
       this.#queuedBytes = 0;

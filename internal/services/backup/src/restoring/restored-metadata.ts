@@ -13,29 +13,29 @@ import {
 /** The only broker of a restored cluster. */
 export interface RestoredBroker {
   readonly brokerId: number;
-  /** The data folder has it as the incarnation of its last process. */
+  /** The data directory records this as the incarnation of its last process. */
   readonly incarnation: string;
 }
 
 /**
- * Leaders may have changed after the metadata was saved, and records of coordinators may name their epochs: those of share groups and delayed records refuse
- * an earlier leader.
+ * Leaders may have changed after the metadata was saved, and coordinator records may have their epochs. Share groups
+ * and delayed records would refuse a leader with an earlier epoch.
  */
 const unsavedEpochs = 1000;
 
-/** What the logs of a restored cluster need of its metadata. */
+/** The lower bounds that the restored logs impose on the metadata. */
 export interface RestoredBounds {
   /** The highest leader epoch of a partition that the backup has, -1 without records. */
   readonly epochOf: (topicId: string, partition: number) => number;
-  /** A higher one than any producer has. */
+  /** Higher than any producer id in use. */
   readonly nextProducerId: number;
   /** Cluster-wide settings to add. */
   readonly clusterConfigs: Readonly<Record<string, string>>;
 }
 
 /**
- * The metadata of a cluster as that of a new one with a single broker, which has the only replica of each partition. Topics, settings, users, access rules and quotas
- * stay as they were.
+ * Converts the metadata of a cluster to that of a new single-broker cluster with one replica per partition. Topics,
+ * settings, users, ACLs and quotas are unchanged.
  */
 export function restoredMetadata(
   saved: MetadataState,
@@ -77,7 +77,7 @@ export function restoredMetadata(
     ),
     topics: Array.from(saved.topics.values(), (topic) => ({
       ...topic,
-      // It describes the open transactions of a mirrored log at one instant, which is not that of the restored log.
+      // This setting describes the open transactions of a mirrored log at a different instant than the restored log.
       configs: new Map([...topic.configs].filter(([key]) => key !== 'streambus.mirror.transactions')),
       partitions: topic.partitions.map((partition, index) => restorePartition(topic.topicId, partition, index)),
     })),

@@ -4,7 +4,7 @@ import { partitionKey, type SavedPosition } from '../format/positions.ts';
 import type { BackupContents, RecentObject } from './backup-contents.ts';
 import type { UnsavedPartition } from './describe-losses.ts';
 
-/** A partition of the metadata, and what the backup says about it. */
+/** A partition in the metadata, with its state in the backup. */
 export interface SavedPartition {
   /** See `partitionKey`. */
   readonly key: string;
@@ -16,7 +16,7 @@ export interface SavedPartition {
   readonly position: SavedPosition | undefined;
   /** The first offset that was not deleted. */
   readonly startOffset: number;
-  /** Those that a restore reads, in the order of their offsets. */
+  /** The segments that a restore reads, in offset order. */
   readonly segments: readonly StoredSegment[];
 }
 
@@ -63,7 +63,9 @@ export function staleAfterMs({ brokers }: BackupContents): number {
 
 /** How current the partitions of a state are. */
 export interface Coverage {
-  /** Every partition has all records that were acknowledged before this wall time; 0 if one was never saved completely. */
+  /**
+   * Every partition has all records that were acknowledged before this wall time; 0 if one was never saved completely.
+   */
   readonly completeMs: number;
   readonly unsaved: readonly UnsavedPartition[];
 }

@@ -1,20 +1,26 @@
 import { type ConfigValues, type EffectiveConfig, effectiveTopicConfigs } from '@streambus/metadata';
 import type { BackupContents } from './backup-contents.ts';
 
-/** What a restore does about the settings with which the saved brokers were started. They are not part of the metadata. */
+/** The restored startup settings of the saved brokers, which are not part of the metadata. */
 export interface RestoredSettings {
   /** Whether the backup has them. If not, records do not expire by default in the restored cluster. */
   readonly areKnown: boolean;
-  /** Those that decide which records are deleted. They become cluster-wide settings, so that they apply however a broker is started. */
+  /**
+   * The settings that decide which records are deleted. They become cluster-wide settings, so that they apply however a
+   * broker is started.
+   */
   readonly clusterWide: Readonly<Record<string, string>>;
-  /** The others, for the configuration of the new brokers. */
+  /** The other settings, for the configuration of the new brokers. */
   readonly startup: Readonly<Record<string, string>>;
 }
 
-/** A negative limit is none. */
+/** A negative limit means no limit. */
 const size = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
 
-/** Topic settings that delete records: the broker setting with their default, and a rank that is higher for values that keep more. */
+/**
+ * Topic settings that delete records: the broker setting with their default, and a rank that is higher for values that
+ * keep more.
+ */
 const deletionSettings = [
   { name: 'retention.ms', brokerName: 'log.retention.ms', rank: size },
   { name: 'retention.bytes', brokerName: 'log.retention.bytes', rank: size },

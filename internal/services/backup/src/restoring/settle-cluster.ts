@@ -28,11 +28,12 @@ const lastEpoch = 2 ** 15 - 2;
 const slowDeliveryMs = 30_000;
 
 /**
- * Brings the partitions of a restored cluster to one position in time: transactions are whole or absent, none is open, and groups do not skip records.
- * A partition whose mirror continues stays an exact prefix of its source, with its open transactions.
+ * Brings the partitions of a restored cluster to one point in time: transactions are complete or absent, none is open,
+ * and groups do not skip records. A partition whose mirror continues stays an exact prefix of its source, with its open
+ * transactions.
  *
  * @param completeMs - `commonTime`
- * @returns for each partition the markers that say "committed" and have to say "aborted"
+ * @returns for each partition the commit markers that must become abort markers
  */
 export async function settleCluster(
   restored: Iterable<RestoredPartition>,
@@ -76,7 +77,7 @@ export async function settleCluster(
   return aborted;
 }
 
-/** A queue of delayed records may have been saved later than the partitions to which it has delivered some. */
+/** A queue of delayed records may have been saved later than the partitions to which it has delivered. */
 async function settleDelays(
   partitions: readonly RestoredPartition[],
   completeMs: number,
@@ -101,7 +102,10 @@ async function settleDelays(
   }
 }
 
-/** Ends the open transactions in `__transaction_state`, and raises the epochs of their producers. @returns the last decision of each producer that counts */
+/**
+ * Ends the open transactions in `__transaction_state`, and raises the epochs of their producers.
+ * @returns the last effective decision of each producer
+ */
 async function settleCoordinators(
   partitions: readonly RestoredPartition[],
   completeMs: number,

@@ -2,7 +2,7 @@ import type { StoredTransaction } from '@streambus/coordinator';
 import type { TransactionMarker } from '@streambus/kafka';
 import type { FoundMarker, TransactionTail } from './transaction-tail.ts';
 
-/** A partition whose transactions are settled. */
+/** A partition whose transactions are resolved. */
 export interface SettledPartition {
   readonly topic: string;
   readonly partition: number;
@@ -11,28 +11,28 @@ export interface SettledPartition {
   readonly isMirrored?: boolean;
 }
 
-/** The last decision about a transactional id that counts. */
+/** The last effective decision about a transactional id. */
 export interface Decision {
   readonly transaction: StoredTransaction;
   readonly committed: boolean;
 }
 
-/** What has to change in a partition. */
+/** The changes that a partition needs. */
 export interface Settlement<Partition> {
   readonly partition: Partition;
-  /** Markers that say "committed" and have to say "aborted". */
+  /** Commit markers that must become abort markers. */
   readonly aborted: readonly FoundMarker[];
-  /** Ends of open transactions, to append. */
+  /** Markers to append for open transactions. */
   readonly markers: readonly TransactionMarker[];
 }
 
 const lastEpoch = 2 ** 15 - 1;
 
 /**
- * Makes each transaction whole or absent. The partitions of a cluster are saved up to slightly different times; all of them have what was written until
- * `completeMs`. Transactions that were decided later are aborted everywhere.
+ * Makes each transaction complete or absent. Partitions are saved up to slightly different times, but all have
+ * everything written until `completeMs`. Transactions that were decided later are aborted everywhere.
  *
- * @param decisions - of the time until `completeMs`, by producer id
+ * @param decisions - the decisions until `completeMs`, by producer id
  */
 export function settleTransactions<Partition extends SettledPartition>(
   partitions: Iterable<Partition>,
@@ -72,7 +72,7 @@ export function settleTransactions<Partition extends SettledPartition>(
   });
 }
 
-/** Whether a marker is of the last transaction that counts, or an earlier one. */
+/** Whether a marker belongs to the last effective transaction, or to an earlier one. */
 function belongsTo(
   decision: Decision | undefined,
   marker: FoundMarker,

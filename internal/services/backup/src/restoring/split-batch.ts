@@ -14,8 +14,8 @@ import {
 } from '@streambus/kafka';
 
 /**
- * The records of a batch from one offset up to another, as batches of one record each. Needed where a compaction has joined batches of which only a part was
- * saved before.
+ * Splits an offset range of a batch into single-record batches. Needed where compaction has merged batches of which
+ * only some were saved before.
  */
 export async function splitBatch(
   batch: Uint8Array,

@@ -18,13 +18,13 @@ export interface FoundMarker extends EndedTransaction {
 /** If a truncation removes more batches of a producer, its deliveries are repeated rather than lost. */
 const keptBatches = 16;
 
-/** What producers have written to the end of a log: transactions, and the sequence numbers of their batches. */
+/** The producer state at the end of a log: transactions, and the sequence numbers of batches. */
 export class TransactionTail {
   readonly #sinceMs: number;
   #tracker = new TransactionTracker();
   /** Producers whose open transaction may have lost its marker. */
   readonly doubtful: Set<number> = new Set();
-  /** Those with a timestamp from `sinceMs` on, and doubtful ones. */
+  /** The markers with a timestamp from `sinceMs` on, and doubtful ones. */
   markers: FoundMarker[] = [];
   /** The last of the other markers of each producer. It shows that an old decision was applied already. */
   readonly earlierMarkers: Map<number, FoundMarker> = new Map();
@@ -62,7 +62,7 @@ export class TransactionTail {
     if (ended !== undefined) this.markers.push({ ...ended, timestampMs, isDoubtful });
   }
 
-  /** Records from an offset on were removed. */
+  /** Called after the log was truncated at an offset. */
   truncate(endOffset: number): void {
     const reopened = [...this.earlierMarkers.values(), ...this.markers].flatMap(
       ({ producerId, producerEpoch, firstOffset, markerOffset }) =>

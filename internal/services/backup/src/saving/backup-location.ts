@@ -17,7 +17,7 @@ export interface BackupLocationDependencies {
   readonly random: Random;
   readonly logger: Logger;
   readonly metadata: () => MetadataState;
-  /** The metadata with all changes until now. Rejects while the cluster has no controller. */
+  /** Returns up-to-date metadata. Rejects while the cluster has no controller. */
   readonly currentMetadata: () => Promise<MetadataState>;
   /** Commits a change of the cluster-wide settings. */
   readonly configureCluster: (change: ConfigChange) => Promise<unknown>;
@@ -35,7 +35,10 @@ export class BackupLocation {
     this.#dependencies = dependencies;
   }
 
-  /** The identity in the metadata. If there is none, this location is claimed first. @throws BackupError `BACKUP_WRONG_LOCATION` */
+  /**
+   * The identity in the metadata. If there is none, this location is claimed first.
+   * @throws BackupError `BACKUP_WRONG_LOCATION`
+   */
   async identity(): Promise<string> {
     const { clusterId } = this.#options;
     const { metadata, currentMetadata } = this.#dependencies;
@@ -53,7 +56,7 @@ export class BackupLocation {
     const found = await readIdentity(store, clusterId);
     if (found?.movedTo !== undefined) throw this.#moved(found.movedTo);
     if (found?.id === id && recordedIdentity(metadata(), clusterId) === id) return;
-    // A missing bucket or directory has an error of its own.
+    // A listing fails with a more specific error if the bucket or directory is missing.
     if (found === undefined) await store.list({ prefix: identityKey(clusterId), pageSize: 1 }).next();
     const why = found === undefined ? 'is missing' : 'is not the one that the metadata records';
     throw this.#wrong(
@@ -61,7 +64,7 @@ export class BackupLocation {
     );
   }
 
-  /** The object comes before the metadata: a broker that crashes between the two finds it again. */
+  /** The object is written before the metadata, so that a broker that crashes in between finds it again. */
   async #claim(metadata: MetadataState): Promise<void> {
     const { clusterId } = this.#options;
     const { store, random, logger, configureCluster } = this.#dependencies;

@@ -20,25 +20,23 @@ import { type SaveRecentOptions, saveRecent } from './save-recent.ts';
 import { saveNextSegment } from './save-segments.ts';
 import { type CopiedRecords, SavedState } from './saved-state.ts';
 
-/** Options of a {@link BackupService}. */
 export interface BackupServiceOptions extends SaveRecentOptions {
-  /** How old an acknowledged record can be that is not saved, while the store works. */
+  /** The maximum age of an acknowledged record that is not saved yet, while the store works. */
   readonly maxDelayMs: number;
-  /** How long earlier states can be restored. */
+  /** How far back a point-in-time restore can go. */
   readonly retentionMs: number;
   readonly maxBytesPerSecond: number;
   /** How long a shutdown may wait for the store, in total. */
   readonly stopTimeoutMs: number;
 }
 
-/** Dependencies of a {@link BackupService}. */
 export interface BackupServiceDependencies extends BackupLocationDependencies {
   readonly isController: () => boolean;
 }
 
 /** The state of a backup, for metrics. */
 export interface BackupStatus {
-  /** How long ago the oldest record was acknowledged that is not saved, at most; 0 without one. */
+  /** An upper bound on the age of the oldest acknowledged record that is not saved; 0 if there is none. */
   readonly lagMs: number;
   readonly savedBytes: number;
   readonly savedObjects: number;
@@ -47,7 +45,7 @@ export interface BackupStatus {
   readonly isStarting: boolean;
 }
 
-/** What this process knows of the location with one identity. */
+/** The state of this process for one identity of the location. */
 interface Session {
   readonly identity: string;
   /** Refuses to work while the location lacks the identity. */
@@ -57,17 +55,17 @@ interface Session {
   readonly audit: RemoteAudit;
 }
 
-/** The controller may have changed. */
+/** How often to check whether cleanup is due, since the controller may have changed. */
 const mayCleanEveryMs = 10 * 60_000;
 const segmentPauseMs = 5_000;
 const auditPauseMs = 5_000;
 const shortestPauseMs = 100;
-/** A file system that does not answer cannot be interrupted. */
+/** The final wait at shutdown is limited, because a hung file system cannot be interrupted. */
 const endMs = 1_000;
-/** Records that wait for longer are reported, also if the store refuses nothing. */
+/** Records that wait longer than this are reported, even if the store returns no errors. */
 const lateAfterMs = 60_000;
 
-/** Saves what this broker leads, for as long as it runs. A failing store delays no client. */
+/** Continuously saves the partitions that this broker leads. Object store failures do not affect clients. */
 export class BackupService {
   readonly #options: BackupServiceOptions;
   readonly #dependencies: BackupServiceDependencies;
@@ -118,7 +116,9 @@ export class BackupService {
     };
   }
 
-  /** What segments have of a partition, as far as this broker knows as the leader in this epoch; otherwise undefined. */
+  /**
+   * The offsets that segments cover for a partition; undefined unless this broker knows them as leader in this epoch.
+   */
   copiedRecords(topicId: string, partition: number, leaderEpoch: number): CopiedRecords | undefined {
     return this.#session?.state.copiedRecords(partitionKey(topicId, partition), leaderEpoch);
   }
@@ -137,7 +137,7 @@ export class BackupService {
     return false;
   }
 
-  /** The store seems to lack records of a partition: finds out which, and reports them. */
+  /** Triggers an audit of a partition whose records seem to be missing from the store. */
   suspect(topicId: string, partition: number): void {
     this.#session?.audit.suspect(partitionKey(topicId, partition));
   }
@@ -157,8 +157,8 @@ export class BackupService {
   }
 
   /**
-   * Call it when a shutdown begins. When all brokers stop together, this is their last chance to confirm their leaderships with a controller, without which a
-   * restore aborts the newest transactions.
+   * Call it when a shutdown begins. When all brokers stop together, this is their last chance to confirm their
+   * leaderships with a controller, without which a restore aborts the newest transactions.
    */
   async prepareStop(): Promise<void> {
     const { stopTimeoutMs } = this.#options;
@@ -166,7 +166,10 @@ export class BackupService {
     await this.#waitFor(this.#lastPass(), stopTimeoutMs / 4);
   }
 
-  /** Saves what is left, if the store answers in time. Otherwise the next leaders do, or this broker when it is back. */
+  /**
+   * Saves the remaining records if the store responds in time. Otherwise the next leaders save them, or this broker
+   * does after its restart.
+   */
   async stop(): Promise<void> {
     const { clock, logger, store } = this.#dependencies;
     const isPrepared = this.#deadlineMs !== undefined;
@@ -196,7 +199,7 @@ export class BackupService {
     return result ?? undefined;
   }
 
-  /** After `backup reset` the location has another identity, and nothing that was known of it holds. */
+  /** After `backup reset` the location has another identity, and all cached state is invalid. */
   async #open(): Promise<Session> {
     const identity = await this.#location.identity();
     if (this.#session?.identity === identity) return this.#session;
@@ -213,7 +216,7 @@ export class BackupService {
     return this.#session;
   }
 
-  /** @param isLast - writes an object even without news, to say until when everything is saved */
+  /** @param isLast - writes an object even if nothing has changed, to record until when everything is saved */
   async #saveNewest(isLast: boolean): Promise<void> {
     const { clock, isController, metadata } = this.#dependencies;
     const objectsBefore = this.#savedObjects;
@@ -239,7 +242,10 @@ export class BackupService {
     }
   }
 
-  /** A partition is not saved while the store has a later leader epoch of it. That is normal only on a broker that has lost the leadership. */
+  /**
+   * A partition is not saved while the store has a later leader epoch of it. That is normal only on a broker that has
+   * lost the leadership.
+   */
   #requireOwnHistory(confirmed: readonly LedPartition[], { state, store }: Session): void {
     const behind = confirmed.find((one) => (state.positionOf(one)?.epoch ?? 0) > one.log.leaderEpoch);
     if (behind === undefined) return;
@@ -250,7 +256,7 @@ export class BackupService {
 
   async #saveSegments(): Promise<void> {
     const coversGaps = metadataLevel(this.#dependencies.metadata()) >= safeguardsFromLevel;
-    // Another partition comes first each time, so that a busy one does not hold up the others.
+    // The starting partition rotates, so that a busy one does not starve the others.
     for (let turn = 0; this.#session !== undefined; turn++) {
       const led = this.#ledAndKnown(this.#session.state);
       const first = turn % Math.max(1, led.length);
@@ -268,7 +274,7 @@ export class BackupService {
     const { clock, isController, currentMetadata } = this.#dependencies;
     if (!this.#cleaning.isDue() || this.#session === undefined || !isController()) return;
     const { store } = this.#session;
-    // Only what the store has counts: a restore knows no more.
+    // The state is rebuilt from the store alone, because that is all a restore knows.
     const state = new SavedState(this.#options, store, clock);
     await cleanBackup(this.#options, { store, state, clock, currentMetadata });
     this.#cleaning.cleaned();
@@ -285,7 +291,7 @@ export class BackupService {
     this.#savedObjects++;
   };
 
-  /** A slow store refuses nothing. @throws Error if records or a pass wait for too long */
+  /** Detects a slow store, which returns no errors. @throws Error if records or a pass wait too long */
   #requireSpeed(): void {
     const { clock, store } = this.#dependencies;
     const allowedMs = Math.max(lateAfterMs, 2 * this.#options.maxDelayMs);
@@ -296,7 +302,7 @@ export class BackupService {
     );
   }
 
-  /** Records are saved without a controller too, but then nobody knows whether they are all. */
+  /** Records are also saved without a controller, but then their completeness cannot be confirmed. */
   async #confirmLeaders(state: SavedState): Promise<ConfirmedLeaders> {
     const { clock, currentMetadata } = this.#dependencies;
     const atMs = clock.wallTimeMs();
@@ -311,7 +317,7 @@ export class BackupService {
     return { atMs, isLeader: ({ topicId, log }) => epochOf(topicId, log.partition) === log.leaderEpoch };
   }
 
-  /** Does some work again and again, with a pause between two beginnings. */
+  /** Runs `work` repeatedly, with an interval between two starts. */
   async #repeat(what: string, everyMs: number, work: () => Promise<void>): Promise<void> {
     const { clock } = this.#dependencies;
     const { signal } = this.#stopping;
@@ -348,8 +354,8 @@ export class BackupService {
   }
 
   /**
-   * What an earlier leader has left can be older than the last pass of this broker. How far that one got is read with the next pass; until then the
-   * age is an upper estimate, which stays below what is reported as a failure.
+   * Records left unsaved by an earlier leader can be older than this broker's last pass. That leader's position is read
+   * in the next pass. Until then the lag is an upper estimate, capped below the threshold for a failure.
    */
   #inheritedLagMs(unsaved: readonly LedPartition[]): number {
     const nowMs = this.#dependencies.clock.wallTimeMs();

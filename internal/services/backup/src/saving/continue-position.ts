@@ -2,22 +2,22 @@ import type { SavedPosition } from '../format/positions.ts';
 import type { SavedLog } from './led-partition.ts';
 
 /**
- * Where a new leader continues to save.
+ * Finds the position from which a new leader continues to save.
  *
- * @param known - how far earlier leaders got; undefined if nothing was saved
+ * @param known - the position of earlier leaders; undefined if nothing was saved
  * @param nowMs - wall time
  */
 export function continuePosition(known: SavedPosition | undefined, log: SavedLog, nowMs: number): SavedPosition {
   const { leaderEpoch: epoch, earliestOffset: startOffset, logStartOffset } = log;
   if (known === undefined) {
-    // What the replicas no longer have is in the store.
+    // Records that the replicas no longer have are in the store.
     const ends = { endOffset: logStartOffset, segmentsEndOffset: logStartOffset };
     return { epoch, startOffset, ...ends, lastEpoch: -1, completeMs: 0, segmentsMs: nowMs, segmentsBytes: 0 };
   }
   if (known.epoch >= epoch) return known;
   const commonEnd = Math.min(known.endOffset, endOfCommonRecords(known, log));
   if (commonEnd === known.endOffset) {
-    // This replica may not have heard yet of records that were deleted. The store may lack them.
+    // This replica may not have learned of a deletion yet, and the store may no longer have the deleted records.
     return { ...known, epoch, startOffset: Math.max(known.startOffset, startOffset) };
   }
   // An unclean election: this leader lacks records that an earlier one had acknowledged and saved.
@@ -40,6 +40,6 @@ function endOfCommonRecords({ lastEpoch }: SavedPosition, log: SavedLog): number
   const end = log.epochEndOffset(lastEpoch);
   // Other leaders may have written other records since an earlier epoch, and the store does not say where that ended.
   if (end === undefined || end.epoch < lastEpoch) return log.logStartOffset;
-  // Without records of that epoch, since retention has removed them, all others are later.
+  // If retention has removed all records of that epoch, all remaining records are later.
   return Math.max(end.endOffset, log.logStartOffset);
 }

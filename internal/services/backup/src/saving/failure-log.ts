@@ -1,15 +1,15 @@
 import { type Clock, type Logger, StreamBusError } from '@streambus/runtime';
 
-/** Why something cannot be done, and since when. */
+/** The reason for a failure, and its start time. */
 export interface BackupFailure {
-  /** What fails, such as "save the newest records". */
+  /** The failing operation, such as "save the newest records". */
   readonly what: string;
   readonly error: Error;
   /** Wall time. */
   readonly sinceMs: number;
 }
 
-/** A failure that lasts is logged again after this time. */
+/** A persistent failure is logged again after this time. */
 const remindAfterMs = 10 * 60_000;
 
 /** Logs when something begins to fail, and when it works again. */
@@ -49,7 +49,7 @@ export class FailureLog {
   }
 }
 
-/** Messages name the object, which is another one each time. */
+/** Messages name a different object each time, so they cannot be compared directly. */
 function kindOf(error: Error): string {
   return error instanceof StreamBusError ? error.code : error.message;
 }

@@ -2,12 +2,12 @@ import type { Clock } from '@streambus/runtime';
 
 /** A restore takes transactions up to the time until which all brokers have saved everything. */
 const withTransactionsMs = 60_000;
-/** Otherwise the objects only tell an idle broker from one that cannot save. */
+/** Without transactions, heartbeat objects only distinguish an idle broker from one that cannot save. */
 const withoutTransactionsMs = 5 * 60_000;
 /** A restore allows for 2 s of clock skew, so the last transactions count only with an object from that much later. */
 const followUpMs = 2_500;
 
-/** Decides when a broker without new records writes an object all the same. */
+/** Decides when a broker without new records writes an object anyway, as a heartbeat. */
 export class Heartbeat {
   readonly #passEveryMs: number;
   readonly #clock: Clock;

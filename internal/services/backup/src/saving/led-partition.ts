@@ -1,6 +1,6 @@
 import type { Partition } from '@streambus/replication';
 
-/** What is saved of a partition. */
+/** The view of a partition that the backup needs. */
 export type SavedLog = Pick<
   Partition,
   | 'awaitedCopyOffset'
@@ -24,7 +24,7 @@ export interface LedPartition {
   readonly log: SavedLog;
 }
 
-/** What is certain of leaders: a broker that was cut off may believe that it still leads. */
+/** Leaderships confirmed by the controller. A partitioned broker may wrongly believe that it still leads. */
 export interface ConfirmedLeaders {
   /** Wall time. */
   readonly atMs: number;
@@ -32,7 +32,7 @@ export interface ConfirmedLeaders {
   readonly isLeader: (partition: LedPartition) => boolean;
 }
 
-/** An estimate of how many bytes the records from an offset on have. */
+/** Estimates the size of the records from an offset on. */
 export function bytesFrom(offset: number, { logStartOffset, logEndOffset, sizeBytes }: SavedLog): number {
   const count = logEndOffset - logStartOffset;
   return count === 0 ? 0 : (sizeBytes * Math.max(0, logEndOffset - offset)) / count;

@@ -1,6 +1,6 @@
 import { type Clock, delay } from '@streambus/runtime';
 
-/** Limits the bytes that are sent in a second, so that a backup which catches up leaves the network to clients. */
+/** A rate limiter for uploads, so that a backup that catches up leaves bandwidth for clients. */
 export class Pace {
   readonly #clock: Clock;
   readonly #bytesPerSecond: number;
@@ -11,7 +11,7 @@ export class Pace {
     this.#bytesPerSecond = bytesPerSecond;
   }
 
-  /** Call it before something is sent. Resolves when everything before it is paid for. */
+  /** Call it before sending. Resolves when the rate allows everything that was sent before. */
   async take(bytes: number, signal: AbortSignal): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     const waitMs = this.#freeAtMs - nowMs;

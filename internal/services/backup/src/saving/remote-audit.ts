@@ -21,7 +21,7 @@ interface Finding {
   readonly lacking: readonly string[];
 }
 
-/** Stores bill listings as they bill writes. */
+/** Audits are rare, because stores bill listings like writes. */
 const auditEveryMs = 6 * 3_600_000;
 const auditLackingEveryMs = 30_000;
 const maxListings = 8;
@@ -37,18 +37,21 @@ export class RemoteAudit {
     this.#dependencies = dependencies;
   }
 
-  /** Makes the next run look at a partition, unless it is known to lack records. */
+  /** Makes the next run audit a partition, unless it is known to lack records. */
   suspect(key: string): void {
     if (this.#findings.get(key)?.lacking.length === 0) this.#findings.delete(key);
   }
 
-  /** Whether a partition of a remote topic has not been looked at in its present leader epoch. */
+  /** Whether a partition of a remote topic has not been audited in its current leader epoch. */
   isPending(partition: LedPartition): boolean {
     const { settings, leaderEpoch } = partition.log;
     return settings.local !== undefined && this.#findings.get(keyOf(partition))?.leaderEpoch !== leaderEpoch;
   }
 
-  /** Looks at the partitions that are due. @throws BackupError `BACKUP_DAMAGED` while one lacks records that have left the disks */
+  /**
+   * Audits the partitions that are due.
+   * @throws BackupError `BACKUP_DAMAGED` while one lacks records that are no longer on local disks
+   */
   async run(led: readonly LedPartition[]): Promise<void> {
     const { store, clock } = this.#dependencies;
     const remote = new Map(led.filter(({ log }) => log.settings.local !== undefined).map((one) => [keyOf(one), one]));

@@ -25,7 +25,6 @@ export interface RecentOutcome {
   readonly written: 'nothing' | 'positions' | 'records';
 }
 
-/** Dependencies of {@link saveRecent}. */
 export interface SaveRecentDependencies {
   readonly options: SaveRecentOptions;
   readonly store: ObjectStore;
@@ -34,7 +33,7 @@ export interface SaveRecentDependencies {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly leaders: ConfirmedLeaders;
-  /** `isDue`: an object is written even without news. */
+  /** `isDue`: an object is written even if nothing has changed. */
   readonly heartbeat: { readonly everyMs: number; readonly isDue: boolean };
   /** Called after each object. */
   readonly onSaved: (bytes: number) => void;
@@ -47,8 +46,8 @@ interface Waiting {
 }
 
 /**
- * Saves the newest records of all partitions that this broker leads. They share objects, since stores bill requests. Partitions with many records wait for
- * `saveNextSegment`, and so do those that compaction has overtaken.
+ * Saves the newest records of all partitions that this broker leads. They share objects, since stores bill requests.
+ * Partitions with a large backlog are left to `saveNextSegment`, and so are those that compaction has overtaken.
  */
 export async function saveRecent(
   led: readonly LedPartition[],
@@ -76,13 +75,13 @@ export async function saveRecent(
   while (waiting.length > 0) {
     signal.throwIfAborted();
     const tried = await saveObject(waiting, dependencies);
-    // Those that had no room come first.
+    // Partitions that did not fit in this object come first in the next.
     waiting = [...waiting.slice(tried), ...waiting.slice(0, tried)].filter(isWaiting);
   }
   return { isComplete: !all.some(isWaiting), written };
 }
 
-/** @returns how many partitions were looked at before the object was full */
+/** @returns the number of partitions visited before the object was full */
 async function saveObject(
   waiting: readonly Waiting[],
   { options, store, state, leaders, heartbeat, pace, clock, signal, onSaved }: SaveRecentDependencies,
@@ -122,7 +121,7 @@ async function saveObject(
   return tried;
 }
 
-/** Adds what an object with recent records has saved to a position, which a segment may have advanced in the meantime. */
+/** Applies the progress of a recent object to a position, which a segment may have advanced in the meantime. */
 function withRecent(latest: SavedPosition, saved: SavedPosition, objectMs: number): SavedPosition {
   const { endOffset, lastEpoch } = saved.endOffset >= latest.endOffset ? saved : latest;
   const isNeeded = saved.endOffset > latest.segmentsEndOffset;
@@ -132,7 +131,7 @@ function withRecent(latest: SavedPosition, saved: SavedPosition, objectMs: numbe
     endOffset,
     lastEpoch,
     completeMs: saved.completeMs,
-    // It is later than the object if a clock was ahead. The object would then count as unneeded.
+    // If a clock was ahead, `segmentsMs` is later than the object, which would then count as unneeded.
     segmentsMs: isNeeded ? Math.min(latest.segmentsMs, objectMs) : latest.segmentsMs,
   };
 }
@@ -141,7 +140,7 @@ async function readRecords(
   { log }: LedPartition,
   { endOffset }: SavedPosition,
 ): Promise<Pick<RecordsToSave, 'chunks' | 'fromOffset' | 'toOffset'>> {
-  // Retention may have removed records while the store was away.
+  // Retention may have removed records while the store was unavailable.
   const fromOffset = Math.max(endOffset, log.logStartOffset);
   const { chunks, nextOffset } = await log.read({ fromOffset, maxBytes: partBytes, minOneBatch: true });
   return { fromOffset, toOffset: nextOffset, chunks };

@@ -10,15 +10,14 @@ import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts
 
 /** The size of a segment of the backup. Partitions with that many new records get one at once. */
 export const segmentBytes: number = 32 * 1024 * 1024;
-/** The others get one in this time, after which their recent records are not needed twice. */
+/** Other partitions get a segment after this time, so that their recent objects can be removed. */
 const segmentAgeMs = 24 * 3_600_000;
 const readBytes = 2 * 1024 * 1024;
-/** A compacted log is saved anew when its segments have more than this many times its bytes. */
+/** A compacted log is saved again when its segments exceed its size by this factor. */
 const compactedFactor = 2;
 const hourMs = 3_600_000;
 const maxOffsetSpan = 2 ** 31 - 1;
 
-/** Dependencies of {@link saveNextSegment}. */
 export interface SaveSegmentDependencies {
   readonly options: SavedStateOptions;
   readonly store: ObjectStore;
@@ -26,7 +25,10 @@ export interface SaveSegmentDependencies {
   readonly pace: Pace;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Whether offsets without records get empty batches, so that a damaged base offset cannot pass for a gap. Older versions misread them in a search by time. */
+  /**
+   * Whether offsets without records get empty batches, so that a damaged base offset cannot pass for a gap. Older
+   * versions misread them in a search by time.
+   */
   readonly coversGaps: boolean;
   /** Called after each object. */
   readonly onSaved: (bytes: number) => void;
@@ -43,7 +45,7 @@ interface DueSegment {
 }
 
 /**
- * Saves records of one partition as an object of its own, so that the objects with recent records of many partitions can be removed.
+ * Saves records of one partition as a segment, so that the recent objects, which many partitions share, can be removed.
  *
  * @returns whether there may be more to save
  */
@@ -88,7 +90,7 @@ function isMostlyOld({ segmentsBytes }: SavedPosition, log: SavedLog): boolean {
   return log.settings.compacted && segmentsBytes > compactedFactor * log.sizeBytes + segmentBytes;
 }
 
-/** A segment that is saved before its tombstones can expire spares saving the whole log again. */
+/** Saving a segment before its tombstones can expire avoids saving the whole log again. */
 function maxAgeOf({ segmentsEndOffset }: SavedPosition, log: SavedLog): number {
   const halfMs = deleteRetentionOf(log) / 2;
   return log.compactedOffset > segmentsEndOffset && halfMs >= hourMs ? Math.min(halfMs, segmentAgeMs) : segmentAgeMs;
@@ -127,7 +129,7 @@ async function readSegment(
   untilOffset: number,
   { signal, coversGaps }: SaveSegmentDependencies,
 ): Promise<{ readonly bytes: Uint8Array; readonly toOffset: number }> {
-  // Most segments are small: those of a day, or of the few records that leave the disks.
+  // Most segments are small: they have one day's records, or the few records that are about to leave the disks.
   const expectedBytes = Math.ceil(bytesFrom(fromOffset, log));
   let bytes = new Uint8Array(expectedBytes > readBytes ? segmentBytes + readBytes : expectedBytes);
   let [length, offset] = [0, fromOffset];

@@ -13,7 +13,6 @@ import { readRecentIndex } from '../format/recent-object.ts';
 import { continuePosition } from './continue-position.ts';
 import type { LedPartition } from './led-partition.ts';
 
-/** Options of a {@link SavedState}. */
 export interface SavedStateOptions {
   readonly clusterId: string;
   readonly brokerId: number;
@@ -27,7 +26,10 @@ export interface CopiedRecords {
   readonly endOffset: number;
 }
 
-/** How far partitions were saved. The newest object of each broker tells this to the others, and to this one after a restart. */
+/**
+ * The saved positions of partitions. Each broker publishes them in its newest object, for other brokers and for its own
+ * restart.
+ */
 export class SavedState {
   readonly #options: SavedStateOptions;
   readonly #store: ObjectStore;
@@ -38,7 +40,9 @@ export class SavedState {
   /** The positions in the last object of this process. */
   #published: SavedPositions = new Map();
   #lastTimeMs = 0;
-  /** The compacted partitions that are being saved again from their start, each with the wall time of its last segment. */
+  /**
+   * The compacted partitions that are being saved again from their start, each with the wall time of its last segment.
+   */
   readonly resaving: Map<string, number> = new Map();
 
   constructor(options: SavedStateOptions, store: ObjectStore, clock: Clock) {
@@ -74,9 +78,9 @@ export class SavedState {
   }
 
   /**
-   * The position of each partition. Where this broker is a new leader, it learns first how far the earlier one got.
+   * Initializes the position of each partition. A new leader first reads how far its predecessor got.
    *
-   * @returns those that this broker may save: another one may lead by now
+   * @returns the partitions that this broker may save; others may have a new leader by now
    */
   async take(partitions: readonly LedPartition[]): Promise<readonly LedPartition[]> {
     const known = (partition: LedPartition): SavedPosition | undefined => this.#positions.get(keyOf(partition));
@@ -86,7 +90,7 @@ export class SavedState {
     for (const partition of partitions) {
       const position = known(partition);
       const { leaderEpoch, earliestOffset: startOffset } = partition.log;
-      // A broker that does not know of a later leader learns nothing from its own log.
+      // The store has a later leader epoch, so this broker's log must not change the position.
       if (position !== undefined && position.epoch > leaderEpoch) continue;
       if (position?.epoch === leaderEpoch && position.startOffset >= startOffset) continue;
       const next = continuePosition(position, partition.log, this.#clock.wallTimeMs());
@@ -99,20 +103,23 @@ export class SavedState {
     return this.#positions.get(keyOf(partition));
   }
 
-  /** What segments have of a partition, if this broker saves it in a leader epoch. */
+  /** The offsets that segments cover for a partition, if this broker saves it in this leader epoch. */
   copiedRecords(key: string, leaderEpoch: number): CopiedRecords | undefined {
     const position = this.#positions.get(key);
     if (position?.epoch !== leaderEpoch) return undefined;
     return { startOffset: position.startOffset, endOffset: position.segmentsEndOffset };
   }
 
-  /** Changes some fields of a position, unless another leader epoch has begun. Recent objects and segments are saved at the same time. */
+  /**
+   * Changes some fields of a position, unless another leader epoch has begun. Recent objects and segments are saved at
+   * the same time.
+   */
   update(key: string, epoch: number, change: (latest: SavedPosition) => Partial<SavedPosition>): void {
     const latest = this.#positions.get(key);
     if (latest?.epoch === epoch) this.#positions.set(key, { ...latest, ...change(latest) });
   }
 
-  /** The store lacks segments from an offset on, which the log still has. Makes them due at once. */
+  /** Schedules the records from an offset on to be saved again at once, because the store lacks their segments. */
   saveAgainFrom(partition: LedPartition, offset: number): void {
     this.update(keyOf(partition), partition.log.leaderEpoch, ({ segmentsEndOffset }) => ({
       segmentsEndOffset: Math.min(segmentsEndOffset, offset),
@@ -120,12 +127,15 @@ export class SavedState {
     }));
   }
 
-  /** An object with these positions was written. */
+  /** Called after an object with these positions was written. */
   published(positions: SavedPositions): void {
     this.#published = positions;
   }
 
-  /** Whether a restore would miss something about a partition that has no new records: that it exists, where it starts, or what its segments have. */
+  /**
+   * Whether a restore would miss something about a partition that has no new records: that it exists, where it starts,
+   * or which offsets its segments cover.
+   */
   hasNews(partition: LedPartition): boolean {
     const [known, written] = [this.positionOf(partition), this.#published.get(keyOf(partition))];
     if (known === undefined) return false;

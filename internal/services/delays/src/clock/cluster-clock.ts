@@ -3,14 +3,13 @@ import type { MetadataStore } from '@streambus/metadata';
 import { type Clock, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 
 const compareEveryMs = 30_000;
-/** A broker that does not answer within this time is left out. The error of a comparison is at most half of it. */
+/** A broker that does not respond within this time is ignored. The error of a comparison is at most half of it. */
 const answerWithinMs = 2500;
-/** Clocks that are further apart are not just slow to be synchronized. */
+/** A larger clock skew is more than a delay in synchronization. */
 const toleratedMs = 5000;
-/** Fewer others could not tell which clock is wrong. */
+/** With fewer other brokers, it is impossible to tell which clock is wrong. */
 const minOthers = 2;
 
-/** Dependencies of a {@link ClusterClock}. */
 export interface ClusterClockDependencies {
   readonly nodeId: number;
   readonly clock: Clock;
@@ -20,12 +19,12 @@ export interface ClusterClockDependencies {
 }
 
 /**
- * The clock of this broker; or that of most others if it differs from them by more than seconds. So a broker whose clock is an hour
- * off delivers nothing an hour early or late.
+ * This broker's clock, or the majority's clock if the two differ by more than a few seconds. A broker whose clock is an
+ * hour off therefore does not deliver an hour early or late.
  */
 export class ClusterClock implements Clock {
   readonly #dependencies: ClusterClockDependencies;
-  /** The time of most brokers, less the monotonic time here. Undefined while it is unknown. */
+  /** The majority's time minus the local monotonic time. Undefined while it is unknown. */
   #offsetMs: number | undefined;
   #comparing: Promise<void> | undefined;
   #timer: Timer | undefined;
@@ -58,7 +57,7 @@ export class ClusterClock implements Clock {
     this.#dependencies.clock.nextTurn(callback);
   }
 
-  /** Answers the brokers that compare their clocks. */
+  /** Handles the clock requests of other brokers. */
   get peerHandler(): PeerHandler<typeof readClock> {
     return { api: readClock, handle: async () => ({ wallTimeMs: this.#dependencies.clock.wallTimeMs() }) };
   }
@@ -114,12 +113,12 @@ export class ClusterClock implements Clock {
         { aheadMs },
         'the clock differs from that of most brokers, which delayed records follow; synchronize it',
       );
-    // All clocks may have been set.
+    // All clocks may have been adjusted.
     void this.compare();
   }
 }
 
-/** Returns the middle one of some numbers; of two, the one that is closer to `own`. */
+/** Returns the median. Of two middle values, it returns the one closer to `own`. */
 function middleOf(numbers: readonly number[], own: number): number {
   const sorted = Float64Array.from(numbers).sort();
   const low = sorted[(sorted.length - 1) >> 1] ?? own;

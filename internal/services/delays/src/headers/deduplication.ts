@@ -1,18 +1,18 @@
 import type { RecordHeader } from '@streambus/kafka';
 import { readMilliseconds } from './due-time.ts';
 
-/** The header with an id: of the records of a partition with the same one, only the first is kept for a time. */
+/** The header with the deduplication id. Within a time window, a partition keeps only the first record with each id. */
 export const deduplicateHeader = 'streambus.deduplicate';
 
-/** The header with that time, in milliseconds. */
+/** The header with the deduplication window, in milliseconds. */
 export const deduplicateTimeHeader = 'streambus.deduplicate-ms';
 
 const defaultMs = 60 * 60 * 1000;
 const maxIdBytes = 255;
 
-/** Which records count as the same, and for how long. */
+/** The deduplication id of a record, and its window. */
 export interface Deduplication {
-  /** Its bytes as characters. */
+  /** The bytes of the id, one character per byte. */
   readonly id: string;
   readonly forMs: number;
 }

@@ -1,25 +1,25 @@
 import type { RecordHeader } from '@streambus/kafka';
 
-/** The header with the time at which a record is due, in milliseconds since 1970. */
+/** The header with the time at which a record is due, as Unix time in milliseconds. */
 export const deliverAtHeader = 'streambus.deliver-at';
 
-/** The header with the time for which a record is kept back, in milliseconds. */
+/** The header with the delay of a record, in milliseconds. */
 export const delayHeader = 'streambus.delay-ms';
 
-/** The beginning of these names, and of those for deduplication. A batch without these bytes has no such record. */
+/** The common prefix of the delay and deduplication headers. A batch without these bytes has no such record. */
 export const headerPrefix = 'streambus.de';
 
-/** When a record is due: undefined if it has no such header. */
+/** The due time of a record; undefined if it has no such header. */
 export type DueTime = { readonly dueMs: number } | { readonly problem: string } | undefined;
 
-/** Clients write numbers as text. Some compute them with fractions. */
+/** Clients write numbers as strings. Some compute them with fractions. */
 const decimal = /^[+-]?\d{1,20}(\.\d{1,20})?$/;
 const decoder = new TextDecoder();
 const maxShownBytes = 40;
 
 /**
- * Reads the time from the headers of a record. {@link delayHeader} counts if both are present: applications copy the
- * headers of a record that they send again.
+ * Reads the time from the headers of a record. {@link delayHeader} takes precedence if both are present, because
+ * applications copy the headers of a record that they resend.
  *
  * @param maxDelayMs - `streambus.delay.max.ms` of the topic
  */

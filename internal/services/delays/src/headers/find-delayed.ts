@@ -7,11 +7,11 @@ import { dueTimeOf } from './due-time.ts';
 /** The internal topic accepts batches of 16 MiB. */
 export const maxWaitingBytes: number = 15 * 1024 * 1024;
 
-/** The longest turn of the event loop, and records between two looks at the clock. */
+/** The longest event-loop turn, and the number of records between two clock reads. */
 const maxTurnMs = 5;
 const recordsPerLook = 256;
 
-/** Bytes that a record can gain until it is delivered: its own batch, and the header with its time. */
+/** The bytes that delivery can add to a record: its own batch header, and the header with its due time. */
 const deliveryBytes = 128;
 
 /** A record that is due later, by its position in the batch. */
@@ -20,14 +20,14 @@ export interface DelayedRecord {
   readonly dueMs: number;
 }
 
-/** What a topic allows. */
+/** The limits of a topic for delayed records. */
 export interface DelayRules {
   readonly clock: Clock;
   /** `streambus.delay.max.ms`. */
   readonly maxDelayMs: number;
-  /** Each partition looks for duplicates by itself, so the same key has to lead to the same partition. */
+  /** Deduplication is per partition, so the same key must map to the same partition. */
   readonly partitionCount: number;
-  /** The size of a record without compression. A larger one could not be delivered. */
+  /** The maximum uncompressed size of a record. A larger one could not be delivered. */
   readonly maxRecordBytes: number;
 }
 
@@ -36,7 +36,7 @@ export interface DelayProblem extends RecordError {
   readonly isTooLarge: boolean;
 }
 
-/** For records that were accepted. */
+/** No limits, for records that were already accepted. */
 export const noRules: Omit<DelayRules, 'clock'> = {
   maxDelayMs: Number.POSITIVE_INFINITY,
   partitionCount: 1,
@@ -47,7 +47,7 @@ export const noRules: Omit<DelayRules, 'clock'> = {
  * Finds the records that are due later, or may be duplicates.
  *
  * @param section - the records of the batch without compression
- * @param receivedMs - relative times begin then
+ * @param receivedMs - the start of relative delays
  * @throws KafkaError
  */
 export async function findDelayed(

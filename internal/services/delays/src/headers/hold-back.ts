@@ -5,12 +5,12 @@ import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../reco
 import { headerPrefix } from './due-time.ts';
 import { type DelayedRecord, type DelayRules, findDelayed } from './find-delayed.ts';
 
-/** What to append in place of a batch of which records are due later. */
+/** The batches to append instead of a batch with delayed records. */
 export interface HeldBatches {
   readonly kind: 'held';
   /** Takes the place and the sequence numbers of the producer's batch. */
   readonly batch: CheckedBatch;
-  /** Must be in the log directly before and after it. */
+  /** Batches that must be in the log directly before and after it. */
   readonly around: Pick<AppendOptions, 'before' | 'after'>;
 }
 
@@ -26,19 +26,18 @@ export type HeldBack =
 
 const prefix = new TextEncoder().encode(headerPrefix);
 
-/** Dependencies of {@link holdBack}. */
 export interface HoldBackOptions extends DelayRules {
   readonly processor: RecordProcessor;
   readonly topicId: string;
 }
 
 /**
- * Finds the records of a batch that are due later, or may be duplicates: their queue decides about both.
+ * Finds the records of a batch that are delayed or may be duplicates. Their queue handles both cases.
  *
- * If all are, control records with the batch take their places, which consumers skip. Otherwise the others stay in a batch with
- * the same offsets and sequence numbers as before, like one that was compacted.
+ * If all records are, a control batch that wraps the original replaces them, and consumers skip it. Otherwise the
+ * remaining records stay in a batch with the original offsets and sequence numbers, as after compaction.
  *
- * @returns undefined if no record is due later
+ * @returns undefined if no record is delayed
  * @throws KafkaError if the records cannot be read
  */
 export async function holdBack(batch: CheckedBatch, options: HoldBackOptions): Promise<HeldBack | undefined> {
@@ -82,7 +81,7 @@ async function separate(
     batch: { ...batch, bytes: others, maxTimestampMs: batchMaxTimestamp(others) },
     around: {
       before: control(encodeHeldBack(content, { count: 1 })),
-      // Some clients continue after the last record that they have seen, and would read the end of this batch for ever.
+      // Some clients resume after the last record that they have seen, and would refetch the end of this batch forever.
       ...(later.has(batch.recordCount - 1) && { after: control(encodePlaceholder(receivedMs)) }),
     },
   };

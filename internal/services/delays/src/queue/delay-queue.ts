@@ -19,19 +19,19 @@ import { type QueueLog, RefusedAppend } from './queue-log.ts';
 import { type Duplicate, SeenIds } from './seen-ids.ts';
 import { WaitingRecords } from './waiting-records.ts';
 
-/** Records that are looked up at once when they are due. */
+/** The maximum number of due records that are looked up at once. */
 const maxTaken = 1000;
-/** While many records become due, those of this time are read and sent together. */
+/** When many records become due, those within this interval are read and sent together. */
 const takeEveryMs = 100;
-/** The longest time that a timer of Node.js can wait, and after which a changed clock is noticed. */
+/** Timers are capped, because Node.js limits their duration and so that a clock change is noticed. */
 const maxTimerMs = 60_000;
 const retryMs = 500;
 
-/** Records of a partition on their way to the queue. */
+/** Records of a partition that are being forwarded to the queue. */
 export interface CollectedRecords extends TargetPartition {
-  /** Of the sender. */
+  /** The leader epoch of the sender. */
   readonly leaderEpoch: number;
-  /** The position that the sender knows; undefined asks for it. */
+  /** The position that the sender knows; undefined to query it. */
   readonly from: Omit<SourcePosition, 'leaderEpoch'> | undefined;
   readonly to: Omit<SourcePosition, 'leaderEpoch'>;
   readonly records: readonly WaitingRecord[];
@@ -40,13 +40,12 @@ export interface CollectedRecords extends TargetPartition {
 /** The result of {@link DelayQueue.collect}. */
 export interface Collected {
   readonly error: ErrorName;
-  /** The position in force; undefined if there is none. */
+  /** The current position; undefined if there is none. */
   readonly position: SourcePosition | undefined;
   /** Records that were dropped, because an earlier one has the same id. */
   readonly duplicates?: readonly Duplicate[];
 }
 
-/** Dependencies of a {@link DelayQueue}. */
 export interface DelayQueueDependencies
   extends Omit<OutboxDependencies, 'log' | 'signal'>,
     Pick<SchedulesDependencies, 'mayWrite'> {
@@ -66,11 +65,11 @@ export class DelayQueue {
   readonly #waiting: WaitingRecords;
   readonly #seen: SeenIds;
   readonly #sources = new Map<string, TargetPartition & { readonly position: SourcePosition }>();
-  /** For each partition, what is being collected from it. */
+  /** The collection in progress for each source partition. */
   readonly #collecting = new Map<string, Promise<unknown>>();
   readonly #outboxes = new Map<string, Outbox>();
   readonly #ending = new AbortController();
-  /** Records are taken out one after the other. */
+  /** Serializes manual deliveries and deletions. */
   readonly #manual = new SerialQueue();
   /** Searches for records of topics that were deleted. */
   readonly #searches = new SerialQueue();
@@ -83,7 +82,7 @@ export class DelayQueue {
   #taking = false;
   /** When records were taken last, on the monotonic clock. */
   #takenAtMs = Number.NEGATIVE_INFINITY;
-  /** Records that are due by then were read ahead, but for later ones. */
+  /** Records due by this time have been prefetched, except those added afterwards. */
   #readToMs = Number.NEGATIVE_INFINITY;
 
   constructor(dependencies: DelayQueueDependencies) {
@@ -122,8 +121,8 @@ export class DelayQueue {
   }
 
   /**
-   * Removes the records of topics that were deleted, so that they do not use the disk until they are due. One search, which reads all
-   * records, is for all topics that are deleted until it begins.
+   * Removes the records of deleted topics, so that they do not occupy the disk until they are due. One scan of all
+   * records covers every topic that is deleted before it starts.
    */
   forgetDeleted(): Promise<void> {
     this.#nextSearch ??= this.#searches.run(() => {
@@ -173,7 +172,7 @@ export class DelayQueue {
     return this.#find(limit, (source) => source.topicId === topicId);
   }
 
-  /** Delivers or deletes a record before it is due. @returns whether it still waited */
+  /** Delivers or deletes a record before it is due. @returns whether it was still waiting */
   takeOut(topicId: string, offset: number, action: 'deliver' | 'delete'): Promise<boolean> {
     return this.#manual.run(async () => {
       const [found] = await this.#find(1, (source, loggedAt) => source.topicId === topicId && loggedAt === offset);
@@ -195,7 +194,7 @@ export class DelayQueue {
   /** Stores records of a partition, if they continue those that are stored. */
   async collect(collected: CollectedRecords): Promise<Collected> {
     const key = keyOfPartition(collected);
-    // A repeated request finds the position after the first one.
+    // A retried request waits, so that it sees the position that the first attempt stored.
     while (this.#collecting.has(key)) await this.#collecting.get(key);
     const storing = this.#collect(key, collected).finally(() => this.#collecting.delete(key));
     this.#collecting.set(key, storing);
@@ -207,7 +206,7 @@ export class DelayQueue {
     if (from === undefined) return { error: 'NONE', position };
     if (position !== undefined) {
       if (leaderEpoch < position.leaderEpoch) return { error: 'FENCED_LEADER_EPOCH', position };
-      // The last leader may pass records on until it learns of its successor, who then knows an old position.
+      // The previous leader may forward records until it learns of its successor, whose known position is then stale.
       const continues = from.offset === position.offset && from.count === position.count;
       if (!continues) return { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', position };
     }
@@ -234,7 +233,7 @@ export class DelayQueue {
     }
   }
 
-  /** Ends the work. Resolves when nothing is being written. */
+  /** Stops the queue. Resolves when no write is in progress. */
   async end(): Promise<void> {
     this.#ending.abort();
     this.#timer?.cancel();
@@ -316,7 +315,7 @@ export class DelayQueue {
     await this.#sweep();
   }
 
-  /** Finds what to read together with records that are due: each read finds a batch with hundreds of them. */
+  /** Selects records to prefetch with the due ones, because each read returns a batch with hundreds of records. */
   #nextAfter(taken: readonly DueRecord[]): readonly DueRecord[] {
     const takenToMs = taken.at(-1)?.dueMs ?? 0;
     if (takenToMs <= this.#readToMs) return [];
@@ -325,7 +324,7 @@ export class DelayQueue {
     return next;
   }
 
-  /** Removes ids whose time is over. */
+  /** Removes expired deduplication ids. */
   async #sweep(): Promise<void> {
     const { log, logger } = this.#dependencies;
     if (!this.#seen.mustSweep || this.#ending.signal.aborted) return;

@@ -8,7 +8,6 @@ import { QueueLog } from './queue-log.ts';
 
 const retryWait = { minMs: 50, maxMs: 5000 };
 
-/** Dependencies of {@link DelayQueues}. */
 export interface DelayQueuesDependencies extends Omit<DelayQueueDependencies, 'log'> {
   /** Returns a partition of the internal topic if this broker leads it. */
   leading(partition: number): Partition | undefined;
@@ -58,7 +57,7 @@ export class DelayQueues {
     this.#led.set(partition, led);
     while (this.#led.get(partition) === led) {
       const found = leading(partition);
-      // A new leader may know less than its followers at first.
+      // A new leader's high watermark may lag at first.
       if (found?.leaderEpoch === leaderEpoch && found.latestOffset !== undefined) {
         led.queue = new DelayQueue({ ...this.#dependencies, log: new QueueLog(found, clock) });
         try {
@@ -85,7 +84,7 @@ export class DelayQueues {
     this.#led.delete(partition);
   }
 
-  /** Passes records to the queue in a partition, if it is here. */
+  /** Passes records to the queue in a partition, if this broker leads it. */
   async collect(partition: number, collected: CollectedRecords): Promise<Collected> {
     const refused = (error: ErrorName): Collected => ({ error, position: undefined });
     const led = this.#led.get(partition);
@@ -95,12 +94,12 @@ export class DelayQueues {
       : refused('COORDINATOR_LOAD_IN_PROGRESS');
   }
 
-  /** Returns the schedules in a partition, if it is here and loaded. */
+  /** Returns the schedules in a partition, if this broker leads it and has loaded it. */
   schedulesIn(partition: number): Schedules | undefined {
     return this.queueIn(partition)?.schedules;
   }
 
-  /** Returns the queue in a partition, if it is here and loaded. */
+  /** Returns the queue in a partition, if this broker leads it and has loaded it. */
   queueIn(partition: number): DelayQueue | undefined {
     const led = this.#led.get(partition);
     return led?.isLoaded === true ? led.queue : undefined;
@@ -118,12 +117,12 @@ export class DelayQueues {
   }
 }
 
-/** The partition of the internal topic that keeps the records of a partition. */
+/** The partition of the internal topic that stores the records of a partition. */
 export function queueOf(source: TargetPartition, partitionCount: number): number {
   return queueOfName(keyOfPartition(source), partitionCount);
 }
 
-/** The partition of the internal topic that keeps a schedule. */
+/** The partition of the internal topic that stores a schedule. */
 export function queueOfName(name: string, partitionCount: number): number {
   return crc32c(encoder.encode(name)) % partitionCount;
 }

@@ -6,8 +6,8 @@ import type { WaitingRecord } from '../records/stored-records.ts';
 const ownHeaders = [delayHeader, deliverAtHeader, deduplicateHeader, deduplicateTimeHeader];
 
 /**
- * Returns the record for its topic. It says when it was due; a relative delay or an id would apply again if the record were
- * copied to another topic.
+ * Builds the record to deliver. It carries its due time, but no relative delay or deduplication id, which would apply
+ * again if the record were copied to another topic.
  */
 export function deliveredRecord({ batch, dueMs }: Pick<WaitingRecord, 'batch' | 'dueMs'>): RecordInput {
   const [record] = decodeRecords(batch);

@@ -6,7 +6,7 @@ export interface DueRecord {
 
 const firstCapacity = 256;
 
-/** The records that wait, the one that is due first on top: a binary heap with 16 bytes for each. */
+/** A min-heap of waiting records by due time, with 16 bytes per record. */
 export class DueTimes {
   /** Pairs of time and offset. */
   #heap = new Float64Array(2 * firstCapacity);
@@ -34,7 +34,7 @@ export class DueTimes {
     this.#set(at, dueMs, offset);
   }
 
-  /** Adds many records in less time than one by one. */
+  /** Adds many records faster than one at a time. */
   addAll(others: DueTimes): void {
     const size = this.#size + others.#size;
     if (2 * size > this.#heap.length) this.#resize(size);
@@ -43,11 +43,11 @@ export class DueTimes {
     for (let at = (size >>> 1) - 1; at >= 0; at--) this.#sink(at, this.#heap[2 * at] ?? 0, this.#heap[2 * at + 1] ?? 0);
   }
 
-  /** Removes a record. It looks at all of them. @returns whether it was there */
+  /** Removes a record with a linear search. @returns whether it was present */
   remove(offset: number): boolean {
     for (let at = 0; at < this.#size; at++) {
       if (this.#heap[2 * at + 1] !== offset) continue;
-      // Moves it to the top, from where it is dropped.
+      // Moves the record to the root, where it is removed.
       for (let parent = (at - 1) >>> 1; at > 0; at = parent, parent = (at - 1) >>> 1) this.#copy(parent, at);
       this.#dropFirst();
       return true;
@@ -86,7 +86,7 @@ export class DueTimes {
     this.#sink(0, this.#heap[2 * last] ?? 0, this.#heap[2 * last + 1] ?? 0);
   }
 
-  /** Puts a record at a place, or below it. */
+  /** Sifts a record down from an index. */
   #sink(from: number, dueMs: number, offset: number): void {
     let at = from;
     for (let child = 2 * at + 1; child < this.#size; child = 2 * at + 1) {
@@ -99,14 +99,14 @@ export class DueTimes {
     this.#set(at, dueMs, offset);
   }
 
-  /** @param capacity - number of records, at least those that there are */
+  /** @param capacity - in records; at least the current size */
   #resize(capacity: number): void {
     const heap = new Float64Array(2 * capacity);
     heap.set(this.#heap.subarray(0, 2 * this.#size));
     this.#heap = heap;
   }
 
-  /** Records with the same time keep the order in which they came. */
+  /** Records with the same due time keep their arrival order. */
   #isBefore(dueMs: number, offset: number, at: number): boolean {
     const otherMs = this.#heap[2 * at] ?? 0;
     return dueMs < otherMs || (dueMs === otherMs && offset < (this.#heap[2 * at + 1] ?? 0));

@@ -5,7 +5,6 @@ import { findEnded } from './scan.ts';
 /** A record that waits, with its place in the internal topic. */
 export type WaitingInLog = Extract<LoggedRecord, { readonly kind: 'waiting' }>;
 
-/** Options of {@link findNext}. */
 export interface FindNextOptions {
   readonly signal: AbortSignal;
   readonly limit: number;

@@ -13,7 +13,7 @@ export type LoggedRecord = StoredRecord & { readonly loggedAt: number };
 /** A partition with its key in maps. */
 export type KeyedPartition = TargetPartition & { readonly key: string };
 
-/** Is shown the records of a log. It may have a million that wait, so there is no object for each of these. */
+/** Visits the records of a log. A log may have a million waiting records, so no object is allocated for each. */
 export interface LogVisitor {
   /**
    * @param place - identifies the record among those of its source
@@ -25,15 +25,15 @@ export interface LogVisitor {
   onOther?(record: Exclude<LoggedRecord, { readonly kind: 'waiting' }>): void;
 }
 
-/** Where the fields of `waitingKey` and `waitingValue` begin. */
+/** The length of a source partition id, in 4-byte words. */
 const places = { source: 2, offset: 22, index: 30, dueMs: 2 } as const;
 /** Length of a source in units of 4 bytes. */
 const sourceWords = 5;
 
-/** Shows batches to a visitor. */
+/** Walks batches and calls a visitor for their records. */
 export class LogWalk {
   readonly #visitor: LogVisitor;
-  /** The source of the last record, which most have in common with the next one. */
+  /** The source partition of the previous record, which is usually that of the next one too. */
   readonly #words = new Int32Array(sourceWords);
   #source: KeyedPartition | undefined;
 
@@ -76,11 +76,11 @@ export class LogWalk {
   }
 }
 
-/** Which records to decode. */
+/** Selects the records to decode. */
 export interface Selection {
   /** By offset. Default: all */
   readonly wanted?: ReadonlySet<number>;
-  /** Later ones are not looked at. */
+  /** Later records are skipped. */
   readonly lastOffset?: number;
 }
 
@@ -92,7 +92,7 @@ export function* recordsOf(
   const section = sectionOf(batch);
   const baseOffset = batchBaseOffset(batch);
   const cursor = createRecordCursor(section);
-  // Mostly, one of several hundred records is wanted.
+  // Usually only one of several hundred records is wanted.
   while (cursor.next()) {
     const loggedAt = baseOffset + cursor.offsetDelta;
     if (loggedAt > lastOffset) return;

@@ -13,13 +13,14 @@ interface ReadRecord {
   readonly value: Uint8Array | null;
 }
 
-/** The batch of a delivery, as its partition knows it. */
+/** Identifies the batch of a delivery in its target partition. */
 export type DeliveredBatch = TargetPartition & Pick<StoredDelivery, 'firstSequence' | 'producerId'>;
 
 /**
- * Finds records that a queue has delivered to partitions which lack them: a backup may have saved the queue later than the partition.
+ * Finds records that a queue has delivered to partitions which lack them: a backup may have saved the queue later than
+ * the partition.
  *
- * @param records - the latest ones of the queue, in their order
+ * @param records - the latest records of the queue, in order
  * @returns records to append to the queue, after which the lost ones wait again
  * @throws KafkaError
  */
@@ -38,7 +39,7 @@ export async function findLostDeliveries(
     if (delivery.offsets.length === 0) continue;
     const hasArrived = isThere({ ...target, ...delivery });
     for (const offset of delivery.offsets) {
-      // Refused ones were delivered again.
+      // Refused records were delivered again.
       if (hasArrived) known.offsets.delete(offset);
       else known.offsets.add(offset);
     }

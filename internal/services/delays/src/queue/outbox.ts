@@ -11,16 +11,16 @@ import { withinBytes } from '../records/within-bytes.ts';
 import { deliveredRecord } from './delivered-record.ts';
 import type { QueueLog } from './queue-log.ts';
 
-/** Records of one delivery, and their bytes unless it is a single record. */
+/** The maximum records and bytes of one delivery. A single record may exceed the byte limit. */
 const maxRecords = 1000;
 const maxBytes = 512 * 1024;
 
 const retryWait = { minMs: 20, maxMs: 1000 };
 
-/** How long a record waits that its partition refuses. */
+/** The retry delay for a record that its partition refuses. */
 const refusedWaitMs = 60_000;
 
-/** Refusals that depend on the records: others may be accepted. */
+/** Errors caused by particular records, so that other records may be accepted. */
 const refusalsOfRecords: readonly ErrorName[] = [
   'MESSAGE_TOO_LARGE',
   'INVALID_RECORD',
@@ -28,7 +28,7 @@ const refusalsOfRecords: readonly ErrorName[] = [
   'CORRUPT_MESSAGE',
 ];
 
-/** The partition has lost the last batches of our producer, and accepts only a new one. */
+/** Errors which mean that the partition has lost this producer's last batches and accepts only a new producer id. */
 const refusalsOfProducer: readonly ErrorName[] = [
   'OUT_OF_ORDER_SEQUENCE_NUMBER',
   'INVALID_PRODUCER_EPOCH',
@@ -37,7 +37,6 @@ const refusalsOfProducer: readonly ErrorName[] = [
 
 const maxSequence = 0x7fff_ffff;
 
-/** Dependencies of an {@link Outbox}. */
 export interface OutboxDependencies {
   readonly log: Pick<QueueLog, 'append' | 'read'>;
   readonly clock: Clock;
@@ -57,8 +56,8 @@ interface LoggedWaiting {
 }
 
 /**
- * Appends records to one partition, each once. The batch and its sequence numbers are stored before it is sent. Whoever
- * delivers next sends the same batch again, and the partition recognizes it.
+ * Appends records to one partition exactly once. A batch and its sequence numbers are stored before it is sent, so the
+ * next leader resends the same batch and the partition deduplicates it.
  */
 export class Outbox {
   readonly target: TargetPartition;
@@ -70,7 +69,7 @@ export class Outbox {
   #stored: StoredDelivery | undefined;
   /** Records that are delivered and still in the log. */
   #delivered: readonly LoggedWaiting[] = [];
-  /** Whether the log names a delivery that is complete, or was given up. */
+  /** Whether the log still has a delivery record for a completed or abandoned delivery. */
   #isNamed: boolean;
   #producerId = -1;
   #nextSequence = 0;
@@ -151,7 +150,7 @@ export class Outbox {
       this.#delivered = [];
     }
     this.#next += last;
-    // Not each time, because that copies all of them.
+    // The array is not compacted every time, because that copies all offsets.
     if (2 * this.#next >= this.#offsets.length) this.#beginWith([]);
   }
 
@@ -169,7 +168,7 @@ export class Outbox {
     const { clock, deliver, signal, onDelivered } = this.#dependencies;
     const records = await this.#read(offsets);
     if (records.length === 0) {
-      // They were removed together with their topic.
+      // The records were removed together with their topic.
       this.#stored = undefined;
       return;
     }
@@ -183,7 +182,7 @@ export class Outbox {
       },
     );
     for (;;) {
-      // The leader writes offsets into the bytes.
+      // The batch is copied, because the leader writes offsets into its bytes.
       const error = await deliver(this.target, new Uint8Array(batch), signal);
       signal.throwIfAborted();
       if (error === 'NONE' || error === 'UNKNOWN_TOPIC_ID') {
@@ -211,7 +210,10 @@ export class Outbox {
     this.#beginWith(offsets);
   }
 
-  /** The partition refuses the batch: tries smaller ones. A single record waits, because the settings of the topic may change. */
+  /**
+   * Splits a batch that the partition refuses. A single record is retried later, because the topic's settings may
+   * change.
+   */
   #takeBack(records: readonly LoggedWaiting[], error: ErrorName): void {
     const { clock, logger, signal } = this.#dependencies;
     const offsets = records.map(({ loggedAt }) => loggedAt);
@@ -230,7 +232,7 @@ export class Outbox {
     logger.error({ ...this.target, offset: records[0]?.record.offset, error }, message);
   }
 
-  /** Stores that the last delivery is over. Records that were refused have no tombstone, and wait. */
+  /** Records that the last delivery has ended. Refused records get no tombstone, so they keep waiting. */
   async #finish(): Promise<void> {
     if (!this.#isNamed) return;
     await this.#dependencies.log.append([...this.#tombstones(), deliveryRecord(this.target, null)]);
@@ -238,7 +240,7 @@ export class Outbox {
     this.#delivered = [];
   }
 
-  /** They come before the next delivery: compaction must not keep its predecessor without them. */
+  /** Tombstones precede the next delivery, so that compaction cannot remove the previous delivery before they exist. */
   #tombstones(): ReturnType<typeof waitingRecord>[] {
     return this.#delivered.map(({ record }) => waitingRecord(this.target, record, false));
   }

@@ -6,7 +6,9 @@ import { RecentRecords } from './recent-records.ts';
 
 /** Bytes read at once while the records are loaded. */
 const loadBytes = 1024 * 1024;
-/** Records that are at most so far apart are read together: each read waits for a thread. Others take one batch each. */
+/**
+ * Records at most this far apart are read together, because each read waits for a thread. Others need one read each.
+ */
 const nearOffsets = 1000;
 /** The usual size of a small record, to estimate how much has to be read. */
 const recordBytes = 200;
@@ -30,7 +32,7 @@ export class QueueLog {
   readonly #leaderEpoch: number;
   readonly #clock: Clock;
   readonly #recent = new RecentRecords();
-  /** Where the appends begin of which nobody knows yet that they are replicated, in their order. */
+  /** The first offsets of the appends that are not yet known to be replicated, in order. */
   readonly #untold = new Set<number>();
 
   constructor(partition: Partition, clock: Clock) {
@@ -62,7 +64,7 @@ export class QueueLog {
     return firstOffset;
   }
 
-  /** In another epoch, another queue has loaded the records, also if it is on this broker. */
+  /** In a later epoch another queue instance has loaded the records, even if it is on this broker. */
   #append(batch: Uint8Array): AppendResult {
     if (this.#isOver) return { kind: 'refused', ...leaderChanged };
     return this.#partition.append(batch, { acks: 'all', anyTimestamp: true });
@@ -72,9 +74,9 @@ export class QueueLog {
     return this.#partition.leaderEpoch !== this.#leaderEpoch;
   }
 
-  /** Too few replicas are no reason to write the records again: they stay in the log, and are replicated later. */
+  /** Too few in-sync replicas do not cause a rewrite: the records stay in the log and are replicated later. */
   async #whenReplicated(endOffset: number): Promise<void> {
-    // While nobody waits, other records could take the offsets of those that the disk refuses.
+    // Wait for the disk: if it refuses the records unnoticed, other records could take their offsets.
     await this.#partition.whenStored(endOffset);
     for (;;) {
       try {
@@ -89,13 +91,13 @@ export class QueueLog {
     }
   }
 
-  /** The end of the records that can be read, and that those who have appended them know to be there. */
+  /** The end offset of the records that are readable and whose appends have been confirmed to their callers. */
   get endOffset(): number {
     const [untold = Number.POSITIVE_INFINITY] = this.#untold;
     return Math.min(this.#partition.highWatermark, untold);
   }
 
-  /** Shows all records below an offset to a visitor. @throws PartitionError, KafkaError */
+  /** Calls a visitor for all records below an offset. @throws PartitionError, KafkaError */
   async visit(endOffset: number, visitor: LogVisitor, signal: AbortSignal): Promise<void> {
     const walk = new LogWalk(visitor);
     const turns = createTurns(this.#clock);
@@ -106,7 +108,10 @@ export class QueueLog {
     }
   }
 
-  /** Reads all records below an offset, batch by batch. They are valid until the next ones are read. @throws PartitionError, KafkaError */
+  /**
+   * Reads all records below an offset, batch by batch. They are valid until the next ones are read.
+   * @throws PartitionError, KafkaError
+   */
   async *all(endOffset: number): AsyncGenerator<readonly LoggedRecord[]> {
     for await (const batch of this.#batches(endOffset)) yield [...recordsOf(batch)];
   }
@@ -149,13 +154,13 @@ export class QueueLog {
     return found;
   }
 
-  /** How many records {@link read} can read before they are due, so that they are still in memory then. */
+  /** How many records {@link read} can prefetch and still have in memory when they are due. */
   get roomAhead(): number {
     return this.#recent.roomAhead;
   }
 }
 
-/** The bytes from a record to the last one of those that follow it closely. */
+/** The number of bytes from a record to the last nearby record after it. */
 function bytesToRead(offsets: Float64Array, from: number): number {
   const first = offsets[from] ?? 0;
   let last = first;

@@ -2,15 +2,15 @@ import type { LoggedRecord } from './logged-records.ts';
 
 const maxBytes = 2 * 1024 * 1024;
 const keptBytes = maxBytes - 64 * 1024;
-/** Records that are read before they are due. */
+/** The maximum number of records that are prefetched before they are due. */
 const maxAhead = 5000;
 
-/** The records of a log that were read last: each is needed when it is due, when it is sent and when it is removed. */
+/** A cache of recently read records. Each is needed when it is due, when it is sent and when it is removed. */
 export class RecentRecords {
   readonly #records = new Map<number, LoggedRecord>();
   #bytes = 0;
 
-  /** How many of the usual size fit beside those that are being sent. */
+  /** How many records of typical size fit in addition to those being sent. */
   get roomAhead(): number {
     const { size } = this.#records;
     return size === 0 ? 0 : Math.min(maxAhead, Math.floor((maxBytes / 2 / this.#bytes) * size));
@@ -20,7 +20,7 @@ export class RecentRecords {
     return this.#records.get(offset);
   }
 
-  /** @returns a copy that does not keep the memory with which the record was read */
+  /** @returns a copy that does not retain the read buffer */
   add(read: LoggedRecord): LoggedRecord {
     if (read.kind !== 'waiting' || read.record === null) return read;
     const record = { ...read, record: { ...read.record, batch: new Uint8Array(read.record.batch) } };
@@ -31,7 +31,7 @@ export class RecentRecords {
     return record;
   }
 
-  /** Many at once: each new iterator steps over all entries that were removed since V8 has rebuilt the map. */
+  /** Evicts many at once, because each new iterator skips all entries deleted since V8 last rehashed the map. */
   #removeOldest(): void {
     for (const offset of this.#records.keys()) {
       if (this.#bytes <= keptBytes) return;

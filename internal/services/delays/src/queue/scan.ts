@@ -18,27 +18,26 @@ export interface OpenDelivery extends TargetPartition {
 /** The log of a queue. */
 export type ScannedLog = Pick<QueueLog, 'endOffset' | 'visit'>;
 
-/** What the log of a queue says. */
+/** The state recovered from the log of a queue. */
 export interface QueueScan {
   /** Records that wait and are due in the wanted time. */
   readonly due: DueTimes;
-  /** When the first of the later ones is due; infinite without any. */
+  /** The earliest due time after the window; Infinity if there is none. */
   readonly laterMs: number;
   readonly laterCount: number;
   readonly sources: ReadonlyMap<string, TargetPartition & { readonly position: SourcePosition }>;
   readonly schedules: ReadonlyMap<string, StoredSchedule>;
   readonly open: readonly OpenDelivery[];
-  /** Records above were not read. */
+  /** Records from this offset on were not read. */
   readonly endOffset: number;
 }
 
-/** Options of {@link scanQueue}. */
 export interface ScanOptions {
   readonly signal: AbortSignal;
   /** Finds the records that are due from `fromMs` on and before `toMs`. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Receives the ids of records that must not arrive twice. */
+  /** Receives the deduplication ids. */
   onSeen?(record: Extract<LoggedRecord, { readonly kind: 'seen' }>): void;
 }
 
@@ -78,9 +77,9 @@ export async function scanQueue(log: ScannedLog, options: ScanOptions): Promise<
 }
 
 /**
- * Finds out which records of a log do not wait any more: those with a later tombstone, and those of deliveries that may not be
- * complete. All others do, also if a delivery names them: compaction, here or where this replica was copied from, removes deliveries
- * and leaves the tombstones.
+ * Finds the records of a log that are no longer waiting: those with a later tombstone, and those in deliveries that may
+ * be incomplete. All others are waiting, even if an earlier delivery lists them: compaction, on this replica or the one
+ * it was copied from, removes deliveries and leaves the tombstones.
  *
  * @throws PartitionError, KafkaError
  */
@@ -94,7 +93,7 @@ export async function findEnded(log: ScannedLog, endOffset: number, signal: Abor
 class EndedRecords implements LogVisitor {
   /** By partition and place, the offset of the last tombstone. */
   readonly #tombstones = new Map<string, Map<number, number>>();
-  /** Where records were returned. */
+  /** The offsets at which records were returned to the queue. */
   readonly #returned = new Map<number, number>();
   readonly #open = new Map<string, OpenDelivery>();
   #sent: ReadonlySet<number> | undefined;

@@ -10,15 +10,15 @@ import {
   type WaitingRecord,
 } from '../records/stored-records.ts';
 
-/** Time between two searches for ids whose time is over. */
+/** The interval between sweeps for expired ids. */
 const sweepEveryMs = 10 * 60 * 1000;
-/** Tombstones of one append. */
+/** The maximum number of tombstones per append. */
 const maxTombstones = 1000;
 
-/** A record that was not kept. */
+/** A record that was dropped as a duplicate. */
 export interface Duplicate {
   readonly offset: number;
-  /** That of the first record with the same id. */
+  /** The offset of the first record with the same id. */
   readonly firstOffset: number;
 }
 
@@ -34,7 +34,7 @@ interface Source extends TargetPartition {
   readonly ids: Map<string, SeenId>;
 }
 
-/** The ids of records that must not arrive twice, for each partition from which they come. */
+/** The deduplication ids of each source partition. */
 export class SeenIds {
   readonly #clock: Clock;
   readonly #sources = new Map<string, Source>();
@@ -44,7 +44,7 @@ export class SeenIds {
     this.#clock = clock;
   }
 
-  /** Takes over what the log says. */
+  /** Loads an id from the log. */
   load({ topicId, partition, id, seen }: Extract<StoredRecord, { readonly kind: 'seen' }>): void {
     const { ids } = this.#of({ topicId, partition });
     if (seen === null) ids.delete(id);
@@ -72,14 +72,14 @@ export class SeenIds {
     return { kept, duplicates, added: [...added.values()] };
   }
 
-  /** New ids are stored. */
+  /** Called after new ids have been stored. */
   add(source: TargetPartition, added: readonly SeenId[]): void {
     if (added.length === 0) return;
     const { ids } = this.#of(source);
     for (const seen of added) ids.set(seen.id, seen);
   }
 
-  /** Forgets ids whose time is over, and those of topics that were deleted. */
+  /** Forgets expired ids, and those of topics that were deleted. */
   async sweep(
     append: (tombstones: readonly RecordInput[]) => Promise<unknown>,
     isGone: (topicId: string) => boolean = () => false,
@@ -93,7 +93,7 @@ export class SeenIds {
       const forget = async (): Promise<void> => {
         const forgotten = over;
         over = [];
-        // Removed first: one that comes back meanwhile is stored behind its tombstone.
+        // Removed from memory first, so that an id that returns meanwhile is stored after its tombstone.
         for (const { id } of forgotten) ids.delete(id);
         if (forgotten.length > 0) await append(forgotten.map((seen) => seenRecord(source, seen, false)));
       };

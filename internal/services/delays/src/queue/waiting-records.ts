@@ -2,12 +2,11 @@ import { type Clock, nextTurn } from '@streambus/runtime';
 import { type DueRecord, DueTimes } from './due-times.ts';
 import { type QueueScan, type ScannedLog, type ScanOptions, scanQueue } from './scan.ts';
 
-/** The times of records that are due within this time are in memory. */
+/** Due times within this window are kept in memory. */
 const windowMs = 60 * 60 * 1000;
-/** The log is read for later ones so long before the first of them is due. */
+/** The log is scanned for later records this long before the first of them is due. */
 const leadMs = 10 * 60 * 1000;
 
-/** Dependencies of {@link WaitingRecords}. */
 export interface WaitingRecordsDependencies {
   readonly log: ScannedLog;
   readonly clock: Clock;
@@ -15,13 +14,13 @@ export interface WaitingRecordsDependencies {
 }
 
 /**
- * The records of a queue that wait, by time. Those that are due within an hour are in memory, with 16 bytes each. Later ones are
- * only in the log, which is read again when their time comes near.
+ * The waiting records of a queue, by due time. Those due within an hour are in memory, at 16 bytes each. Later ones are
+ * only in the log, which is scanned again as their time approaches.
  */
 export class WaitingRecords {
   readonly #dependencies: WaitingRecordsDependencies;
   readonly #times = new DueTimes();
-  /** The end of the time of which all records are in memory. */
+  /** All records due before this time are in memory. */
   #windowEndMs = 0;
   /** When the first later record is due. */
   #laterMs = Number.POSITIVE_INFINITY;
@@ -44,7 +43,7 @@ export class WaitingRecords {
     return this.#arrived === undefined ? Math.min(nextMs, this.#laterMs - leadMs) : nextMs;
   }
 
-  /** Whether later records come near, so that {@link advance} must be called. */
+  /** Whether later records will soon be due, so that {@link advance} must be called. */
   get mustAdvance(): boolean {
     return this.#arrived === undefined && this.#laterMs - leadMs <= this.#dependencies.clock.wallTimeMs();
   }
@@ -54,7 +53,11 @@ export class WaitingRecords {
     this.#place(record);
   }
 
-  /** Removes a record, unless it was taken. The caller knows that a later one waits. @returns whether it still waited */
+  /**
+   * Removes a record unless it was already taken. For a record beyond the window, the caller must know that it is
+   * waiting.
+   * @returns whether it was still waiting
+   */
   remove({ dueMs, offset }: DueRecord): boolean {
     if (dueMs < this.#windowEndMs) return this.#times.remove(offset);
     this.#laterCount--;
@@ -86,7 +89,7 @@ export class WaitingRecords {
       this.#laterMs = scan.laterMs;
       this.#laterCount = scan.laterCount;
       this.#times.addAll(scan.due);
-      // Earlier ones are part of what was read, or have been in memory before.
+      // Earlier records were part of the scan, or were already in memory.
       for (const record of arrived) if (record.offset >= scan.endOffset && record.dueMs >= fromMs) this.#place(record);
       return scan;
     } finally {

@@ -27,8 +27,8 @@ interface ReplacedProducer {
 }
 
 /**
- * Encodes a control batch for `count` offsets. The content is in its first record. There is one for the last offset, too, behind which
- * some clients continue; those between them are left out, as compaction does.
+ * Encodes a control batch that spans `count` offsets. Its first record has the content. It also has a record at the
+ * last offset, after which some clients resume. The offsets in between are omitted, as after compaction.
  */
 export function encodeHeldBack(
   content: HeldBackRecords,
@@ -48,7 +48,10 @@ export function encodeHeldBack(
   return count > 2 ? moveLast(batch, count - 1) : batch;
 }
 
-/** Bytes before and after the offset of the last record: length, attributes and timestamp; key, value and number of headers. */
+/**
+ * Bytes before and after the offset of the last record: length, attributes and timestamp; key, value and number of
+ * headers.
+ */
 const [beforeOffset, afterOffset] = [3, 1 + controlKey.length + 2];
 
 /** Gives the last record of a batch another offset. */
@@ -56,7 +59,7 @@ function moveLast(batch: Uint8Array, offsetDelta: number): Uint8Array {
   const offset = varintOf(2 * offsetDelta);
   const at = batch.length - afterOffset - 1;
   const moved = Buffer.concat([batch.subarray(0, at), offset, batch.subarray(at + 1)]);
-  // Lengths are zigzag numbers too.
+  // Lengths are zigzag varints too.
   const lengthAt = at - beforeOffset;
   moved[lengthAt] = (moved[lengthAt] ?? 0) + 2 * (offset.length - 1);
   moved.writeInt32BE(moved.length - batchPlaces.length - 4, batchPlaces.length);

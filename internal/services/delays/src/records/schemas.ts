@@ -1,12 +1,12 @@
 /**
- * The records of `__streambus_delays`, and the content of the control batches from which they come. A key begins with the
- * type of the record, a value with its version.
+ * The records of `__streambus_delays`, and the content of the control batches from which they come. A key begins with
+ * the type of the record, a value with its version.
  */
 
 /** The record types, by the int16 at the beginning of a key. */
 export const recordTypes = { waiting: 0, source: 1, delivery: 2, schedule: 3, seen: 4 } as const;
 
-/** The key of a record that waits: the place in its topic at which the producer sent it. */
+/** The key of a waiting record: the position in its topic at which the producer sent it. */
 export const waitingKey = {
   name: 'WaitingRecordKey',
   versions: '0',
@@ -27,7 +27,7 @@ export const waitingValue = {
   versions: '0',
   flexible: '0+',
   fields: {
-    /** In milliseconds since 1970. */
+    /** Unix time in milliseconds. */
     dueMs: { type: 'int64', versions: '0+' },
     /** The record as a batch of its own. */
     batch: { type: 'bytes', versions: '0+' },
@@ -46,7 +46,7 @@ export const partitionKey = {
   },
 } as const;
 
-/** Up to where the records of a partition are collected. */
+/** The position up to which the records of a partition are collected. */
 export const sourceValue = {
   name: 'DelaySourceValue',
   versions: '0',
@@ -54,16 +54,16 @@ export const sourceValue = {
   fields: {
     /** The leader epoch of the partition when it was collected. */
     leaderEpoch: { type: 'int32', versions: '0+' },
-    /** All records below are collected, and so many of those that the batch at this offset holds back. */
+    /** All records below this offset are collected, and `count` of the delayed records in the batch at this offset. */
     offset: { type: 'int64', versions: '0+' },
     count: { type: 'int32', versions: '0+' },
   },
 } as const;
 
 /**
- * The latest delivery to a partition. It is stored before the records are appended there, with the sequence numbers of the
- * batch: the next leader sends the same batch again, and the partition recognizes it. The next delivery of the partition, or a
- * tombstone, tells that this one is complete.
+ * The latest delivery to a partition. It is stored before the records are appended there, with the sequence numbers of
+ * the batch: the next leader sends the same batch again, and the partition deduplicates it. The next delivery of the
+ * partition, or a tombstone, tells that this one is complete.
  */
 export const deliveryValue = {
   name: 'DelayDeliveryValue',
@@ -75,7 +75,7 @@ export const deliveryValue = {
     firstSequence: { type: 'int32', versions: '0+' },
     /** The offsets of the records in this topic. */
     offsets: { type: 'array', versions: '0+', items: 'int64' },
-    /** Those that wait again although there are tombstones for them: the restored partition lacks them. */
+    /** Records that wait again despite their tombstones, because the restored partition lacks them. */
     returned: { type: 'array', versions: '0+', items: 'int64' },
   },
 } as const;
@@ -98,26 +98,26 @@ export const scheduleValue = {
   flexible: '0+',
   fields: {
     topicId: { type: 'uuid', versions: '0+' },
-    /** -1: by the key, or another one each time. */
+    /** -1 chooses the partition by key, or a different one each time without a key. */
     partition: { type: 'int32', versions: '0+' },
     cron: { type: 'string', versions: '0+' },
     timeZone: { type: 'string', versions: '0+' },
     /** The record as a batch of its own. */
     batch: { type: 'bytes', versions: '0+' },
-    /** Whether times that have passed without a record get one later. */
+    /** Whether missed runs are sent later. */
     sendsMissed: { type: 'boolean', versions: '0+' },
     isPaused: { type: 'boolean', versions: '0+' },
-    /** The next time, in milliseconds since 1970. */
+    /** The next run, as Unix time in milliseconds. */
     nextMs: { type: 'int64', versions: '0+' },
     /**
-     * The client whose Write permission the schedule uses; empty if it was stored without authorization. A tagged field, so that
-     * brokers without owners read the record.
+     * The client whose Write permission the schedule uses; empty if it was stored without authorization. A tagged
+     * field, so that brokers without owners read the record.
      */
     owner: { type: 'string', versions: '0+', tag: 0, tagged: '0+', default: '' },
   },
 } as const;
 
-/** The key of an id that a partition has seen. */
+/** The key of a deduplication id. */
 export const seenKey = {
   name: 'SeenIdKey',
   versions: '0',
@@ -138,25 +138,31 @@ export const seenValue = {
   fields: {
     /** The offset at which its producer has sent it. */
     offset: { type: 'int64', versions: '0+' },
-    /** In milliseconds since 1970. */
+    /** Unix time in milliseconds. */
     untilMs: { type: 'int64', versions: '0+' },
   },
 } as const;
 
 /**
- * The value of a control record with records that are due later. Which ones, and when, follows from their headers, so that this is
- * hardly larger than the batch. Version 0 was never released.
+ * The value of a control record with delayed records. Their headers determine which are delayed and until when, so the
+ * value is hardly larger than the batch. Version 0 was never released.
  */
 export const heldBackValue = {
   name: 'HeldBackRecords',
   versions: '1-2',
   flexible: '1+',
   fields: {
-    /** The topic of this cluster. A mirror copies the batch into another topic, where the records do not wait once more. */
+    /**
+     * The id of the topic in this cluster. A mirror copies the batch to another topic, where the records are not
+     * delayed again.
+     */
     topicId: { type: 'uuid', versions: '2+' },
-    /** The number of records in the next batch, which has the others of the producer's batch; 0 without any. */
+    /**
+     * The number of records in the next batch, which has the undelayed records of the producer's batch; 0 if there are
+     * none.
+     */
     othersCount: { type: 'int32', versions: '1+' },
-    /** When the broker received the batch, in milliseconds since 1970. */
+    /** When the broker received the batch, as Unix time in milliseconds. */
     receivedMs: { type: 'int64', versions: '1+' },
     /** The batch as the producer sent it. */
     batch: { type: 'bytes', versions: '1+' },

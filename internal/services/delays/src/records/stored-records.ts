@@ -29,11 +29,11 @@ export interface WaitingRecord {
   readonly batch: Uint8Array;
 }
 
-/** Up to where the records of a partition are collected. */
+/** The position up to which the records of a partition are collected. */
 export interface SourcePosition {
   readonly leaderEpoch: number;
   readonly offset: number;
-  /** Records that are collected of those that the batch at the offset holds back. */
+  /** How many delayed records of the batch at `offset` are collected. */
   readonly count: number;
 }
 
@@ -44,17 +44,17 @@ export interface StoredDelivery {
   readonly firstSequence: number;
   /** Offsets of the records in the internal topic. */
   readonly offsets: readonly number[];
-  /** Those that wait again in a restored cluster, although they have tombstones. Default: none. */
+  /** Records that wait again in a restored cluster despite their tombstones. Default: none. */
   readonly returned?: readonly number[];
 }
 
-/** An id that a partition has seen. */
+/** A deduplication id that a partition has seen. */
 export interface SeenId {
-  /** Its bytes as characters. */
+  /** The bytes of the id, one character per byte. */
   readonly id: string;
   /** The offset of the first record that has it. */
   readonly offset: number;
-  /** Others are dropped until then. */
+  /** Duplicates are dropped until this time. */
   readonly untilMs: number;
 }
 
@@ -67,7 +67,7 @@ export type StoredRecord =
       (
         | {
             readonly kind: 'waiting';
-            /** No two records of a partition have the same, as a batch takes at least as many offsets as it has records. */
+            /** Unique within a partition, because a batch spans at least as many offsets as it has records. */
             readonly place: number;
             readonly record: WaitingRecord | null;
           }
@@ -77,7 +77,7 @@ export type StoredRecord =
       ))
   | { readonly kind: 'schedule'; readonly name: string; readonly schedule: StoredSchedule | null };
 
-/** Encodes a record that waits; without `isThere`, its tombstone. */
+/** Encodes a waiting record, or its tombstone if `isThere` is false. */
 export function waitingRecord(
   { topicId, partition }: TargetPartition,
   { offset, index, dueMs, batch }: WaitingRecord,
@@ -99,7 +99,7 @@ export function deliveryRecord(target: TargetPartition, delivery: StoredDelivery
   return { key: keyOf(recordTypes.delivery, target), value: value && encodeMessage(deliveryValue, 0, value, true) };
 }
 
-/** Without `isThere`, its tombstone. */
+/** Encodes a deduplication id, or its tombstone if `isThere` is false. */
 export function seenRecord(
   { topicId, partition }: TargetPartition,
   { id, offset, untilMs }: SeenId,
@@ -157,7 +157,7 @@ export function decodeStoredRecord(key: Uint8Array | null, value: Uint8Array | n
     }
     case recordTypes.schedule: {
       const { name } = decodeMessage(scheduleKey, 0, key);
-      // Kept for as long as the schedule, so it must not be a view of what was read.
+      // Copied, because the value lives as long as the schedule and must not retain the read buffer.
       const own = value === null ? null : new Uint8Array(value);
       const schedule = own === null ? null : decodeMessage(scheduleValue, 0, own, versionBytes, false);
       return { kind: 'schedule', name, schedule };

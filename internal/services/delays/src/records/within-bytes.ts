@@ -1,4 +1,4 @@
-/** Returns the first elements of which the batches have together at most `maxBytes`, and at least one. */
+/** Returns the longest prefix whose batches total at most `maxBytes`, but at least one element. */
 export function withinBytes<Item>(
   items: readonly Item[],
   maxBytes: number,

@@ -7,7 +7,9 @@ export class CronError extends Error {
 
 /** The times of a schedule. */
 export interface CronTimes {
-  /** Returns the first time after `afterMs`, in milliseconds since 1970; undefined if there is none within nine years. */
+  /**
+   * Returns the first time after `afterMs`, as Unix time in milliseconds; undefined if there is none within nine years.
+   */
   next(afterMs: number): number | undefined;
 }
 
@@ -52,13 +54,14 @@ const dayMs = 24 * hourMs;
 const maxDays = 9 * 366;
 
 /**
- * Parses a cron expression of five fields: minute, hour, day of the month, month, day of the week. If both days are restricted,
- * either has to match, as in Unix.
+ * Parses a cron expression of five fields: minute, hour, day of the month, month, day of the week. If both days are
+ * restricted, either has to match, as in Unix.
  *
- * On the days on which clocks change, a time that does not exist is moved to the first one after the gap, and a time that comes twice
- * counts once. An expression for every hour follows the real time instead: it skips the gap and repeats the hour.
+ * On the days on which clocks change, a time that does not exist is moved to the first one after the gap, and a time
+ * that comes twice counts once. An expression for every hour follows the real time instead: it skips the gap and
+ * repeats the hour.
  *
- * @throws CronError for an invalid expression or time zone, and for one that never comes true
+ * @throws CronError for an invalid expression or time zone, and for one that never matches
  */
 export function parseCron(expression: string, timeZone: string): CronTimes {
   const texts = (shortForms.get(expression.trim().toLowerCase()) ?? expression).trim().split(/\s+/);
@@ -86,8 +89,8 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
 }
 
 /**
- * Refuses the abbreviations that ICU accepts beside the tz database, where `BST` is Bangladesh and `AST` Alaska. Only new schedules are
- * checked: stored ones keep their times.
+ * Refuses the abbreviations that ICU accepts beside the tz database, where `BST` is Bangladesh and `AST` Alaska. Only
+ * new schedules are checked: stored ones keep their times.
  *
  * @throws CronError
  */
@@ -166,7 +169,7 @@ class Cron implements CronTimes {
     return undefined;
   }
 
-  /** @param day - since 1970 */
+  /** @param day - in days since the Unix epoch */
   #isDay(day: number): boolean {
     const { months: wantedMonths, days, weekdays: wantedWeekdays, matchesEitherDay } = this.#rules;
     const date = new Date(day * dayMs);

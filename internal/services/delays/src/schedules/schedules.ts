@@ -22,15 +22,18 @@ import { type CronTimes, parseCron } from './cron.ts';
 /** The header with the name of the schedule that has sent a record. */
 export const scheduleHeader = 'streambus.schedule';
 
-/** Records that a schedule sends at once after a pause, and their bytes unless it is a single one. */
+/**
+ * The maximum records and bytes that a schedule sends at once after downtime. A single record may exceed the byte
+ * limit.
+ */
 const maxTimesAtOnce = 100;
 const maxBytesAtOnce = 4 * 1024 * 1024;
-/** Times that are no further back were not missed: a broker has just taken over. */
+/** A run that is less late than this does not count as missed, because a broker may have just taken over. */
 const missedAfterMs = 60_000;
 /** A changed clock is noticed after this time. */
 const maxTimerMs = 60_000;
 const retryMs = 1000;
-/** Above all offsets of partitions, so that keys of records from schedules differ from those of others. */
+/** Higher than any partition offset, so that the keys of scheduled records differ from those of delayed records. */
 const firstScheduledOffset = 2 ** 52;
 
 /** A schedule with its name. */
@@ -46,7 +49,6 @@ export interface ScheduleChange {
   readonly schedule?: StoredSchedule;
 }
 
-/** Dependencies of {@link Schedules}. */
 export interface SchedulesDependencies {
   readonly clock: Clock;
   readonly random: Random;
@@ -54,7 +56,7 @@ export interface SchedulesDependencies {
   readonly signal: AbortSignal;
   /** Appends records in one batch, and resolves with the offset of the first one when they are replicated. */
   append(records: readonly RecordInput[]): Promise<number>;
-  /** A record was appended that waits. */
+  /** Called after a waiting record was appended. */
   onWaiting(record: { readonly offset: number; readonly dueMs: number }): void;
   /** The number of partitions of a topic; undefined if it was deleted. */
   partitionCount(topicId: string): Promise<number | undefined>;
@@ -67,18 +69,18 @@ interface Running {
   readonly times: CronTimes;
 }
 
-/** The records of a schedule for times that have come. */
+/** The records of a schedule for the runs that are due. */
 interface Firing {
   readonly name: string;
   readonly due: readonly number[];
   readonly records: readonly RecordInput[];
-  /** The schedule as it continues; null ends it. */
+  /** The next state of the schedule; null deletes it. */
   readonly next: StoredSchedule | null;
 }
 
 /**
- * The schedules in one partition of the internal topic. Each time of a schedule is stored together with its record, so there is one
- * record for each, whichever broker continues.
+ * The schedules in one partition of the internal topic. Each run is stored atomically with its record, so it produces
+ * exactly one record, whichever broker takes over.
  *
  * Changes are authorized here again: the schedule may have moved to another topic since the client's broker checked.
  */
@@ -134,7 +136,7 @@ export class Schedules {
     });
   }
 
-  /** Sends the record of a schedule now, besides those at its times. */
+  /** Sends the record of a schedule now, in addition to its regular runs. */
   run(name: string, client: string): Promise<ScheduleChange> {
     return this.#change(name, client, async ({ schedule }) => {
       await this.#store(await this.#fire(name, schedule, [this.#dependencies.clock.wallTimeMs()], schedule));
@@ -196,7 +198,7 @@ export class Schedules {
     this.#timer = clock.setTimer(waitMs, () => void this.#changes.run(() => this.#sendDue()));
   }
 
-  /** Sends the records of all schedules whose time has come. Many have the same one, such as midnight. */
+  /** Sends the records of all due schedules together, because many share a time such as midnight. */
   async #sendDue(): Promise<void> {
     const { clock, logger, signal } = this.#dependencies;
     const turns = createTurns(clock, undefined, 1);
@@ -278,7 +280,7 @@ export class Schedules {
     return [{ name, due, records, next }];
   }
 
-  /** Stores records together with the schedules as they continue. */
+  /** Stores records atomically with the next states of their schedules. */
   async #store(firings: readonly Firing[]): Promise<void> {
     if (firings.length === 0) return;
     const { append, onWaiting } = this.#dependencies;

@@ -3,10 +3,11 @@ export interface Zone {
   /** How far its clocks are ahead of UTC, in milliseconds. */
   offsetAt(ms: number): number;
   /**
-   * Returns when its clocks show a time.
+   * Converts a local time to instants.
    *
-   * @param localMs - the shown time, as if it were in UTC
-   * @param mode - `real`: never or twice when clocks change; `once`: the end of the gap, or the first time
+   * @param localMs - the local time, as if it were UTC
+   * @param mode - at a DST change, `real` returns no instant or two; `once` returns the end of the gap, or the first
+   * occurrence
    */
   instantsOf(localMs: number, mode: 'real' | 'once'): readonly number[];
 }
@@ -14,7 +15,7 @@ export interface Zone {
 const dayMs = 24 * 60 * 60 * 1000;
 const fields = ['year', 'month', 'day', 'hour', 'minute', 'second'] as const;
 
-/** By name in lower case. A format takes much memory, and thousands of schedules may have the same zone. */
+/** Cached by lowercase name: a formatter takes much memory, and thousands of schedules may share a zone. */
 const zones = new Map<string, Zone>();
 
 /** @throws RangeError for an unknown name */

@@ -7,35 +7,40 @@ import type { SourcePosition, TargetPartition, WaitingRecord } from '../records/
 import { withinBytes } from '../records/within-bytes.ts';
 import { type FoundBatches, findHeldBack } from './held-back-reader.ts';
 
-/** Records that are passed on at once, and their bytes unless it is a single one. Each becomes one read when it is due. */
+/**
+ * The maximum records and bytes forwarded at once; a single record may exceed the byte limit. Each group needs one read
+ * when it is due.
+ */
 const maxRecords = 500;
 const maxBytes = 64 * 1024;
 
-/** Bytes read at once where a batch with delayed records is known to be, and while they are searched. */
+/** The read size at a known batch with delayed records, and while scanning for such batches. */
 const [knownBytes, searchedBytes] = [64 * 1024, 1024 * 1024];
 
 const retryWait = { minMs: 20, maxMs: 1000 };
 
-/** After so many other records, the position is stored, so that the next leader does not search them. */
+/** The position is stored after this many undelayed records, so that the next leader does not scan them. */
 const maxUnstoredOffsets = 50_000;
 
-/** Duplicates whose producers can still learn the offset of the first record. */
+/** The number of recent duplicates whose producers can still learn the offset of the first record. */
 const maxFirstOffsets = 10_000;
 
 type Position = Omit<SourcePosition, 'leaderEpoch'>;
 
-/** Dependencies of a {@link Collector}. */
 export interface CollectorDependencies {
   readonly partition: Partition;
   readonly processor: RecordProcessor;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Passes records to their queue, on whichever broker it is. */
+  /** Forwards records to their queue, on whichever broker it is. */
   pass(collected: CollectedRecords, signal: AbortSignal): Promise<Collected>;
 }
 
-/** Passes the delayed records of one partition to their queue, in order, for as long as this broker leads it in one epoch. */
+/**
+ * Forwards the delayed records of one partition to their queue, in order, for as long as this broker leads it in one
+ * epoch.
+ */
 export class Collector {
   readonly leaderEpoch: number;
   /** Resolves when the queue knows this partition. Records may be held back from then on. */
@@ -51,9 +56,9 @@ export class Collector {
   readonly #firstOffsets = new Map<number, number>();
   /** The position that the queue has stored. */
   #stored: Position = { offset: 0, count: 0 };
-  /** All delayed records below are in the queue. */
+  /** All delayed records below this offset are in the queue. */
   #readTo = 0;
-  /** Everything below was written before this broker led the partition, and is searched. */
+  /** Records below this offset were written before this broker became leader, and must be scanned. */
   #searchedTo = 0;
   #running = true;
   #hasChanged = false;
@@ -86,10 +91,10 @@ export class Collector {
   }
 
   /**
-   * Resolves when the queue has all delayed records below an offset. They wait behind an open transaction, which nothing else
-   * has to wait for; and the next leader passes on what this one has not.
+   * Resolves when the queue has all delayed records below an offset, or when an open transaction blocks them: nothing
+   * else needs to wait for that transaction, and the next leader forwards whatever this one has not.
    *
-   * @returns the offset of the first record with the same id, if the last batch has only one record, which is a duplicate
+   * @returns the offset of the first record with the same id, if the last batch is a single duplicate
    */
   async whenCollected(endOffset: number): Promise<number | undefined> {
     if (this.#dependencies.partition.lastStableOffset >= endOffset) await this.#whenRead(endOffset);
@@ -115,10 +120,10 @@ export class Collector {
     this.#settle();
   }
 
-  /** Learns the position from the queue, or tells it the first one. */
+  /** Gets the position from the queue, or initializes it. */
   async #begin(): Promise<void> {
     const { partition } = this.#dependencies;
-    // Records are held back only when the queue knows a position, so there are none below if it knows none now.
+    // Records are delayed only once the queue has a position. If it has none, the log has no delayed records yet.
     const endOffset = partition.logEndOffset;
     let { position } = await this.#pass({ from: undefined, to: this.#stored, records: [] });
     if (position === undefined) {
@@ -128,10 +133,7 @@ export class Collector {
     await this.#continueFrom(position ?? { leaderEpoch: this.leaderEpoch, offset: endOffset, count: 0 });
   }
 
-  /**
-   * Continues where the queue is. After an unclean election, the partition may have lost records that were collected: then the
-   * queue goes back first.
-   */
+  /** Resumes at the queue's position. If an unclean election has lost collected records, the queue is rewound first. */
   async #continueFrom(position: SourcePosition): Promise<void> {
     const { partition } = this.#dependencies;
     const kept = partition.epochEndOffset(position.leaderEpoch)?.endOffset ?? position.offset;
@@ -216,7 +218,7 @@ export class Collector {
     this.#readTo = logStartOffset;
   }
 
-  /** Passes the records of several batches on together. @returns false if the queue has another position */
+  /** Forwards the records of several batches together. @returns false if the queue has another position */
   async #passOn({ batches, nextOffset }: FoundBatches): Promise<boolean> {
     const all = batches.flatMap(({ offset, records, nextOffset: after }) =>
       records.map((record, index) => {
@@ -227,7 +229,7 @@ export class Collector {
     const single = new Set(
       batches.filter((batch) => batch.nextOffset === batch.offset + 1).map(({ offset }) => offset),
     );
-    // Of the first batch, some records may have been passed on.
+    // Some records of the first batch may already have been forwarded.
     let done = this.#stored.offset === batches[0]?.offset ? this.#stored.count : 0;
     while (done < all.length) {
       const part = withinBytes(all.slice(done, done + maxRecords), maxBytes, ({ record }) => record.batch.length);
@@ -254,7 +256,7 @@ export class Collector {
 
   #remember(offset: number, firstOffset: number): void {
     this.#firstOffsets.set(offset, firstOffset);
-    // Producers that do not wait for all replicas never ask.
+    // Evicts the oldest entry, because producers without acks=all never ask for theirs.
     const [oldest] = this.#firstOffsets.keys();
     if (this.#firstOffsets.size > maxFirstOffsets && oldest !== undefined) this.#firstOffsets.delete(oldest);
   }
@@ -267,7 +269,7 @@ export class Collector {
     }
   }
 
-  /** Passes records on until the queue has them. */
+  /** Forwards records, and retries until the queue has them. */
   async #pass(change: Pick<CollectedRecords, 'from' | 'to' | 'records'>): Promise<Collected> {
     const { clock, random, pass } = this.#dependencies;
     const { signal } = this.#ending;

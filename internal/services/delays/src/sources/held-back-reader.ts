@@ -24,33 +24,33 @@ export interface HeldBackBatch {
   /** The offset of the batch that has them. */
   readonly offset: number;
   readonly records: readonly WaitingRecord[];
-  /** Everything below is read. */
+  /** Everything below this offset has been read. */
   readonly nextOffset: number;
 }
 
-/** What a read of a partition has found. */
+/** The result of reading a partition. */
 export interface FoundBatches {
   readonly batches: readonly HeldBackBatch[];
-  /** Everything below is read. */
+  /** Everything below this offset has been read. */
   readonly nextOffset: number;
 }
 
 interface ReaderDependencies {
-  /** Of the partition. */
+  /** The topic id of the partition. */
   readonly topicId: string;
   readonly processor: RecordProcessor;
   readonly clock: Clock;
   /** Bytes to read. A batch is always read as a whole. */
   readonly maxBytes: number;
-  /** No further batch is looked at once there are so many records. */
+  /** Reading stops once this many records have been found. */
   readonly enoughRecords: number;
 }
 
 type SourcePartition = Pick<Partition, 'abortedTransactions' | 'lastStableOffset' | 'read'>;
 
 /**
- * Finds the next batches with records that are due later, from `fromOffset` on. The records of aborted transactions, and those of
- * which a crash has left only the first half, are left out.
+ * Finds the next batches with records that are due later, from `fromOffset` on. The records of aborted transactions,
+ * and those of which a crash has left only the first half, are left out.
  *
  * @returns undefined if the rest belongs to transactions that are open, or is not replicated yet
  * @throws PartitionError, KafkaError

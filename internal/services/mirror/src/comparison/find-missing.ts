@@ -8,13 +8,13 @@ import { keepingMore } from '../topics/retention.ts';
 import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
 import type { SourceState } from './read-source.ts';
 
-/** Something that is missing. */
+/** Something that the target cluster lacks. */
 export interface Difference extends Missing {
   /** Whether a running mirror may remove it without the operator. */
   readonly isTemporary: boolean;
 }
 
-/** What this cluster has. */
+/** The state of the target cluster. */
 export interface TargetState extends Pick<MirrorDependencies, 'effectiveSetting'> {
   readonly definition: MirrorDefinition;
   readonly metadata: Pick<MetadataState, 'topics' | 'accessRules'>;
@@ -24,7 +24,7 @@ export interface TargetState extends Pick<MirrorDependencies, 'effectiveSetting'
   readonly partitions: ReadonlyMap<string, DescribedPartition>;
 }
 
-/** Where a {@link Difference} is, and how large. */
+/** The location and size of a {@link Difference}. */
 type Details = Partial<Pick<Difference, 'topic' | 'partition' | 'offsets' | 'isTemporary'>>;
 
 /** Creates a difference whose message begins with its topic or partition. */
@@ -54,7 +54,7 @@ export function findMissing(source: SourceState | undefined, target: TargetState
   ];
 }
 
-/** A topic that the mirror copies. */
+/** Compares a topic that the mirror copies. */
 function compareCopy(topic: Topic, source: SourceState | undefined, target: TargetState): readonly Difference[] {
   const { name, configs } = topic;
   const there = source?.topics.get(name);
@@ -118,7 +118,7 @@ function compareSettings({ name: topic, configs }: Topic, source: SourceState, t
   });
 }
 
-/** A topic that the mirror names and does not copy. */
+/** Compares a topic that matches the mirror's patterns but is not copied. */
 function compareOther(there: SourceTopic, source: SourceState, { metadata }: TargetState): readonly Difference[] {
   const { name: topic } = there;
   const configs = metadata.topics.get(topic)?.configs;
@@ -137,7 +137,9 @@ function compareOther(there: SourceTopic, source: SourceState, { metadata }: Tar
   ).flat();
 }
 
-/** Up to where the source has no records of its own, if a stopped mirror has copied the topic in either direction. */
+/**
+ * The offsets up to which both clusters share records, if a stopped mirror has copied the topic in either direction.
+ */
 function sharedEnds(
   here: Topic | undefined,
   there: SourceTopic,

@@ -9,7 +9,7 @@ import type { SettingsResult, SourceCluster, SourceTopic } from '../source/sourc
 import { retentionSettings } from '../topics/retention.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
-/** What the source cluster has, as far as it concerns some topics of a mirror. */
+/** The state of the source cluster for some topics of a mirror. */
 export interface SourceState extends SettingsResult {
   readonly topics: ReadonlyMap<string, SourceTopic>;
   /** Topics that cannot be described, with the reason. */
@@ -55,7 +55,7 @@ export async function readSource(
     readDelayed(source, delaying),
     isStreamBus ? readSchedules(source, isWanted) : [],
   ]);
-  // Last, so that a delayed record that is delivered meanwhile is counted.
+  // Read last, so that a delayed record that is delivered meanwhile is counted.
   const [endOffsets, stableOffsets] = await Promise.all([readEnds(source, topics, 0), readEnds(source, topics, 1)]);
   return { topics, unreadable, settings, problems, endOffsets, stableOffsets, delayed, schedules, accessRules };
 }

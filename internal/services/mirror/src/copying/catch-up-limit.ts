@@ -1,18 +1,18 @@
 import { ByteRate } from '@streambus/runtime';
 
-/** Producers would notice a second's worth of copied bytes at once. */
+/** Producers would notice if a full second's bytes were copied in one burst. */
 const burstSeconds = 0.05;
-/** A slower answer does not make the next request larger. */
+/** A slower response does not make the next request larger. */
 const maxRoundTripSeconds = 0.5;
 
 /**
- * The rate at which the partitions of all mirrors of a broker catch up. What producers add to them meanwhile is copied on top of it: otherwise
- * a cluster that gets more than the limit would never be reached.
+ * Limits the rate at which the partitions of all mirrors on a broker catch up. New records from producers are copied in
+ * addition to the limit; otherwise the mirror would never catch up with a source that receives more than that.
  */
 export class CatchUpLimit {
   readonly #bucket: ByteRate;
   #limit: number;
-  /** Bytes per second, by whoever reports them. */
+  /** Bytes per second, by reporter. */
   readonly #inflows = new Map<object, number>();
   #bytesPerSecond: number;
 
@@ -29,7 +29,7 @@ export class CatchUpLimit {
     this.#bucket.change(this.#bytesPerSecond, nowMs);
   }
 
-  /** Replaces what a reporter has said about the growth of its partitions that are behind. */
+  /** Updates the growth rate that a reporter measures for its lagging partitions. */
   noteInflow(reporter: object, bytesPerSecond: number, nowMs: number): void {
     if (bytesPerSecond > 0) this.#inflows.set(reporter, bytesPerSecond);
     else this.#inflows.delete(reporter);
@@ -41,7 +41,7 @@ export class CatchUpLimit {
     return this.#bucket.availableAtMs(nowMs);
   }
 
-  /** The size of requests that reach the limit one after the other; Infinity without a limit. */
+  /** The size at which sequential requests reach the limit; Infinity without a limit. */
   requestBytes(roundTripMs: number): number {
     return this.#bytesPerSecond * Math.min(Math.max(burstSeconds, roundTripMs / 1000), maxRoundTripSeconds);
   }

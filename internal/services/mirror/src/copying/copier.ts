@@ -14,13 +14,12 @@ import type { CatchUpLimit } from './catch-up-limit.ts';
 import type { NextStep, PartitionCopy } from './partition-copy.ts';
 import { type PlannedCopy, planFetch } from './plan-fetch.ts';
 
-/** How often partitions are looked at that wait for something else than records. */
+/** The poll interval for partitions that wait for something other than records. */
 const pauseMs = 100;
 const maxBytes = 16 * 1024 * 1024;
-/** After a failure. A server may lock a user whose login fails too often. */
+/** The backoff after a failure. A server may lock out a user whose authentication fails too often. */
 const retryBounds: BackoffBounds = { minMs: 100, maxMs: 3000 };
 
-/** Dependencies of a {@link Copier}. */
 export interface CopierParts {
   readonly source: SourceCluster;
   readonly clock: Clock;
@@ -30,19 +29,22 @@ export interface CopierParts {
   readonly throttle: CatchUpLimit;
 }
 
-/** The way to one broker of the other cluster. */
+/** The connection state for one broker of the source cluster. */
 interface Link {
   readonly broker: number;
   roundTripMs: number;
 }
 
-/** Fetches the partitions of a mirror that this broker leads: one request at a time from each broker of the other cluster. */
+/**
+ * Fetches the partitions of a mirror that this broker leads: one request at a time from each broker of the source
+ * cluster.
+ */
 export class Copier {
   readonly #parts: CopierParts;
   readonly #copies = new Set<PartitionCopy>();
   readonly #loops = new Map<number, Promise<void>>();
   #leaderless: Promise<void> | undefined;
-  /** For leaders, without finding all. */
+  /** The number of leader lookups that did not find every leader. */
   #searches = 0;
   #problem = '';
   #answeredMs: number;
@@ -50,16 +52,16 @@ export class Copier {
 
   constructor(parts: CopierParts) {
     this.#parts = parts;
-    // It gets the time that any answer may take.
+    // The source cluster gets the full response timeout from now.
     this.#answeredMs = parts.clock.monotonicMs();
   }
 
-  /** Why the other cluster cannot be read; empty if it can. */
+  /** Why the source cluster cannot be read; empty if it can. */
   get problem(): string {
     return this.#problem;
   }
 
-  /** When a broker of the other cluster answered last, in monotonic milliseconds. */
+  /** When a broker of the source cluster last responded, in monotonic milliseconds. */
   get answeredMs(): number {
     return this.#answeredMs;
   }
@@ -82,7 +84,7 @@ export class Copier {
     this.#copies.clear();
   }
 
-  /** A loop for each broker that leads one of the partitions, and one that looks for leaders. */
+  /** Starts a fetch loop for each source broker that leads a partition, and a loop that looks up leaders. */
   #startLoops(): void {
     if (this.#isClosed) return;
     for (const copy of this.#copies) {
@@ -148,7 +150,7 @@ export class Copier {
     return problem === undefined;
   }
 
-  /** @returns whether the other cluster could be read */
+  /** @returns whether the source cluster could be read */
   async #fetch(link: Link, planned: readonly PlannedCopy[], waitMs: number): Promise<boolean> {
     const { source, clock } = this.#parts;
     const askedMs = clock.monotonicMs();
@@ -164,14 +166,15 @@ export class Copier {
     });
     try {
       const answers = await source.fetch(link.broker, wanted, { maxWaitMs: waitMs, maxBytes });
-      // Other requests wait there for records.
+      // Only throttled requests measure the round trip, because the others long-poll.
       if (planned[0]?.isThrottled) link.roundTripMs = clock.monotonicMs() - askedMs;
       this.#hear();
       const steps = new Map<PartitionCopy, NextStep>();
       await mapInTurns(clock, [...planned.entries()], ([index, one]) => {
         const answer = answers[index];
         if (answer === undefined || !this.#copies.has(one.copy)) return;
-        // A full disk has dropped appended records meanwhile. Their offsets would be filled like those that compaction has removed.
+        // A full disk has dropped appended records meanwhile. Appending now would fill their offsets as if they were
+        // compacted.
         if ((wanted[index]?.fetchOffset ?? 0) > one.copy.fetchOffset) return;
         steps.set(one.copy, this.#take(one, answer, { askedMs, isFirst: index === 0 }));
       });
@@ -194,7 +197,7 @@ export class Copier {
     if (isThrottled) {
       this.#parts.throttle.charge(sizeBytes);
     } else if (sizeBytes > 0) {
-      // A broker fills its answer from the first partition on.
+      // A broker fills its response in partition order, so this partition moves to the end.
       this.#copies.delete(copy);
       this.#copies.add(copy);
     }

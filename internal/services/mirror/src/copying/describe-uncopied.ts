@@ -2,7 +2,7 @@ import { isReturning, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import type { DescribedPartition } from '../ports/dependencies.ts';
 
-/** A partition of which nothing is copied at the moment. */
+/** Describes a partition that is not being copied. */
 export function describeUncopied(topic: Topic, { partition, highWatermark }: Partition): DescribedPartition {
   return {
     topic: topic.name,

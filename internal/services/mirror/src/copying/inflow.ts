@@ -1,7 +1,9 @@
-/** The end of a partition is compared over at least this time, since it advances in steps. */
+/** Growth is measured over at least this time, because the end offset advances in steps. */
 const windowMs = 2000;
 
-/** Estimates how fast a partition of the other cluster grows. Its brokers tell only offsets, whose size is taken from the copied records. */
+/**
+ * Estimates how fast a source partition grows. Brokers report only offsets, so the size comes from the copied records.
+ */
 export class Inflow {
   #sample: { readonly endOffset: number; readonly atMs: number } | undefined;
   #offsetsPerSecond = 0;

@@ -9,14 +9,17 @@ import {
 } from '@streambus/kafka';
 import { type Partition, PartitionError } from '@streambus/replication';
 
-/** The last batch of a copy, by which one recognizes a partition that has lost records and got others. */
+/** The last copied batch, used to detect that the source partition has lost records and received different ones. */
 export interface LastBatch {
   /** One of its offsets. */
   readonly offset: number;
   readonly crc: number;
 }
 
-/** Reads the last batch of a copy; undefined if there is none, or if compaction may have changed it in one of the clusters. */
+/**
+ * Reads the last batch of a copy; undefined if there is none, or if compaction may have changed it in one of the
+ * clusters.
+ */
 export async function readLastBatch(partition: Partition): Promise<LastBatch | undefined> {
   const { highWatermark: endOffset, logStartOffset, settings } = partition;
   if (endOffset <= logStartOffset || settings.compacted) return undefined;
@@ -24,7 +27,7 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
   try {
     const { chunks } = await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true });
     const [batch] = chunks;
-    // An empty batch stands for offsets that the other cluster has left out.
+    // An empty batch fills offsets that are absent in the source cluster.
     return batch === undefined || batchRecordCount(batch) === 0 ? undefined : { offset, crc: batchCrc(batch) };
   } catch (thrown) {
     if (thrown instanceof PartitionError) return undefined;
@@ -32,17 +35,17 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
   }
 }
 
-/** Whether the other cluster has another batch at the same offset. */
+/** Whether the source cluster has another batch at the same offset. */
 export function isOtherBatch({ offset, crc }: LastBatch, records: Uint8Array): boolean {
   return records.length >= batchHeaderBytes && batchBaseOffset(records) <= offset && batchCrc(records) !== crc;
 }
 
-/** Where the leader epochs of received batches begin. Read it before they are appended, which changes them. */
+/** The start offsets of the leader epochs in received batches. Call it before appending, which rewrites the epochs. */
 export function receivedEpochs(records: Uint8Array): readonly { readonly epoch: number; readonly endOffset: number }[] {
   const epochs: { readonly epoch: number; readonly endOffset: number }[] = [];
   for (let at = 0; at + batchHeaderBytes <= records.length; ) {
     const sizeBytes = batchBytes(records, at);
-    // A damaged size leads nowhere, or back.
+    // A corrupt size would point past the end, or backwards.
     if (sizeBytes < batchHeaderBytes || at + sizeBytes > records.length) break;
     const epoch = batchPartitionLeaderEpoch(records, at);
     if (epochs.at(-1)?.epoch !== epoch) epochs.push({ epoch, endOffset: batchLastOffset(records, at) + 1 });

@@ -9,7 +9,6 @@ import { isOtherBatch, type LastBatch, readLastBatch, receivedEpochs } from './l
 import { type NotesStore, PartitionNotes } from './partition-notes.ts';
 import { planAppend } from './plan-append.ts';
 
-/** Dependencies of a {@link PartitionCopy}. */
 export interface PartitionCopyParts {
   readonly clock: Clock;
   readonly random: Random;
@@ -17,30 +16,30 @@ export interface PartitionCopyParts {
   readonly store: NotesStore;
 }
 
-/** Records that other replicas do not have yet. With more than this, nothing is fetched. */
+/** Fetching pauses while more than this many bytes are not yet replicated. */
 const maxPendingBytes = 8 * 1024 * 1024;
 const retryBounds: BackoffBounds = { minMs: 100, maxMs: 10_000 };
-/** A slow disk there may take this long to send records. */
+/** A source broker with a slow disk may take this long to send records. */
 const maxSilenceMs = 10_000;
 
-/** What to do after an answer. */
+/** The next step after a response. */
 export type NextStep = 'fetch' | 'find ends' | 'find leader';
 
 /** The copy of one partition that this broker leads. */
 export class PartitionCopy {
   readonly partition: Partition;
-  /** The leadership in which records are appended. */
+  /** The leader epoch in which records are appended. */
   readonly leaderEpoch: number;
-  /** The id of the topic in the other cluster; empty if unknown. */
+  /** The id of the topic in the source cluster; empty if unknown. */
   readonly sourceTopicId: string;
-  /** Where to fetch if that is not the end of the log: the other cluster has deleted the records before it. */
+  /** The fetch offset, if it is beyond the log end because the source cluster has deleted the records before it. */
   #startOffset = -1;
-  /** Compared with the other cluster before anything is appended. */
+  /** Compared with the source cluster before anything is appended. */
   #lastBatch: LastBatch | undefined;
   #isOpen = false;
-  /** The leader epoch of the last copied batch in the other cluster; -1 if unknown. */
+  /** The leader epoch of the last copied batch in the source cluster; -1 if unknown. */
   #sourceEpoch = -1;
-  /** Where the log has to begin, as in the other cluster; -1 if that is done. */
+  /** The source's log start offset, to which this log must be trimmed; -1 if that is done. */
   #trimTo = -1;
   /** The last stable offset of the source, up to which records can be fetched. */
   #stableOffset = -1;
@@ -51,7 +50,7 @@ export class PartitionCopy {
   readonly #notes: PartitionNotes;
   #completeMs: number;
   #pendingBytes = 0;
-  /** Since when the other cluster has sent none of the records that it says it has. */
+  /** Since when the source cluster has returned none of the records that it reports having. */
   #silentSinceMs: number | undefined;
   #failures = 0;
   #retryAtMs = 0;
@@ -80,7 +79,7 @@ export class PartitionCopy {
     return this.#lastBatch?.offset ?? Math.max(this.#startOffset, this.partition.logEndOffset);
   }
 
-  /** The epoch of the record before {@link fetchOffset}, so that the other cluster notices if it has another one there. */
+  /** The leader epoch of the record before {@link fetchOffset}, so that the source cluster can detect divergence. */
   get lastFetchedEpoch(): number {
     return this.fetchOffset === this.partition.logEndOffset ? this.#sourceEpoch : -1;
   }
@@ -104,7 +103,7 @@ export class PartitionCopy {
     return this.#sourceEndOffset >= 0 && this.partition.logEndOffset >= this.#sourceEndOffset;
   }
 
-  /** What keeps this partition from being copied; empty for nothing. */
+  /** The reason why this partition is not being copied; empty if there is none. */
   get problem(): string {
     return this.#problem;
   }
@@ -117,7 +116,8 @@ export class PartitionCopy {
    * Appends what was fetched.
    *
    * @param askedMs - when it was requested
-   * @param isFirst - whether it was the first partition of the request: brokers send at least one batch of it, if they have one
+   * @param isFirst - whether it was the first partition of the request: brokers send at least one batch of it, if they
+   * have one
    */
   take(answer: FetchedPartition, askedMs: number, isFirst: boolean): NextStep {
     const { errorCode, records, lastStableOffset, highWatermark, divergingEpoch } = answer;
@@ -198,7 +198,7 @@ export class PartitionCopy {
     this.#awaited = { endOffset: this.#sourceEndOffset, askedMs };
   }
 
-  /** The log of the other cluster may be damaged so that its broker does not find the next batch. */
+  /** The source log may be corrupt, so that its broker cannot find the next batch. */
   #noteSilence(askedMs: number): void {
     this.#silentSinceMs ??= askedMs;
     if (askedMs - this.#silentSinceMs < maxSilenceMs) return;
@@ -207,10 +207,10 @@ export class PartitionCopy {
     );
   }
 
-  /** The log of the other cluster has the offsets from `start` to `end`, and not the one to fetch. */
+  /** Handles an out-of-range fetch offset, given that the source log spans `start` to `end`. */
   limit({ start, end }: { readonly start: number; readonly end: number }): void {
     const { logEndOffset, earliestOffset } = this.partition;
-    // The other cluster may not know the epoch, and may have deleted the last copied batch.
+    // The source cluster may not know the epoch, and may have deleted the last copied batch.
     this.#sourceEpoch = -1;
     if (logEndOffset > end) {
       this.#failAsOther(end);
@@ -242,9 +242,9 @@ export class PartitionCopy {
     if (this.#endTransactionsBefore(offset)) this.#heed(this.partition.copies.skipTo(offset));
   }
 
-  /** @param endOffset - where the common records end at most; -1 if unknown */
+  /** @param endOffset - an upper bound of the offset at which the logs diverge; -1 if unknown */
   #failAsOther(endOffset: number): void {
-    // The other cluster will reach the end of the copy with other records, and perhaps in the same epoch.
+    // The source cluster will reach the end of the copy with other records, and perhaps in the same epoch.
     this.#sourceEpoch = -1;
     void this.#open();
     const { topic, logEndOffset } = this.partition;
@@ -254,7 +254,7 @@ export class PartitionCopy {
     );
   }
 
-  /** Waits before the next attempt. */
+  /** Records a problem and backs off. */
   fail(problem: string): void {
     this.#problem = problem;
     this.#failures++;

@@ -8,7 +8,7 @@ export interface Gap {
   readonly toOffset: number;
 }
 
-/** What the source cluster decided about a transaction. */
+/** The outcome of a transaction in the source cluster. */
 export type Outcome = 'committed' | 'aborted' | 'unknown';
 
 /** The metadata as {@link PartitionNotes} uses it. */
@@ -18,10 +18,12 @@ export type NotesStore = Pick<MetadataStore, 'state' | 'configureTopic'>;
 const parsed = new WeakMap<ConfigValues, ReadonlySet<string>>();
 
 /**
- * Facts about a copied partition that have no place in its log, because every offset belongs to the source cluster. They are list members in
- * settings of the topic, so they survive restarts and leader changes, and leaders append and subtract them without conflicts.
+ * Facts about a copied partition that have no place in its log, because every offset belongs to the source cluster.
+ * They are list members in settings of the topic, so they survive restarts and leader changes, and leaders append and
+ * subtract them without conflicts.
  *
- * A mirror copies only records below the source's last stable offset, so every transaction that is open in the copy is decided. Invariants:
+ * A mirror copies only records below the source's last stable offset, so every transaction that is open in the copy is
+ * decided. Invariants:
  *
  * 1. `PARTITION:EPOCH` is stored before the leader of that epoch appends the first batch of any transaction.
  * 2. `PARTITION:EPOCH:OFFSET` is stored before it appends the first batch of an aborted one.
@@ -46,7 +48,7 @@ export class PartitionNotes {
     return this.#transactions.has(`${partition}:${epoch}:${firstOffset}`) ? 'aborted' : 'committed';
   }
 
-  /** What has to be stored before this leader appends the first batch of a transaction. */
+  /** The notes that must be stored before this leader appends the first batch of a transaction. */
   missingFor(firstOffset: number, isAborted: boolean): readonly string[] {
     const { partition, leaderEpoch } = this.#partition;
     const epoch = `${partition}:${leaderEpoch}`;

@@ -20,7 +20,7 @@ const maxNotesAtOnce = 200;
 export interface AppendPlan {
   /** The batches before the first transaction whose outcome is not stored yet. */
   readonly appendable: Uint8Array;
-  /** What to store before the rest is fetched again. */
+  /** The notes to store before the rest is fetched again. */
   readonly missingNotes: readonly string[];
 }
 

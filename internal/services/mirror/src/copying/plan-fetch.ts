@@ -1,12 +1,12 @@
 import type { CatchUpLimit } from './catch-up-limit.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 
-/** How long a broker of the other cluster may wait for records. */
+/** How long a broker of the source cluster may wait for records. */
 const maxWaitMs = 500;
 const partitionMaxBytes = 1024 * 1024;
-/** At least so many partitions catch up at the same time under a limit, and the others after them. */
+/** Under a rate limit, at least this many partitions catch up concurrently. The others follow. */
 const minCatchingUp = 4;
-/** Smaller pieces are more, and delay more requests of producers. */
+/** Smaller fetches would be more numerous, and would delay more produce requests. */
 const minCatchUpBytes = 128 * 1024;
 
 /** One partition of a request. */
@@ -17,15 +17,15 @@ export interface PlannedCopy {
   readonly isThrottled: boolean;
 }
 
-/** The next request to a broker of the other cluster. */
+/** The next request to a broker of the source cluster. */
 export interface FetchPlan {
   readonly planned: readonly PlannedCopy[];
   readonly waitMs: number;
 }
 
 /**
- * Selects the partitions of the next request. Those that are behind share a limit: they catch up one after the other, while those that are not
- * are copied without delay.
+ * Selects the partitions of the next request. Lagging partitions share a rate limit and catch up in turn, while the
+ * others are copied without delay.
  *
  * @param roundTripMs - how long the last request for partitions that are behind took
  */
@@ -50,8 +50,8 @@ function planCatchUp(behind: readonly PartitionCopy[], requestBytes: number): re
   if (requestBytes === Number.POSITIVE_INFINITY) return behind.map(unthrottled);
   const count = Math.min(behind.length, Math.max(minCatchingUp, Math.ceil(requestBytes / partitionMaxBytes)));
   const share = Math.min(Math.max(minCatchUpBytes, Math.floor(requestBytes / count)), partitionMaxBytes);
-  // Each gets one turn early, because its growth is unknown until then.
+  // Each partition gets one early turn, because its growth rate is unknown until then.
   const ordered = [...behind.filter(({ inflow }) => !inflow.hasSize), ...behind.filter(({ inflow }) => inflow.hasSize)];
-  // With one byte a broker only says where the partition ends.
+  // With a limit of one byte, a broker returns only the end offset.
   return ordered.map((copy, index) => ({ copy, isThrottled: true, partitionMaxBytes: index < count ? share : 1 }));
 }

@@ -10,7 +10,7 @@ import type { ConfigValues, MetadataState } from '@streambus/metadata';
 
 /** The settings of a mirror in the metadata. */
 export const mirrorSettings = {
-  /** `HOST:PORT` of brokers of the other cluster. */
+  /** `HOST:PORT` of brokers of the source cluster. */
   from: 'bootstrap.servers',
   /** Names and patterns, separated by commas. */
   topics: 'topics',
@@ -27,14 +27,14 @@ export const mirrorSettings = {
   password: 'sasl.password',
 } as const;
 
-/** The setting in which a mirror remembers which access rules it has compared. */
+/** The setting in which a mirror remembers which ACLs it has compared. */
 export const copiedRulesKey = 'acls.copied';
 
-/** What a mirror copies when it is asked to: access rules, and later changes of topic settings. */
+/** What a mirror can optionally copy: ACLs, and later changes of topic settings. */
 export const extras = ['acls', 'settings'] as const;
 export type Extra = (typeof extras)[number];
 
-/** What a mirror does: it copies, waits, or is being stopped. */
+/** The states of a mirror. */
 export const mirrorStates = ['active', 'paused', 'stopping'] as const;
 export type MirrorState = (typeof mirrorStates)[number];
 
@@ -65,13 +65,13 @@ export function mirrorsIn({ resourceConfigs }: Pick<MetadataState, 'resourceConf
   return Array.from(resourceConfigs.mirror, ([name, settings]) => readDefinition(name, settings));
 }
 
-/** Whether a mirror can go on with what it has: only its state and its own notes differ. */
+/** Whether a running mirror can continue without a restart, because only its state and its own notes differ. */
 export function isSameWork(one: MirrorDefinition, other: MirrorDefinition): boolean {
   const keys = Object.values(mirrorSettings).filter((key) => key !== mirrorSettings.state);
   return keys.every((key) => one.settings.get(key) === other.settings.get(key));
 }
 
-/** What is wrong with a new mirror; undefined if nothing is. */
+/** Validates a new mirror. Returns the problem, or undefined. */
 export function definitionProblem(name: string, settings: ConfigValues): string | undefined {
   const known: readonly string[] = Object.values(mirrorSettings);
   if (!/^[\w.-]{1,249}$/.test(name))
@@ -94,8 +94,8 @@ export function definitionProblem(name: string, settings: ConfigValues): string 
 }
 
 /**
- * Why a change must come with new credentials; undefined if it need not. Permission to alter a mirror does not include reading its
- * password, so stored secrets are used only with the address and protection that they were given for.
+ * Why a change must come with new credentials; undefined if it need not. Permission to alter a mirror does not include
+ * reading its password, so stored secrets are used only with the address and protection that they were given for.
  */
 export function secretsProblem(before: ConfigValues, given: ConfigValues): string | undefined {
   const { from, tls, tlsAuthorities, mechanism, password, tlsKey } = mirrorSettings;
@@ -107,7 +107,7 @@ export function secretsProblem(before: ConfigValues, given: ConfigValues): strin
   return `the stored ${kept} is not used with another ${changed}; give the credentials again with --from-config`;
 }
 
-/** How to connect to the other cluster. @throws ClientError `CLIENT_INVALID` */
+/** How to connect to the source cluster. @throws ClientError `CLIENT_INVALID` */
 export function connectionOf({ from, settings }: MirrorDefinition): {
   readonly brokers: ReturnType<typeof parseBrokers>;
   readonly client: ClientSettings;

@@ -1,7 +1,7 @@
 /**
- * Whether a name is meant: `orders*,payments` are names and patterns, in which `*` stands for any text.
+ * Creates a filter from names and patterns such as `orders*,payments`, where `*` matches any string.
  *
- * @param hidden - what names begin with that a leading `*` does not stand for, as shells do with files
+ * @param hidden - a prefix that a leading `*` does not match, like the dot of hidden files in a shell
  */
 export function createNameFilter(patterns: string, hidden = ''): (name: string) => boolean {
   const parts = patterns
@@ -17,7 +17,7 @@ export function createNameFilter(patterns: string, hidden = ''): (name: string) 
   return (name) => expression.test(name);
 }
 
-/** Topics with such names belong to programs, such as the `_schemas` of a registry. */
+/** Hides topics that belong to tools, such as a registry's `_schemas`, from a leading `*`. */
 export function createTopicFilter(patterns: string): (name: string) => boolean {
   return createNameFilter(patterns, '_');
 }

@@ -8,7 +8,7 @@ import { isGroupDenied, readGroups, type SourceGroup } from '../source/source-gr
 import { topicMarks } from '../topics/topic-marks.ts';
 
 const maxConcurrent = 20;
-/** The id of a group can fill a whole string of the protocol. */
+/** A group id can be as long as the longest protocol string, so it is truncated in messages. */
 const shownIdLength = 250;
 
 type Dependencies = Pick<MirrorDependencies, 'clock' | 'groups' | 'store' | 'highWatermarks'>;
@@ -64,8 +64,8 @@ export class GroupCopier {
   }
 
   /**
-   * A group never goes back: it may have continued here already. It never goes beyond the copied records either, because a consumer would
-   * start over from there.
+   * A group is never moved back, because it may have progressed here. It is never moved beyond the copied records
+   * either, because a consumer would then reset its offset.
    */
   async #copy(group: SourceGroup, ends: ReadonlyMap<string, number>): Promise<string | undefined> {
     const { groups } = this.#dependencies;

@@ -23,7 +23,9 @@ export interface Group {
 
 /** The groups of this cluster. */
 export interface MirroredGroups {
-  /** Prepares the topic with the offsets. Resolves when this broker knows the offsets of the groups that it coordinates. */
+  /**
+   * Prepares the topic with the offsets. Resolves when this broker knows the offsets of the groups that it coordinates.
+   */
   ready(): Promise<void>;
   /** Whether this broker coordinates a group. */
   coordinates(groupId: string): boolean;
@@ -50,11 +52,10 @@ export interface NewTopic {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** What mirrors use of their broker. */
 export interface MirrorDependencies {
   readonly nodeId: number;
   readonly clusterId: string;
-  /** Of new topics, unless they have more replicas in the other cluster. */
+  /** Applies to new topics, unless they have more replicas in the source cluster. */
   readonly defaultReplicationFactor: number;
   readonly clock: Clock;
   readonly random: Random;
@@ -62,7 +63,7 @@ export interface MirrorDependencies {
   readonly store: MetadataStore;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly groups: MirroredGroups;
-  /** Whether this broker creates the topics: one of the cluster does. */
+  /** Whether this broker is the one in the cluster that creates the topics. */
   isController(): boolean;
   /** The partition, if this broker leads it and it is open. */
   leading(topic: string, partition: number): Partition | undefined;
@@ -82,10 +83,10 @@ export interface MirrorDependencies {
   ): Promise<ReadonlyMap<string, number>>;
 }
 
-/** What this broker copies for one mirror, for metrics. */
+/** The metrics of one mirror on this broker. */
 export interface MirrorSample {
   readonly mirror: string;
-  /** Records in the other cluster that are not here yet. */
+  /** Records in the source cluster that are not here yet. */
   readonly lagRecords: number;
   /** The longest time since the copy of a partition was complete. */
   readonly lagMs: number;
@@ -101,7 +102,7 @@ export type DescribedPartition = DescribedMirror['partitions'][number];
 /** Something that the source cluster has and this one does not, or may not. */
 export type Missing = NonNullable<DescribedMirror['missing']>[number];
 
-/** What the brokers say about the partitions of a mirror, each about those that it leads. */
+/** The brokers' reports on the partitions of a mirror that they lead. */
 export interface MirrorReport {
   readonly problem: string;
   readonly partitions: readonly DescribedPartition[];

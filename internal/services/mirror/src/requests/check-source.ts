@@ -12,7 +12,10 @@ import { Refusal } from './refusal.ts';
 
 type Dependencies = Pick<MirrorDependencies, 'clock' | 'random' | 'logger' | 'store' | 'clusterId' | 'highWatermarks'>;
 
-/** Connects to the other cluster of a new or changed mirror for a moment. @throws Refusal if it would not work */
+/**
+ * Opens a temporary connection to the source cluster of a new or changed mirror.
+ * @throws Refusal if the mirror would not work
+ */
 export async function withSource<Result>(
   dependencies: Dependencies,
   definition: MirrorDefinition,
@@ -33,7 +36,10 @@ export async function withSource<Result>(
   }
 }
 
-/** @param wasWanted - topics that need no check @throws Refusal if the user may not read the settings of the mirror's topics */
+/**
+ * @param wasWanted - topics that need no check
+ * @throws Refusal if the user may not read the settings of the mirror's topics
+ */
 export async function requireSettings(
   definition: MirrorDefinition,
   source: SourceCluster,
@@ -48,9 +54,9 @@ export async function requireSettings(
 }
 
 /**
- * Finds topics of this cluster that are to follow the other one.
+ * Finds the topics of this cluster that fail back, that is, start following the source cluster.
  *
- * @throws Refusal if other topics are in the way, or if nobody has said that records may be removed
+ * @throws Refusal if other topics conflict, or if truncation was not allowed
  */
 export async function requireReturning(
   dependencies: Dependencies,

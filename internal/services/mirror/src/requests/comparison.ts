@@ -12,7 +12,6 @@ import type { SourceCluster } from '../source/source-cluster.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import type { PartitionReports } from './partition-reports.ts';
 
-/** Dependencies of a {@link Comparison}. */
 export interface ComparisonDependencies extends MirrorDependencies {
   readonly reports: PartitionReports;
   topicsOf(mirror: string): readonly Topic[];
@@ -24,13 +23,16 @@ export interface Verdict extends MirrorReport {
   readonly missing: readonly Difference[];
 }
 
-/** The source cluster at one time, or why it cannot be read. */
+/** A snapshot of the source cluster, or the error from reading it. */
 type Reading = SourceState | ClientError;
 
 export const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
   `${topic}-${partition}`;
 
-/** Compares a mirror, or some of its topics, with the source cluster. It has its own connection, so a paused mirror can be compared too. */
+/**
+ * Compares a mirror, or some of its topics, with the source cluster. It has its own connection, so a paused mirror can
+ * be compared too.
+ */
 export class Comparison implements Disposable {
   readonly #dependencies: ComparisonDependencies;
   readonly #mirror: MirrorDefinition;

@@ -2,7 +2,7 @@ import { type Partition, PartitionError } from '@streambus/replication';
 import { type NotesStore, PartitionNotes } from '../copying/partition-notes.ts';
 import { nameSome } from '../topics/name-some.ts';
 
-/** The stop asks again afterwards. */
+/** The stop request asks again after this timeout. */
 const acknowledgedWithinMs = 10_000;
 
 /** Whether all in-sync replicas have the records before an offset in time. */
@@ -20,14 +20,17 @@ export async function isAcknowledged(
   }
 }
 
-/** Ends the open transactions as the source cluster did, and lets producers follow. @returns whether that is replicated */
+/**
+ * Ends the open transactions as the source cluster did, and lets producers follow.
+ * @returns whether that is replicated
+ */
 export async function finishPartition(store: NotesStore, partition: Partition): Promise<boolean> {
   const notes = new PartitionNotes(store, partition);
   const result = partition.copies.finish((firstOffset) => notes.outcomeOf(firstOffset) === 'committed');
   return result.kind === 'copied' && isAcknowledged(partition, result.endOffset);
 }
 
-/** What the copy lacks, or a stop would abort, before its end offset. */
+/** The records before the end offset that the copy lacks, or that a stop would abort. */
 export function lossesOf(store: NotesStore, partition: Partition): readonly string[] {
   const notes = new PartitionNotes(store, partition);
   const { gap } = notes;

@@ -21,10 +21,10 @@ import type { MirrorRequest, MirrorResponse } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
 import { stopTopics } from './stop-topics.ts';
 
-/** Not a setting of the mirror: whether existing topics may lose records that the other cluster does not have. */
+/** Not a setting of the mirror: whether existing topics may lose records that the source cluster does not have. */
 const truncateOption = 'truncate';
 
-/** Answers requests of clients that have the rights for them. */
+/** Handles authorized mirror requests. */
 export class MirrorRequests {
   readonly #dependencies: ComparisonDependencies;
 
@@ -84,7 +84,10 @@ export class MirrorRequests {
     return { ...describeMirror(mirror, comparison.topics, verdict), missing: [...verdict.missing] };
   }
 
-  /** Answers when the change is in force on every broker: what the other cluster gets after a pause must not be copied. */
+  /**
+   * Responds once every broker has applied the change: records that the source receives after a pause must not be
+   * copied.
+   */
   async #listChanged(name: string): Promise<readonly DescribedMirror[]> {
     const { problem } = await this.#dependencies.reports.ask('follow', name);
     const mirror = await this.#describe(this.#find(name));
@@ -122,7 +125,7 @@ export class MirrorRequests {
     throw new Refusal('INVALID_REQUEST', `${problems.slice(0, 5).join('; ')}${advice}`);
   }
 
-  /** Changes how the other cluster is reached, and what is copied. */
+  /** Changes how the source cluster is reached, and what is copied. */
   async #alter(before: MirrorDefinition, given: ReadonlyMap<string, string>): Promise<void> {
     const { name } = before;
     const settings = new Map([...before.settings, ...given].filter(([, value]) => value !== ''));

@@ -19,7 +19,6 @@ import { finishPartition, isAcknowledged, lossesOf } from './end-partition.ts';
 
 /** A request for mirrors. */
 export type MirrorRequest = RequestOf<typeof manageMirrors>;
-/** Its response. */
 export type MirrorResponse = ResponseInputOf<typeof manageMirrors>;
 
 const call = { api: manageMirrors, version: 0 };
@@ -35,16 +34,15 @@ const nothing: MirrorReport = { problem: '', partitions: [] };
 /** The offsets of the control batches that a stop has appended: from and to, by `topic-partition`. */
 export type AppendedRanges = ReadonlyMap<string, readonly [number, number]>;
 
-/** Dependencies of {@link PartitionReports}. */
 export interface PartitionReportsDependencies
   extends Pick<MirrorDependencies, 'nodeId' | 'clock' | 'store' | 'peers' | 'leading' | 'groups'> {
   find(mirror: string): RunningMirror | undefined;
   topicsOf(mirror: string): readonly Topic[];
-  /** Resolves when this broker works as the newest metadata says. @throws MetadataError */
+  /** Resolves when this broker has applied the latest metadata. @throws MetadataError */
   follow(): Promise<void>;
 }
 
-/** Asks all brokers about the partitions that they lead, and answers the others. */
+/** Collects reports from all brokers on the partitions that they lead, and serves this broker's report. */
 export class PartitionReports {
   readonly #dependencies: PartitionReportsDependencies;
 
@@ -53,7 +51,8 @@ export class PartitionReports {
   }
 
   /**
-   * Lets every broker do something for a mirror, and returns what they say. A broker that does not answer in time is left out.
+   * Runs an action for a mirror on every broker, and returns their reports. A broker that does not respond in time is
+   * omitted.
    *
    * @param topics - undefined for all
    * @param appended - for `advance`
@@ -77,7 +76,7 @@ export class PartitionReports {
     };
   }
 
-  /** Answers another broker. */
+  /** Handles the request of another broker. */
   async answer(request: MirrorRequest): Promise<MirrorResponse> {
     const { problem, partitions } = await this.#report(request);
     const { store } = this.#dependencies;
@@ -121,7 +120,7 @@ export class PartitionReports {
       await mirror?.refresh();
       return nothing;
     }
-    // Its groups would be left out without a word.
+    // Otherwise its groups would be omitted silently.
     if (mirror === undefined && (action === 'commit' || action === 'return'))
       return { problem: `broker ${nodeId} does not run the mirror`, partitions: [] };
     if (action === 'commit') return { problem: (await mirror?.commit(request.topics)) ?? '', partitions: [] };
@@ -142,7 +141,10 @@ export class PartitionReports {
     return { problem, partitions: described.flat() };
   }
 
-  /** What a request does with each partition. A paused mirror does not run, and can be stopped too. @returns whether it is done */
+  /**
+   * The action of a request on each partition. A paused mirror does not run, but can still be stopped.
+   * @returns whether it is done
+   */
   async #work(
     action: MirrorAction | undefined,
     mirror: RunningMirror | undefined,

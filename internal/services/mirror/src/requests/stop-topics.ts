@@ -18,12 +18,11 @@ import { Refusal } from './refusal.ts';
 const leaderTimeoutMs = 10_000;
 /** One request waits this long for a mirror that catches up. The client repeats it. */
 const catchUpTimeoutMs = 10_000;
-/** A mirror that gets no closer for this time, and in {@link minAttempts} comparisons, is not waited for. */
+/** A stop no longer waits for a mirror that makes no progress for this time and in {@link minAttempts} comparisons. */
 const stallTimeoutMs = 3000;
 const minAttempts = 3;
 const backoffMs = 100;
 
-/** What to stop. */
 export interface StopOptions {
   /** None for the whole mirror. */
   readonly topics: readonly string[];
@@ -46,9 +45,10 @@ const markStopping = { operation: 'set', key: topicMarks.state, value: 'stopping
  *
  * 1. Waits until nothing is missing. The mirror keeps running.
  * 2. Marks the topics, so that no new leader continues the copy, and lets their leaders halt it.
- * 3. Compares again. Unless the loss is accepted, anything missing takes step 2 back.
+ * 3. Compares again. Unless the loss is accepted, anything missing undoes step 2.
  * 4. Stores where the copied records end. From here on there is no way back.
- * 5. The leaders end their partitions, and the marks are removed. Topics with a partition that has no leader stay as they are.
+ * 5. The leaders end their partitions, and the marks are removed. Topics with a partition that has no leader stay as
+ *    they are.
  */
 export async function stopTopics(
   dependencies: Dependencies,
@@ -145,7 +145,7 @@ async function finish(
   return new Set(names);
 }
 
-/** Lets the leaders of all partitions do something. Asks again for those that have no leader at the moment. */
+/** Runs an action on the leaders of all partitions, and retries for partitions that have no leader. */
 async function collect(
   { clock, reports }: Dependencies,
   action: MirrorAction,
@@ -169,7 +169,10 @@ function hasAll({ name, partitions }: Topic, collected: Partitions): boolean {
   return partitions.every((_, partition) => collected.has(nameOf({ topic: name, partition })));
 }
 
-/** Up to where both clusters have the same records. An earlier stop that was interrupted may have ended partitions already. */
+/**
+ * The offsets up to which both clusters have the same records. An interrupted stop may already have ended some
+ * partitions.
+ */
 function sharedOffsets({ name, configs, partitions }: Topic, drained: Partitions): CopiedOffsets {
   const topicId = configs.get(topicMarks.topicId) || unknownTopicId;
   const ends = partitions.map((_, partition) => drained.get(nameOf({ topic: name, partition }))?.endOffset ?? 0);

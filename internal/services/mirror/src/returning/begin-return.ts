@@ -4,7 +4,7 @@ import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import type { ReturningTopic } from './find-returning.ts';
 
-/** The end of a partition that was not copied to the other cluster. */
+/** The end of a partition that was not copied to the source cluster. */
 interface Uncopied {
   readonly name: string;
   readonly fromOffset: number;
@@ -13,7 +13,7 @@ interface Uncopied {
 
 const shownPartitions = 10;
 
-/** The records of returning topics that the other cluster never had, in words; empty if there are none. */
+/** Describes the records of returning topics that the source cluster never had; empty if there are none. */
 export async function describeUncopied(
   { highWatermarks }: Pick<MirrorDependencies, 'highWatermarks'>,
   returning: readonly ReturningTopic[],

@@ -3,23 +3,23 @@ import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
-/** A topic of this cluster that the other one has copied, and that is to follow it now. */
+/** A topic that fails back: the source cluster once copied it from here, and it now starts following the source. */
 export interface ReturningTopic {
   readonly topic: Topic;
-  /** The id in the other cluster. */
+  /** The id in the source cluster. */
   readonly sourceId: string;
-  /** Where the common records of each partition end. */
+  /** The offset at which the shared records of each partition end. */
   readonly ends: readonly number[];
 }
 
 /** Topics that both clusters have. */
 export interface PresentTopics {
   readonly returning: readonly ReturningTopic[];
-  /** Why the others cannot follow the other cluster, by name. */
+  /** Why the others cannot follow the source cluster, by name. */
   readonly problems: ReadonlyMap<string, string>;
 }
 
-/** Finds which of these topics the other cluster has copied from here. @throws ClientError if it cannot be read */
+/** Finds which of these topics the source cluster has copied from here. @throws ClientError if it cannot be read */
 export async function findReturning(
   source: SourceCluster,
   names: readonly string[],

@@ -4,21 +4,21 @@ import { delay } from '@streambus/runtime';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
-/** How long one call waits for leaders that are removing records. */
+/** How long one call waits for leaders that are truncating. */
 const timeoutMs = 5000;
 const pollIntervalMs = 100;
 
-/** Dependencies of {@link returnTopics}. */
 interface Dependencies extends Pick<MirrorDependencies, 'clock' | 'store'> {
-  /** Asks all brokers for the partitions that are ready, and lets them set back the groups that they coordinate. */
+  /** Asks all brokers for the partitions that are ready, and lets them rewind the groups that they coordinate. */
   ask(topics: readonly string[]): Promise<MirrorReport>;
   topics(): readonly Topic[];
 }
 
 /**
- * Lets topics follow the other cluster whose leaders have removed what it never had, and whose groups have no offsets beyond that.
+ * Lets topics follow the source cluster once their leaders have truncated the records that it never had, and no group
+ * has an offset beyond that point.
  *
- * @returns what keeps the others from it; empty for nothing
+ * @returns the reason why other topics cannot follow yet; empty if there is none
  */
 export async function returnTopics(dependencies: Dependencies): Promise<string> {
   const { clock, store, topics, ask } = dependencies;
@@ -32,7 +32,7 @@ export async function returnTopics(dependencies: Dependencies): Promise<string> 
     const coordinators = coordinatorsIn(store);
     const { problem, partitions } = await ask(returning.map(({ name }) => name));
     if (problem !== '') return problem;
-    // A group that another broker coordinates now may have been asked for by nobody.
+    // A group that moved to another coordinator meanwhile may have been missed.
     if (coordinators !== coordinatorsIn(store)) continue;
     const ready = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
     const commands = returning
@@ -48,7 +48,7 @@ const withoutReturn: ConfigureTopicCommand['changes'] = [
   { operation: 'delete', key: topicMarks.copied },
 ];
 
-/** Who coordinates groups, and since when. */
+/** A fingerprint of the group coordinators and their epochs. */
 export function coordinatorsIn({ state }: Pick<MirrorDependencies['store'], 'state'>): string {
   return (
     state.topics
@@ -58,7 +58,7 @@ export function coordinatorsIn({ state }: Pick<MirrorDependencies['store'], 'sta
   );
 }
 
-/** Where the offsets of groups may be at most while topics return, by topic. */
+/** The highest offsets that groups may have while topics fail back, by topic. */
 export function endsOf(topics: readonly Topic[]): ReadonlyMap<string, readonly number[]> {
   const returning = topics.filter(({ configs }) => isReturning(configs));
   return new Map(returning.map(({ name, configs }) => [name, copiedOffsetsOf(configs)?.ends ?? []]));

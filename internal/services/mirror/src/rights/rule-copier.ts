@@ -5,28 +5,28 @@ import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 
 const rulesPerCommand = 500;
-/** Their marks have to fit into one entry of the metadata log, which has 1 MiB at most. */
+/** The marks of all ACLs must fit in one metadata log entry, which is limited to 1 MiB. */
 const maxRules = 60_000;
 
-/** What has to change so that this cluster has the rules of the other one. */
+/** The changes that give this cluster the ACLs of the source cluster. */
 export interface RulePlan {
   readonly add: readonly AccessRule[];
   readonly remove: readonly AccessRule[];
-  /** The marks of all rules of the other cluster. */
+  /** The marks of all rules of the source cluster. */
   readonly marks: readonly string[];
 }
 
 /**
- * What the mark of a rule ends with. Nothing: it was copied.
+ * The suffix of an ACL's mark. Without a suffix, the ACL was copied.
  *
  * - `adding`: it is being copied, unless the broker failed meanwhile.
- * - `left`: it is not touched. It was here before, or somebody has taken the copy back here.
+ * - `left`: it is not touched. It existed here before, or a user has deleted the copy here.
  */
 const endings = { adding: '+', left: '=' } as const;
 
 /**
- * Compares the access rules of both clusters. Rules that were here before are never removed, and those that were taken back here do not return: of two
- * clusters that mirror each other, each would give a rule back to the other one.
+ * Compares the ACLs of both clusters. ACLs that existed here before are never removed, and those deleted here are not
+ * copied again: otherwise two clusters that mirror each other would keep restoring each other's ACLs.
  *
  * @param before - the {@link RulePlan.marks} of the last comparison
  */
@@ -54,16 +54,16 @@ export function planRules(
   return { add, remove, marks: marks.sort() };
 }
 
-/** Recognizes a rule, in little room. */
+/** A compact fingerprint of an ACL. */
 function markOf(key: string): string {
   return createHash('sha256').update(key).digest('base64url').slice(0, 12);
 }
 
 /**
- * Copies the rights on topics, groups and transactional ids once.
+ * Copies the ACLs on topics, groups and transactional ids once.
  *
  * @returns why they are not copied; empty if they are
- * @throws ClientError if the other cluster cannot be read
+ * @throws ClientError if the source cluster cannot be read
  */
 export async function copyRules(
   name: string,

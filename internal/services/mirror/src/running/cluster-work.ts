@@ -7,18 +7,17 @@ import type { SourceCluster } from '../source/source-cluster.ts';
 import { TopicCopier } from '../topics/topic-copier.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
-/** Comparing everything takes at most this part of the time. */
+/** Comparing everything takes at most this fraction of the time. */
 const extrasShare = 1 / 20;
 
-/** Dependencies of {@link ClusterWork}. */
 export interface ClusterWorkDependencies extends MirrorDependencies {
-  /** Lets all brokers prepare topics that follow the other cluster again. */
+  /** Lets all brokers prepare topics that follow the source cluster again. */
   ask(topics: readonly string[]): Promise<MirrorReport>;
   /** The topics of the mirror. */
   topics(): readonly Topic[];
 }
 
-/** What one broker does for a mirror in the name of the whole cluster: topics, their settings, and access rules. */
+/** The work that one broker does for a mirror on behalf of the whole cluster: topics, their settings, and ACLs. */
 export class ClusterWork {
   readonly #definition: MirrorDefinition;
   readonly #source: SourceCluster;
@@ -36,7 +35,7 @@ export class ClusterWork {
     this.#topics = new TopicCopier(definition, source, dependencies);
   }
 
-  /** Why topics or access rules do not follow the other cluster; empty if all do. */
+  /** Why topics or ACLs do not follow the source cluster; empty if all do. */
   get problem(): string {
     return this.#problem || this.#rulesProblem;
   }

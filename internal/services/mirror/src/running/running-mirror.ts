@@ -19,12 +19,11 @@ import { ClusterWork, type ClusterWorkDependencies } from './cluster-work.ts';
 /** How often the topics and groups of both clusters are compared. */
 const comparisonMs = 5000;
 
-/** Dependencies of {@link RunningMirror}. */
 export interface RunningMirrorDependencies extends ClusterWorkDependencies {
   readonly throttle: CatchUpLimit;
 }
 
-/** What this broker does for one mirror: it copies the partitions that it leads, and the groups that it coordinates. */
+/** This broker's work for one mirror: it copies the partitions that it leads, and the groups that it coordinates. */
 export class RunningMirror {
   readonly definition: MirrorDefinition;
   readonly #dependencies: RunningMirrorDependencies;
@@ -51,7 +50,7 @@ export class RunningMirror {
     void this.#repeat(async () => void (await this.#groups.run()));
   }
 
-  /** What keeps the mirror from working; empty for nothing. */
+  /** The reason why the mirror is not working; empty if there is none. */
   get problem(): string {
     return this.#copier.problem || this.#clusterWork.problem;
   }
@@ -98,11 +97,14 @@ export class RunningMirror {
     return isMissing;
   }
 
-  /** A topic that is being stopped is copied only by the leader that has begun to: another one may have ended the copy. */
+  /**
+   * While a topic is being stopped, only a leader that was already copying it continues: another may have ended the
+   * copy.
+   */
   #add(partition: Partition, topic: Topic, isStopping: boolean): boolean {
     const known = this.#copies.get(partition);
     if (known?.leaderEpoch === partition.leaderEpoch) {
-      // A stop that found something missing was taken back.
+      // The stop was undone, because it found something missing.
       if (!isStopping && !this.#copier.has(known)) this.#copier.add(known);
       return true;
     }
@@ -132,7 +134,7 @@ export class RunningMirror {
     if (copy !== undefined) this.#copier.delete(copy);
   }
 
-  /** Copies topics, settings and ACLs now, if this broker is the one that does. */
+  /** Copies topics, settings and ACLs now, if this broker is responsible for that. */
   async refresh(): Promise<void> {
     if (this.#state === 'active') await this.#attempt(() => this.#clusterWork.run(true));
   }
@@ -154,17 +156,17 @@ export class RunningMirror {
     this.#source.close();
   }
 
-  /** Whether the replicas in sync of a partition have removed what the other cluster never had. */
+  /** Whether the in-sync replicas of a partition have truncated the records that the source cluster never had. */
   hasReturned({ name, partitions }: Topic, index: number): boolean {
     const partition = this.#dependencies.leading(name, index);
     // A partition that was added after the return began has no such epoch, and nothing to remove.
     const uncleanEpoch = partitions[index]?.uncleanEpoch ?? -1;
     if (partition === undefined || partition.leaderEpoch < uncleanEpoch) return false;
-    // A follower has an end when its log agrees with that of this leader.
+    // A follower's end offset is known once its log agrees with this leader's.
     return partition.followers.every(({ brokerId, endOffset }) => endOffset >= 0 || !partition.isInSync(brokerId));
   }
 
-  /** Sets groups back that have read what is removed. @returns why some cannot be */
+  /** Rewinds groups that have read truncated records. @returns why some cannot be rewound */
   async setBack(topics: readonly Topic[]): Promise<string> {
     const { groups } = this.#dependencies;
     await groups.ready();

@@ -9,7 +9,7 @@ import {
 } from '@streambus/kafka';
 import type { AccessRule } from '@streambus/metadata';
 
-/** A topic of the other cluster. */
+/** A topic of the source cluster. */
 export interface SourceTopic {
   readonly name: string;
   /** Empty for brokers before Kafka 2.8. */
@@ -23,12 +23,12 @@ export interface PartitionToFetch {
   readonly topic: string;
   readonly partition: number;
   readonly fetchOffset: number;
-  /** Of the record before; -1 if unknown. */
+  /** The leader epoch of the previous record; -1 if unknown. */
   readonly lastFetchedEpoch: number;
   readonly partitionMaxBytes: number;
 }
 
-/** The answer for one partition. */
+/** The response for one partition. */
 export type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
 /** The settings of a topic in the source cluster. */
@@ -46,7 +46,7 @@ export interface SettingsResult {
   readonly problems: ReadonlyMap<string, string>;
 }
 
-/** From the next version on, Fetch names topics by their ids alone. */
+/** Later Fetch versions identify topics only by topic id. */
 const lastFetchWithNames = 12;
 const settingsAtOnce = 500;
 /** Kafka's code for the settings of a topic, and for a default value. */
@@ -61,7 +61,7 @@ export interface FetchLimits {
   readonly maxBytes: number;
 }
 
-/** The cluster that is copied: only requests that read. */
+/** A read-only client of the source cluster. */
 export class SourceCluster {
   readonly link: ClusterLink;
   readonly #lane: ReturnType<ClusterLink['openLane']>;
@@ -133,7 +133,7 @@ export class SourceCluster {
     return this.link.view.leaderOf(topic, partition)?.id;
   }
 
-  /** @returns the answers in the order of the partitions; undefined for one without an answer @throws ClientError */
+  /** @returns the results in partition order; undefined for a partition that the response omits @throws ClientError */
   async fetch(
     broker: number,
     partitions: readonly PartitionToFetch[],
@@ -206,7 +206,10 @@ export class SourceCluster {
     return { settings, problems };
   }
 
-  /** Those of these topics that the user may not describe. A list of all topics leaves them out without an error. @throws ClientError */
+  /**
+   * Those of these topics that the user may not describe. A list of all topics leaves them out without an error.
+   * @throws ClientError
+   */
   async deniedTopics(names: readonly string[]): Promise<readonly string[]> {
     if (names.length === 0) return [];
     const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
@@ -216,7 +219,7 @@ export class SourceCluster {
     );
   }
 
-  /** The rights on topics, groups and transactional ids. @throws ClientError */
+  /** The ACLs on topics, groups and transactional ids. @throws ClientError */
   async accessRules(): Promise<readonly AccessRule[]> {
     const rules = await listAccessRules(this.link, {});
     return rules.flatMap(({ resource, name, pattern = 'literal', host = '*', principal, operation, permission }) =>

@@ -10,7 +10,7 @@ export interface SourceGroup extends Group {
   readonly errorCode: number;
 }
 
-/** From the next version on, OffsetFetch names topics by their ids alone. */
+/** Later OffsetFetch versions identify topics only by topic id. */
 const lastOffsetFetchWithNames = 9;
 /** From this version on, one OffsetFetch asks for several groups. */
 const firstWithGroups = 8;
@@ -26,7 +26,10 @@ export async function readGroups(
   return found.flat();
 }
 
-/** Whether the user may not describe a group. ListGroups leaves such groups out without an error. @throws ClientError */
+/**
+ * Whether the user may not describe a group. ListGroups leaves such groups out without an error.
+ * @throws ClientError
+ */
 export async function isGroupDenied(link: ClusterLink, groupId: string): Promise<boolean> {
   try {
     await link.connect({ coordinator: 'group', key: groupId });

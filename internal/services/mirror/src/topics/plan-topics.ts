@@ -2,17 +2,17 @@ import type { ConfigureTopicCommand, Topic } from '@streambus/metadata';
 import type { SourceTopic } from '../source/source-cluster.ts';
 import { topicMarks } from './topic-marks.ts';
 
-/** What has to change so that this cluster has the topics of the other one. */
+/** The changes that give this cluster the topics of the source cluster. */
 export interface TopicPlan {
   readonly create: readonly SourceTopic[];
   readonly grow: readonly SourceTopic[];
-  /** Why others are not copied, where nobody has decided that. */
+  /** The reasons why other topics are unintentionally not copied. */
   readonly problems: readonly string[];
 }
 
 /**
- * Compares the topics of both clusters. A topic that exists here and belongs to no mirror stays as it is: it was stopped, or has records of its
- * own.
+ * Compares the topics of both clusters. A topic that exists here and belongs to no mirror stays as it is: it was
+ * stopped, or has records of its own.
  */
 export function planTopics(
   mirror: string,
@@ -39,9 +39,9 @@ export function planTopics(
 }
 
 /**
- * Why a topic must not be copied any more: other records would follow those that are here.
+ * Why a topic must no longer be copied: unrelated records would follow those that are here.
  *
- * @param id - that the topic had in the other cluster when its copy began; empty if unknown
+ * @param id - the topic's id in the source cluster when copying began; empty if unknown
  */
 export function identityProblem(
   { name, id }: { readonly name: string; readonly id: string },
@@ -52,12 +52,12 @@ export function identityProblem(
   return `${name} was deleted and created again in the source cluster; delete it here to copy the new one`;
 }
 
-/** Whether a setting is about one of the clusters alone: its mirrors, and where it keeps old records. */
+/** Whether a setting is specific to one cluster: those for mirrors and remote storage. */
 function isOwn(name: string): boolean {
   return name === topicMarks.name || /^(streambus\.mirror|remote|local)\./.test(name);
 }
 
-/** The settings for a copy of a topic, from those in the other cluster. */
+/** The settings for a copy of a topic, from those in the source cluster. */
 export function copiedSettings(
   settings: ReadonlyMap<string, string>,
   replicationFactor: number,
@@ -65,14 +65,14 @@ export function copiedSettings(
 ): Readonly<Record<string, string>> {
   const own = [...settings].filter(([name, value]) => {
     if (isOwn(name)) return false;
-    // More than there are replicas would refuse all records.
+    // A value above the replication factor would make the topic refuse all records.
     if (name === 'min.insync.replicas' && Number(value) > replicationFactor) return false;
     return isAllowed(name, value);
   });
   return Object.fromEntries(own);
 }
 
-/** The changes that give a topic these settings, beside those of its mirror. */
+/** The changes that give a topic these settings, apart from those of its mirror. */
 export function changedSettings(
   present: ReadonlyMap<string, string>,
   wanted: Readonly<Record<string, string>>,

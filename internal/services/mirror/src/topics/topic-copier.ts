@@ -12,7 +12,7 @@ import { topicMarks } from './topic-marks.ts';
 /** Topics that are created at the same time. */
 const maxConcurrent = 20;
 
-/** Creates the topics of a mirror in this cluster, and lets them grow with those of the other one. */
+/** Creates the topics of a mirror in this cluster, and adds partitions when the source topics grow. */
 export class TopicCopier {
   readonly #definition: MirrorDefinition;
   readonly #source: SourceCluster;
@@ -26,7 +26,11 @@ export class TopicCopier {
     this.#isWanted = createTopicFilter(definition.topics);
   }
 
-  /** Compares the topics once. @returns why some are not copied; empty for nothing @throws ClientError if the other cluster cannot be read */
+  /**
+   * Compares the topics once.
+   * @returns why some are not copied; empty for nothing
+   * @throws ClientError if the source cluster cannot be read
+   */
   async run(): Promise<string> {
     const { store, logger } = this.#dependencies;
     await this.#source.refresh();
@@ -58,7 +62,10 @@ export class TopicCopier {
     return nameSome([...problems, ...failures]);
   }
 
-  /** Gives copied topics the settings that they have in the other cluster now. @throws ClientError if it cannot be read */
+  /**
+   * Gives copied topics the settings that they have in the source cluster now.
+   * @throws ClientError if it cannot be read
+   */
   async copySettings(topics: readonly Topic[]): Promise<void> {
     const commands: ConfigureTopicCommand[] = [];
     const { settings } = await this.#source.settingsOf(topics.map(({ name }) => name));
@@ -82,7 +89,7 @@ export class TopicCopier {
   }
 
   async #create(topic: SourceTopic, settings: SourceSettings): Promise<void> {
-    // It would lead back to this cluster, or in a circle.
+    // The source topic is itself a copy, which could lead back to this cluster or form a cycle.
     if (settings.configured.get(topicMarks.name)) return;
     const { store, createTopic, defaultReplicationFactor } = this.#dependencies;
     const { name, partitionCount, id } = topic;
@@ -96,7 +103,7 @@ export class TopicCopier {
       replicationFactor,
       settings: { ...this.#settingsFor(settings, replicationFactor), ...marks },
     });
-    // The mirror was stopped meanwhile, and nobody else would let the topic be written.
+    // The mirror was stopped meanwhile, and nothing else would make the topic writable.
     if (!store.state.resourceConfigs.mirror.has(this.#definition.name)) {
       const changes = Object.keys(marks).map((key) => ({ operation: 'delete', key }) as const);
       await store.configureTopic({ name, changes });

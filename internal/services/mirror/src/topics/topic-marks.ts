@@ -3,7 +3,7 @@ export const topicMarks = {
   name: 'mirror.name',
   state: 'streambus.mirror.state',
   topicId: 'streambus.mirror.topic.id',
-  /** Stays when the mirror ends, so that the other cluster can follow this one from there. */
+  /** Remains after the mirror ends, so that the former source cluster can fail back from that point. */
   copied: 'streambus.mirror.copied',
   gaps: 'streambus.mirror.gaps',
   transactions: 'streambus.mirror.transactions',

@@ -1,6 +1,6 @@
 import { StreamBusError } from '@streambus/runtime';
 
-/** Codes of Confluent's registry. The first three digits are the status of the answer. */
+/** The error codes of Confluent's registry. The first three digits are the HTTP status. */
 export const errorCodes = {
   BAD_REQUEST: 400,
   FORBIDDEN: 40301,
@@ -35,7 +35,7 @@ export const errorCodes = {
 
 export type RegistryErrorCode = keyof typeof errorCodes;
 
-/** A request that is answered with an error. */
+/** An error that is returned to the client. */
 export class RegistryError extends StreamBusError<RegistryErrorCode> {
   static override readonly classId: string = '@streambus/registry/RegistryError';
   override readonly name = 'RegistryError';

@@ -1,7 +1,7 @@
 import { isObject } from '../base/json.ts';
 import { refuse } from '../base/registry-error.ts';
 
-/** Reads the fields of a JSON body. Wrong types are answered with 400, and unknown fields are none of them. */
+/** Reads the fields of a JSON body. A wrong type results in status 400. Unknown fields are ignored. */
 export class Body {
   private readonly fields: Readonly<Record<string, unknown>>;
 
@@ -65,7 +65,7 @@ export class Body {
   }
 }
 
-/** Numbers and booleans are accepted for texts. @throws RegistryError BAD_REQUEST */
+/** Numbers and booleans are accepted as strings. @throws RegistryError BAD_REQUEST */
 export function readText(value: unknown, name: string): string {
   if (typeof value === 'string') return value;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);

@@ -44,7 +44,7 @@ export function readMetadata(body: Body | undefined): Metadata | undefined {
   if (body === undefined) return undefined;
   const tags = readMap(body, 'tags', (value, key) => readTexts(value, `the tags of ${key}`));
   const all = readMap(body, 'properties', (value, key) => readText(value, `the property ${key}`));
-  // Registries add it to their answers, and clients send it back.
+  // Registries add this property to their responses, and clients send it back.
   const { 'confluent:version': _version, ...properties } = all;
   const sensitive = body.list('sensitive', (item) => readText(item, 'sensitive')) ?? [];
   const metadata = {

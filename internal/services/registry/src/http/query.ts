@@ -1,6 +1,6 @@
 import { refuse } from '../base/registry-error.ts';
 
-/** The parameters behind the question mark. */
+/** The query parameters of a request. */
 export class Query {
   private readonly parameters: URLSearchParams;
 
@@ -20,7 +20,7 @@ export class Query {
     return this.parameters.get(name)?.toLowerCase() === 'true';
   }
 
-  /** The part of a list that `offset` and `limit` ask for. A limit below 0 is none. */
+  /** Applies `offset` and `limit` to an array. A negative limit means no limit. */
   page<T>(items: readonly T[], maxItems: number = Number.POSITIVE_INFINITY): readonly T[] {
     const offset = Math.max(0, this.integer('offset', 0));
     const limit = this.integer('limit', -1);

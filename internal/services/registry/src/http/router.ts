@@ -3,9 +3,9 @@ import type { RegistryCaller, RegistryOperation, RegistryRequest } from '../port
 import { Body } from './body.ts';
 import type { Query } from './query.ts';
 
-/** A request with its parts read. */
+/** A parsed request. */
 export interface RouteRequest {
-  /** Values of the parts of the path that a route names. */
+  /** The path parameters. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly query: Query;
   readonly body: Body;
@@ -15,18 +15,21 @@ export interface RouteRequest {
   readonly operation: RegistryOperation | undefined;
 }
 
-/** A text is sent as it is, everything else as JSON. */
+/** `text` is sent as it is, and `json` is serialized. */
 export type RouteAnswer = { readonly text: string } | { readonly json: unknown };
 
 export interface Route {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
-  /** `{name}` stands for one part of any content, `{id:int}` for a positive integer. */
+  /** `{name}` matches any path segment, and `{id:int}` a positive integer. */
   readonly path: string;
-  /** Whether only the leader of the log can do it. */
+  /** Whether only the leader of the log can handle the route. */
   readonly isWrite?: boolean;
-  /** Whether an answer stays right, so that the leader is asked only for what this broker does not have. */
+  /**
+   * Whether a successful response never goes stale, so that the leader is consulted only when this broker lacks the
+   * data.
+   */
   readonly isLasting?: boolean;
-  /** What the client needs to be allowed, on the subject in the path or else on the registry. */
+  /** The permission that the client needs on the subject in the path, or else on the registry. */
   readonly operation?: RegistryOperation;
   run(request: RouteRequest): Promise<RouteAnswer> | RouteAnswer;
 }

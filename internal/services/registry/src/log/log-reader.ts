@@ -21,7 +21,7 @@ interface Waiting {
   settle(isApplied: boolean): void;
 }
 
-/** What a request wants to write, and what it answers once that is replicated. */
+/** The records that a request writes, and its result once they are replicated. */
 export interface Commit<Result> {
   readonly records: readonly SchemaRecord[];
   readonly result: Result;
@@ -69,13 +69,13 @@ export class LogReader {
   }
 
   /**
-   * Resolves when everything is applied that was replicated before the call. If the leader cannot be asked, it resolves as well: an
-   * older answer is better than none.
+   * Resolves when all records that were replicated before the call are applied. It also resolves if the leader is
+   * unreachable, because a stale response is better than none.
    *
    * @throws RegistryError if the log was never read to its end
    */
   catchUp(): Promise<void> {
-    // An answer that is on its way may be older than this call, so all calls since then wait for the one after it.
+    // An in-flight request may return an offset from before this call, so later callers share the next request.
     this.askedNext ??= this.asked
       .catch(() => {})
       .then(() => {
@@ -123,7 +123,7 @@ export class LogReader {
       this.logger.debug({ error: toError(error).message }, 'cannot get the end offset of _schemas from its leader');
       return;
     }
-    // The first time takes seconds if there are 100,000 schemas.
+    // The initial load takes seconds with 100,000 schemas.
     const isApplied = await this.applied(end, this.isLoaded ? this.timeoutMs : loadingFactor * this.timeoutMs);
     if (isApplied) this.isLoaded = true;
     else if (!this.isLoaded) refuse('TIMED_OUT', 'the topic _schemas is still being read');
@@ -163,7 +163,7 @@ export class LogReader {
   }
 
   private async apply({ records, nextOffset }: SchemaChunk): Promise<void> {
-    // One of them may have megabytes.
+    // A single record may be megabytes in size.
     const turns = createTurns(this.clock, undefined, 1);
     for (const record of records) {
       if (turns.isOver()) await turns.next();

@@ -2,7 +2,9 @@ import { type Clock, type Deferred, defer, untilAborted } from '@streambus/runti
 import type { SchemaChunk, SchemaLog, SchemaRecord, StoredSchemaRecord } from './schema-log.ts';
 import { SchemaLogError } from './schema-log-error.ts';
 
-/** A {@link SchemaLog} in memory. Several registries can share one: `follower()` is what a broker sees that does not lead. */
+/**
+ * A {@link SchemaLog} in memory. Several registries can share one: `follower()` returns the view of a follower broker.
+ */
 export interface MemorySchemaLog extends SchemaLog {
   readonly records: readonly StoredSchemaRecord[];
   /** Whether `append` works. */
@@ -19,7 +21,7 @@ interface Shared {
   changed: Deferred<void>;
 }
 
-/** Creates a log in memory. @param records - those that it begins with */
+/** Creates a log in memory. @param records - its initial records */
 export function createMemorySchemaLog(clock: Clock, records: readonly SchemaRecord[] = []): MemorySchemaLog {
   const shared: Shared = { clock, records: [], changed: defer() };
   append(shared, records, 0);

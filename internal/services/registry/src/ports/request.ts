@@ -1,26 +1,26 @@
-/** A request of HTTP as data. */
+/** An HTTP request as plain data. */
 export interface RegistryRequest {
   readonly method: string;
   /** As the client sent it, still encoded and without the query: `/subjects/a%2Fb/versions`. */
   readonly path: string;
-  /** Behind the question mark, still encoded. Empty if there is none. */
+  /** The query string, still encoded. Empty if there is none. */
   readonly query: string;
   /** With names in lower case. */
   readonly headers: { readonly [name: string]: string | undefined };
   readonly body: string;
 }
 
-/** The answer to a {@link RegistryRequest}. */
+/** The response to a {@link RegistryRequest}. */
 export interface RegistryResponse {
   readonly status: number;
   readonly headers: { readonly [name: string]: string };
   readonly body: string;
 }
 
-/** What a request does with a resource, by the names of access rules. */
+/** An operation on a resource, named as in ACLs. */
 export type RegistryOperation = 'READ' | 'WRITE' | 'DELETE' | 'DESCRIBE' | 'DESCRIBE_CONFIGS' | 'ALTER_CONFIGS';
 
-/** Who sends a request. */
+/** The client that sent a request. */
 export interface RegistryCaller {
   /**
    * Whether the client may do something. Lists contain only subjects that it may describe.

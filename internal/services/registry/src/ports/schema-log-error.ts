@@ -2,8 +2,9 @@ import { StreamBusError } from '@streambus/runtime';
 
 /**
  * - `NOT_LEADER`: this broker does not lead the partition. Nothing was written, and the request is forwarded.
- * - `CONFLICT`: the log does not end at the expected offset. Nothing was written; the registry reads on and tries again.
- * - `UNAVAILABLE`: too few replicas, a full disk or a lost leadership. `outcome` says whether records may have been written.
+ * - `CONFLICT`: the log does not end at the expected offset. Nothing was written; the registry catches up and retries.
+ * - `UNAVAILABLE`: too few replicas, a full disk or a lost leadership. `outcome` says whether records may have been
+ *   written.
  */
 export type SchemaLogErrorCode = 'NOT_LEADER' | 'CONFLICT' | 'UNAVAILABLE';
 

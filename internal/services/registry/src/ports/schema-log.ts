@@ -1,4 +1,6 @@
-/** A record of the topic `_schemas`. Without a value it deletes earlier ones with the same key. */
+/**
+ * A record of the topic `_schemas`. Without a value it is a tombstone, which deletes earlier ones with the same key.
+ */
 export interface SchemaRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
@@ -18,11 +20,12 @@ export interface SchemaChunk {
 }
 
 /**
- * The one partition of `_schemas`, as the registry uses it. The broker implements it; {@link createMemorySchemaLog} is for tests.
+ * The one partition of `_schemas`, as the registry uses it. The broker implements it; {@link createMemorySchemaLog} is
+ * for tests.
  *
  * 1. Only replicated records are read: those below the high watermark.
- * 2. `append` compares and appends in one step. The registry computes ids from the records that it has read, so two leaders that
- *    follow each other never assign the same id.
+ * 2. `append` compares and appends in one step. The registry computes ids from the records that it has read, so
+ *    successive leaders never assign the same id.
  */
 export interface SchemaLog {
   /** Whether this broker leads the partition at the moment. Requests that write are forwarded if it does not. */
@@ -30,22 +33,23 @@ export interface SchemaLog {
   /**
    * Reads all records from the first one, and then each new one.
    *
-   * The iteration ends when earlier records are no longer valid, for example because the topic was deleted. The registry then forgets
-   * everything and calls `read` again. It also does so after an error, with a pause.
+   * The iteration ends when earlier records are no longer valid, for example because the topic was deleted. The
+   * registry then forgets everything and calls `read` again. It also does so after an error, with a backoff.
    *
    * @param signal - ends the iteration; it may throw the signal's reason
    */
   read(signal: AbortSignal): AsyncIterable<SchemaChunk>;
   /**
-   * The offset behind the last replicated record. A broker that does not lead asks the leader, so that a client finds at once at every
-   * broker what it has registered with one. 0 if the topic does not exist. A new leader knows this offset once its high watermark has
-   * reached the end that its log had at the election; it answers then.
+   * The offset after the last replicated record; 0 if the topic does not exist. A follower asks the leader, so that a
+   * client can read its own registration from any broker at once. A new leader responds only once its high watermark
+   * has reached the log end offset that it had at the election.
    *
-   * @throws any error if the leader cannot be asked; the registry then answers with what it has
+   * @throws any error if the leader is unreachable; the registry then serves its local state
    */
   endOffset(): Promise<number>;
   /**
-   * Appends records as one batch, with `nextOffset` as the offset of the first one. Creates the topic if it does not exist.
+   * Appends records as one batch, with `nextOffset` as the offset of the first one. Creates the topic if it does not
+   * exist.
    *
    * @param nextOffset - that of the last chunk that was read
    * @returns once the batch is replicated
@@ -57,5 +61,5 @@ export interface SchemaLog {
 /** The largest record that the registry writes. `max.message.bytes` of the topic has to allow it. */
 export const maxSchemaRecordBytes: number = 4_194_304;
 
-/** The largest body that is worth reading. */
+/** The maximum size of a request body. */
 export const maxRegistryRequestBytes: number = 8_388_608;

@@ -3,7 +3,7 @@ import type { Catalog, Scope } from '../schemas/catalog.ts';
 import { guidOf } from '../state/guid.ts';
 import type { StoredSchema, Version } from '../state/model.ts';
 
-/** A version as clients get it. */
+/** A version in the format of responses. */
 export async function describeVersion(
   catalog: Catalog,
   scope: Scope,
@@ -20,7 +20,7 @@ export async function describeVersion(
   };
 }
 
-/** A schema as clients get it, without what belongs to a version. Of Avro, the type is not named. */
+/** A schema in the format of responses, without version fields. The type is omitted for Avro. */
 export async function describeSchema(
   catalog: Catalog,
   scope: Scope,

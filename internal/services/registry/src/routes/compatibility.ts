@@ -7,13 +7,13 @@ import { json } from './answers.ts';
 import { readSchema } from './references.ts';
 import { readVersion, type Services, scopeOf, targetSubject } from './services.ts';
 
-/** Why a schema cannot be the next version of a subject. */
+/** The reasons why a schema cannot be the next version of a subject. */
 export interface CompatibilityReport {
   readonly reasons: readonly string[];
 }
 
 /**
- * Checks a schema by the level of its subject.
+ * Checks a schema against the compatibility level of its subject.
  *
  * @param versions - those to compare with, the latest one last
  */
@@ -42,7 +42,7 @@ function describeProblem(
   return `the new schema ${what} version ${versions[version]?.version}: ${place}${message} (${code})`;
 }
 
-/** Reasons in one message, which stays readable when there are many. */
+/** Joins reasons into one message that stays readable when there are many. */
 export function listReasons(reasons: readonly string[]): string {
   const shown = reasons.slice(0, 10).join('; ');
   return reasons.length > 10 ? `${shown}; and ${reasons.length - 10} more` : shown;
@@ -62,7 +62,7 @@ export function compatibilityRoutes(services: Services): readonly Route[] {
     const subject = targetSubject(services, request);
     const earlier = versions(subject);
     const content = readSchema(services, subject, request);
-    // An invalid schema is an error, with any level.
+    // An invalid schema is an error at every compatibility level.
     const { content: next } = await services.catalog.read(scopeOf(services, subject), content, false);
     const { reasons } = await checkVersions(services, subject, next, earlier);
     return {

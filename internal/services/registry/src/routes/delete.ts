@@ -30,7 +30,7 @@ function checkDeletable({ reader }: Services, subject: string, versions: readonl
   }
 }
 
-/** Removes versions for good. Their ids are never assigned again. */
+/** Removes versions permanently. Their ids are never assigned again. */
 function remove({ reader }: Services, versions: readonly Version[]): readonly SchemaRecord[] {
   const removals = versions.map(({ subject, version }) => removalRecord(subject, version));
   const { context } = parseSubject(versions[0]?.subject ?? '');

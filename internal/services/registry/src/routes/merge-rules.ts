@@ -2,8 +2,8 @@ import type { Config, Metadata, Rule, RuleSet, SchemaContent } from '../state/mo
 import { ruleKinds } from '../state/model.ts';
 
 /**
- * The metadata and rules of a new version: those of the request, or else of the latest version; below them the defaults of the settings,
- * and above them what the settings override.
+ * Merges the metadata and rules of a new version. In ascending precedence: the defaults of the settings, those of the
+ * request (or else of the latest version), and the overrides of the settings.
  */
 export function addExtras(content: SchemaContent, latest: SchemaContent | undefined, config: Config): SchemaContent {
   const metadata = mergeMetadata([

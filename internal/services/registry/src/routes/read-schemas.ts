@@ -8,7 +8,8 @@ import { describeSchema, json } from './answers.ts';
 import type { Services } from './services.ts';
 
 /**
- * Finds a schema by its id. With the name of a subject, and without a context, other contexts that have the subject are searched too.
+ * Finds a schema by its id. With the name of a subject, and without a context, other contexts that have the subject are
+ * searched too.
  *
  * @throws RegistryError SCHEMA_NOT_FOUND
  */
@@ -34,7 +35,7 @@ async function findGuid({ reader, clock }: Services, guid: string): Promise<read
   return first === undefined ? refuse('SCHEMA_NOT_FOUND', `no schema has the GUID ${guid}`) : [first, ...others];
 }
 
-/** Who may read one of its subjects may read a schema. @throws RegistryError FORBIDDEN */
+/** A client may read a schema if it may read any of its subjects. @throws RegistryError FORBIDDEN */
 function checkReadable({ versions }: Registered, { caller }: RouteRequest): void {
   if (![...versions].some(({ subject }) => caller.allows('READ', subject)))
     refuse('FORBIDDEN', 'the client has no READ permission on any subject with this schema');

@@ -9,12 +9,12 @@ import { defaultContext, parseSubject, subjectInContext } from '../state/subject
 import { describeVersion, json } from './answers.ts';
 import { findSubject, findVersion, type Services, scopeOf, targetSubject } from './services.ts';
 
-/** Versions in one answer. Each of them may have 1 MiB. */
+/** The maximum number of versions per response. Each may be 1 MiB in size. */
 const maxVersions = 1000;
-/** Names that are sorted in a millisecond. More get a turn of the event loop of their own. */
+/** This many names are sorted in a millisecond. Sorting more gets its own event-loop turn. */
 const sortedAtOnce = 1000;
 
-/** The subjects that a request for a list means, in order. */
+/** The subjects that a list request selects, in order. */
 async function listSubjects(
   { reader, clock }: Services,
   { query, caller, context }: RouteRequest,

@@ -8,7 +8,8 @@ import { checkAccess, type Services } from './services.ts';
 const maxReferences = 10_000;
 
 /**
- * Reads the schema of a request. References to the version -1 get the number of the latest one, so that the schema never changes.
+ * Reads the schema of a request. References to the version -1 get the number of the latest one, so that the schema
+ * never changes.
  *
  * @throws RegistryError also FORBIDDEN if the client may not read the subject of a reference
  */

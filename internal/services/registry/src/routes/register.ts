@@ -22,12 +22,12 @@ interface Registration {
   readonly subject: string;
   readonly given: GivenSchema;
   readonly isNormalized: boolean;
-  /** Only where schemas are imported, or of the schema that already has it. */
+  /** Allowed only in mode IMPORT, or if the schema already has this id. */
   readonly id: number | undefined;
   readonly version: number | undefined;
 }
 
-/** The log has changed since a request was checked, so that it has to be checked again. */
+/** Signals that the log has changed since a request was checked, so that it must be checked again. */
 const outdated = Symbol('outdated');
 
 const maxAttempts = 20;
@@ -102,7 +102,11 @@ class Registrations {
     });
   }
 
-  /** Checks a new version. @returns a function that gives the schema with its id, or nothing if it may have got another one meanwhile */
+  /**
+   * Checks a new version.
+   * @returns a function that returns the schema with its id, or undefined if the schema may have received another id
+   * meanwhile
+   */
   private async planVersion({ subject, given, id }: Registration): Promise<() => StoredSchema | undefined> {
     const { catalog, reader } = this.services;
     const { state } = reader;
@@ -150,14 +154,14 @@ class Registrations {
   }
 }
 
-/** Whether what a schema refers to was not deleted since it was read. */
+/** Whether all references of a schema still exist. */
 function hasReferences({ state, context }: Scope, { given }: Registration): boolean {
   return given.content.references.every(({ subject, version }) => {
     return state.subjects.get(subjectInContext(subject, context))?.get(version) !== undefined;
   });
 }
 
-/** Clients write 0 and -1 for what they do not know. */
+/** Clients send 0 or -1 for an unknown value. */
 function readNumber(body: Body, name: string): number | undefined {
   const value = body.integer(name);
   return value === undefined || value <= 0 ? undefined : value;
@@ -177,7 +181,7 @@ export function registerRoutes(services: Services): readonly Route[] {
         const { id, metadata, ruleSet } = schema;
         const sent = registration.given.content;
         const isExtended = stableText([metadata, ruleSet]) !== stableText([sent.metadata, sent.ruleSet]);
-        // Clients keep the schema of the answer, so it has the form in which it was sent.
+        // Clients cache the schema in the response, so it is returned in the form in which it was sent.
         const details = isExtended ? { metadata, ruleSet, schema: request.body.text('schema') } : {};
         return json({ id, version, guid: guidOf(schema), ...details });
       },

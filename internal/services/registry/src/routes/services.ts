@@ -10,7 +10,7 @@ import { resolveAlias } from '../state/settings.ts';
 import type { Subject } from '../state/subject.ts';
 import { normalizeSubject, parseSubject, subjectInContext } from '../state/subject-name.ts';
 
-/** What routes work with. */
+/** The dependencies of the routes. */
 export interface Services {
   readonly clock: Clock;
   readonly reader: LogReader;
@@ -18,8 +18,8 @@ export interface Services {
 }
 
 /**
- * Authorizes an operation on a name as it is stored. The name of a context, such as `:.:`, stands for the settings of all its
- * subjects, so it needs the permission on the registry.
+ * Authorizes an operation on a name as it is stored. The name of a context, such as `:.:`, stands for the settings of
+ * all its subjects, so it needs the permission on the registry.
  *
  * @throws RegistryError FORBIDDEN; INVALID_SUBJECT if the name would be stored as another one
  */
@@ -41,7 +41,10 @@ function checkSubjectName(subject: string): string {
   return subject;
 }
 
-/** The subject that the one in the path stands for. @throws RegistryError FORBIDDEN if the client may not use that one */
+/**
+ * Resolves the subject in the path, which may be an alias.
+ * @throws RegistryError FORBIDDEN if the client may not use the target
+ */
 export function targetSubject({ reader }: Services, request: RouteRequest): string {
   const given = checkSubjectName(subjectInContext(request.parameters['subject'] ?? '', request.context));
   const target = checkSubjectName(resolveAlias(reader.state, given));

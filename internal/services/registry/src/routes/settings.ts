@@ -10,7 +10,7 @@ import { parseSubject, settingsOfContext, subjectInContext } from '../state/subj
 import { json } from './answers.ts';
 import type { Services } from './services.ts';
 
-/** The subject or context whose settings a path means. */
+/** The subject or context whose settings a path addresses. */
 function placeOf({ parameters, context }: RouteRequest): string {
   const { subject } = parameters;
   return subject === undefined ? settingsOfContext(context) : subjectInContext(subject, context);
@@ -18,7 +18,7 @@ function placeOf({ parameters, context }: RouteRequest): string {
 
 const isSubject = (place: string): boolean => parseSubject(place).name !== '';
 
-/** The settings as they are sent: the level has another name in answers to PUT. */
+/** Parses settings from a request. The compatibility level has a different name in responses to PUT. */
 function readConfig(body: Body): { readonly config: Config; readonly removed: readonly string[] } {
   const level = body.text('compatibility') ?? body.text('compatibilityLevel');
   const compatibilityLevel = level?.toUpperCase() as CompatibilityLevel | undefined;

@@ -7,13 +7,13 @@ import { subjectInContext } from '../state/subject-name.ts';
 import type { SchemaTools } from './schema-tools.ts';
 import type { SchemaForms, SchemaSource } from './schema-work.ts';
 
-/** Where names of subjects and ids are looked up. */
+/** The scope in which subject names and ids are looked up. */
 export interface Scope {
   readonly state: RegistryState;
   readonly context: string;
 }
 
-/** A schema that a client has sent, and what it is compared by. */
+/** A schema that a client has sent, with the forms by which it is compared. */
 export interface GivenSchema {
   readonly content: SchemaContent;
   readonly forms: SchemaForms;
@@ -21,7 +21,7 @@ export interface GivenSchema {
 
 type Identities = Pick<SchemaForms, 'identity' | 'normalizedIdentity' | 'resolvedIdentity'>;
 
-/** Finds schemas in the state by what they say. */
+/** Finds schemas in the state by their content. */
 export class Catalog {
   private readonly tools: SchemaTools;
   private readonly identities = new WeakMap<StoredSchema, Identities>();
@@ -30,7 +30,7 @@ export class Catalog {
     this.tools = tools;
   }
 
-  /** @throws RegistryError INVALID_SCHEMA if a reference leads nowhere */
+  /** @throws RegistryError INVALID_SCHEMA if a reference cannot be resolved */
   sourceOf(scope: Scope, { type, text, references }: SchemaContent): SchemaSource {
     return { type, text, references: collectReferences(scope, references) };
   }
@@ -60,7 +60,9 @@ export class Catalog {
     return refuseInvalid(this.tools.format(this.sourceOf(scope, schema), format));
   }
 
-  /** The versions of a subject that have the schema, the latest first. Metadata and rules count if the client sent them. */
+  /**
+   * The versions of a subject that have the schema, the latest first. Metadata and rules count if the client sent them.
+   */
   async findVersions(
     scope: Scope,
     subject: string,
@@ -89,7 +91,7 @@ export class Catalog {
     return undefined;
   }
 
-  /** Whether a schema says the same, and has the same references, metadata and rules. */
+  /** Whether a schema is equivalent and has the same references, metadata and rules. */
   isExactly(scope: Scope, given: GivenSchema, schema: StoredSchema): Promise<boolean> {
     const extras = ({ metadata, ruleSet }: SchemaContent): string => stableText([metadata, ruleSet]);
     if (extras(schema) !== extras(given.content) || !hasSameReferences(given.content, schema, false))
@@ -111,7 +113,7 @@ export class Catalog {
         forms.identity === stored.identity || (isNormalized && forms.normalizedIdentity === stored.normalizedIdentity)
       );
     }
-    // Java's serializer writes the types of references into the schema that it looks for.
+    // Java's serializer inlines the referenced types into the schema that it looks up.
     const isResolved = content.references.length === 0 && forms.resolvedIdentity !== undefined;
     return isResolved && forms.resolvedIdentity === stored.resolvedIdentity;
   }
@@ -132,7 +134,7 @@ export class Catalog {
   }
 }
 
-/** Errors of schemas are those of the client. */
+/** Reports schema errors as client errors. */
 async function refuseInvalid<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;
@@ -158,14 +160,14 @@ function hasSameReferences(one: SchemaContent, other: SchemaContent, isNormalize
   return list(one) === list(other);
 }
 
-/** The texts of all schemas that references lead to. A schema comes behind those that it uses itself. */
+/** The texts of all transitively referenced schemas. Each schema comes after its own dependencies. */
 function collectReferences(
   { state, context }: Scope,
   references: readonly VersionReference[],
 ): readonly SchemaReference[] {
   const found = new Map<string, SchemaReference>();
   const seen = new Set<string>();
-  // Chains of references may be longer than the stack.
+  // Iterative, because a chain of references may be deep enough to overflow the stack.
   const open = references.toReversed().map((reference) => ({ reference, isRead: false }));
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const { name, subject, version: number } = next.reference;

@@ -9,13 +9,13 @@ export interface RecordSchema {
   readonly id: number;
   readonly type: SchemaType;
   readonly text: string;
-  /** With those that they refer to themselves. */
+  /** Includes transitive references. */
   readonly references: readonly SchemaReference[];
   /** The subjects that have the schema; soft-deleted versions count, since their records stay. */
   readonly subjects: readonly string[];
 }
 
-/** The schema that the id of a record means. */
+/** Finds the schema for the id in a record. */
 export async function findRecordSchema(
   { state, catalog, clock }: { readonly state: RegistryState; readonly catalog: Catalog; readonly clock: Clock },
   id: number | string,

@@ -6,10 +6,10 @@ import { refuse } from '../base/registry-error.ts';
 import type { SchemaWork } from './schema-work.ts';
 import type { WorkReply, WorkRequest } from './schema-worker.ts';
 
-/** While one works on a difficult comparison, the other one is free. */
+/** With two threads, one stays free while the other runs an expensive comparison. */
 const threadCount = 2;
 const maxWaitingTasks = 1000;
-/** The steps of a comparison are bounded, so this is only reached by a schema that finds another way to take long. */
+/** The steps of a comparison are bounded, so this only catches schemas that are slow in some other way. */
 const timeoutMs = 60_000;
 /** A thread takes about 20 MB, and few schemas are large. */
 const endAfterIdleMs = 10_000;
@@ -27,7 +27,9 @@ interface Thread {
   timer: Timer | undefined;
 }
 
-/** Threads for schemas that would occupy the event loop for too long. The first one starts with the first such schema. */
+/**
+ * Threads for schemas that would occupy the event loop for too long. The first one starts with the first such schema.
+ */
 export class SchemaThreads {
   private readonly clock: Clock;
   private readonly threads = new Set<Thread>();
@@ -99,7 +101,7 @@ export class SchemaThreads {
     this.dispatch();
   }
 
-  /** @param reason - for the client that waits for it */
+  /** @param reason - the error for the client that waits for the thread */
   private end(thread: Thread, reason?: Error): void {
     if (!this.threads.delete(thread)) return;
     thread.timer?.cancel();

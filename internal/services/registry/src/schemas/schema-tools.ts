@@ -3,14 +3,14 @@ import { type CompatibilityLevel, SchemaError, type VersionProblem } from '@stre
 import { SchemaThreads } from './schema-threads.ts';
 import { type SchemaForms, type SchemaSource, schemaWork } from './schema-work.ts';
 
-/** Shorter schemas are read in less time than a thread takes to answer. */
+/** Parsing a shorter schema takes less time than a round trip to a thread. */
 const maxDirectCharacters = 16_384;
-/** Steps of comparisons that take a few milliseconds together. */
+/** This many comparison steps take a few milliseconds. */
 const directSteps = 4000;
 /** Characters that are copied for a thread in one turn of the event loop. */
 const maxCopiedCharacters = 4_194_304;
 
-/** Does the work on schemas: in this thread if it is short for certain, otherwise in another one. */
+/** Runs schema operations on the main thread if they are certain to be short, and otherwise in a worker thread. */
 export class SchemaTools {
   private readonly threads: SchemaThreads;
 

@@ -15,31 +15,31 @@ import {
   type VersionProblem,
 } from '@streambus/schemas';
 
-/** A schema with the texts of all that it refers to. */
+/** A schema with the texts of all of its references. */
 export interface SchemaSource {
   readonly type: SchemaType;
   readonly text: string;
   readonly references: readonly SchemaReference[];
 }
 
-/** What a registry compares and stores of a schema. */
+/** The forms of a schema that the registry compares and stores. */
 export interface SchemaForms {
-  /** Without whitespace, comments and other spellings of the same. */
+  /** The canonical text, without whitespace, comments and other differences in notation. */
   readonly text: string;
-  /** Also independent of the order of everything that has none. */
+  /** Like `text`, and also independent of any order that has no meaning. */
   readonly normalized: string;
-  /** Equal for schemas that differ in nothing but their spelling. */
+  /** Equal for schemas that differ only in notation. */
   readonly identity: string;
   readonly normalizedIdentity: string;
-  /** Of Avro: equal for schemas that say the same with or without references. */
+  /** Avro only: equal for equivalent schemas, whether types are referenced or inlined. */
   readonly resolvedIdentity: string | undefined;
 }
 
-/** The work on schemas that takes time. All of it is data in and data out, so that it can run in a thread. */
+/** The expensive schema operations. They take and return plain data, so that they can run in a worker thread. */
 export interface SchemaWork {
   /** @throws SchemaError */
   read(source: SchemaSource): SchemaForms;
-  /** Lists why a schema cannot follow others; see `checkCompatibility`. @throws SchemaError */
+  /** Lists why a schema is incompatible with earlier ones; see `checkCompatibility`. @throws SchemaError */
   check(
     level: CompatibilityLevel,
     next: SchemaSource,
@@ -50,7 +50,7 @@ export interface SchemaWork {
   format(source: SchemaSource, format: string): string;
   /** Encodes a record with the id of its schema; see `encodeFramed` and `parseRecord`. @throws SchemaError */
   encode(source: SchemaSource, id: number, json: string, message?: string): Uint8Array;
-  /** JSON of a record that fits. @throws SchemaError */
+  /** Generates an example record as JSON. @throws SchemaError */
   example(source: SchemaSource): string;
 }
 

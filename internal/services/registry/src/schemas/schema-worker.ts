@@ -8,7 +8,7 @@ export interface WorkRequest<Name extends keyof SchemaWork = keyof SchemaWork> {
   readonly parameters: Parameters<SchemaWork[Name]>;
 }
 
-/** The answer of the thread: `result` or an error. */
+/** The reply of the thread: `result` or an error. */
 export interface WorkReply {
   readonly result?: unknown;
   readonly error?: { readonly code: SchemaErrorCode; readonly message: string };
@@ -18,7 +18,7 @@ parentPort?.on('message', ({ name, parameters }: WorkRequest) => {
   parentPort?.postMessage(run(name, parameters));
 });
 
-/** Errors of schemas are answers. Any other one ends the thread, which its owner notices. */
+/** Schema errors are sent as replies. Any other error ends the thread, which its owner detects. */
 function run(name: keyof SchemaWork, parameters: readonly unknown[]): WorkReply {
   try {
     return { result: (schemaWork[name] as (...given: readonly unknown[]) => unknown)(...parameters) };

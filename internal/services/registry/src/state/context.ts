@@ -13,7 +13,7 @@ export class Context {
   /** The highest id that was ever assigned, as far as the records tell. */
   maxId = 0;
   private readonly schemas = new Map<number, Registered>();
-  /** Ids by the words of their schemas. */
+  /** Schema ids by word sum (see `sumOfWords`). */
   private readonly ids = new Map<number, number | number[]>();
 
   constructor(name: string) {
@@ -56,7 +56,7 @@ export class Context {
     else others.push(schema.id);
   }
 
-  /** Forgets the schema with its last version. */
+  /** Removes a version. The schema is forgotten when its last version is removed. */
   remove(version: Version): void {
     const { id } = version.schema;
     const known = this.schemas.get(id);

@@ -7,7 +7,7 @@ import type { RegistryState } from './state.ts';
 
 const guids = new WeakMap<StoredSchema, string>();
 
-/** Older registries have not stored it. */
+/** Computes the GUID if an older registry has not stored it. */
 export function guidOf(schema: StoredSchema): string {
   let guid = schema.guid ?? guids.get(schema);
   if (guid === undefined) {

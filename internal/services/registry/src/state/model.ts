@@ -15,7 +15,7 @@ export interface Metadata {
   readonly sensitive?: readonly string[];
 }
 
-/** A rule is executed by clients. The registry only knows its name. */
+/** A rule that clients execute. The registry only interprets its name. */
 export interface Rule {
   readonly name: string;
   readonly [property: string]: unknown;
@@ -34,7 +34,7 @@ export interface SchemaContent {
   readonly ruleSet?: RuleSet;
 }
 
-/** Whether two schemas are the same, letter by letter. */
+/** Whether two schemas are textually identical. */
 export function isSameContent(one: SchemaContent, other: SchemaContent): boolean {
   return one.text === other.text && one.type === other.type && stableText(extras(one)) === stableText(extras(other));
 }
@@ -66,13 +66,13 @@ export interface Config {
   readonly alias?: string;
   readonly normalize?: boolean;
   readonly compatibilityLevel?: CompatibilityLevel;
-  /** A property of metadata: only versions with the same value of it are compared. */
+  /** The name of a metadata property. Only versions with the same value for it are compared. */
   readonly compatibilityGroup?: string;
   readonly defaultMetadata?: Metadata;
   readonly overrideMetadata?: Metadata;
   readonly defaultRuleSet?: RuleSet;
   readonly overrideRuleSet?: RuleSet;
-  /** Others are kept for clients that know them. */
+  /** Unknown settings are preserved for clients that use them. */
   readonly [property: string]: unknown;
 }
 

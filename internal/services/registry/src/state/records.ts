@@ -3,10 +3,7 @@ import type { SchemaRecord } from '../ports/schema-log.ts';
 import type { Config, Mode, SchemaContent, Version } from './model.ts';
 import { normalizeSubject, parseSubject, settingsOfContext } from './subject-name.ts';
 
-/*
- * Keys are compared as bytes by compaction, also with those that a registry of Confluent's has written. So the order of their
- * fields is fixed.
- */
+/** Compaction compares keys as bytes, including keys written by Confluent's registry, so their field order is fixed. */
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -41,17 +38,20 @@ export function schemaRecord({ subject, version, schema, isDeleted }: Omit<Versi
   return { key: schemaKey(subject, version), value: encode(value) };
 }
 
-/** Removes a version for good. */
+/** Removes a version permanently. */
 export function removalRecord(subject: string, version: number): SchemaRecord {
   return { key: schemaKey(subject, version), value: null };
 }
 
-/** Hides all versions up to this one. */
+/** Soft-deletes all versions up to this one. */
 export function deleteSubjectRecord(subject: string, version: number): SchemaRecord {
   return { key: settingKey('DELETE_SUBJECT', subject), value: encode({ subject, version }) };
 }
 
-/** @param subject - that of a context is the context's own, empty for the default one @param config - undefined deletes it */
+/**
+ * @param subject - for a context, the name of its settings; empty for the default context
+ * @param config - undefined deletes the settings
+ */
 export function configRecord(subject: string, config: Config | undefined): SchemaRecord {
   return {
     key: settingKey('CONFIG', subject),
@@ -66,7 +66,7 @@ export function modeRecord(subject: string, mode: Mode | undefined): SchemaRecor
   };
 }
 
-/** What a record changes. */
+/** The state change that a record describes. */
 export type Change =
   | { readonly kind: 'SCHEMA'; readonly version: Omit<Version, 'timestampMs'> }
   | { readonly kind: 'REMOVE'; readonly subject: string; readonly version: number }
@@ -75,7 +75,10 @@ export type Change =
   | { readonly kind: 'CONFIG'; readonly subject: string; readonly config: Config | undefined }
   | { readonly kind: 'MODE'; readonly subject: string; readonly mode: Mode | undefined };
 
-/** @returns undefined for records that change nothing here: NOOP, CONTEXT, ASSOC and those of later versions @throws Error for others */
+/**
+ * @returns undefined for records that change nothing here: NOOP, CONTEXT, ASSOC and those of later versions
+ * @throws Error for others
+ */
 export function parseRecord({ key, value }: SchemaRecord): Change | undefined {
   if (key === null) throw new Error('the record has no key');
   const { keytype, subject: name, version } = parse(key);
@@ -143,8 +146,8 @@ function parseConfig(value: Readonly<Record<string, unknown>>): Config {
 }
 
 /**
- * A hidden version that keeps the highest id of a context in use. Compaction removes the records of a schema that was deleted for
- * good, and the next leader would otherwise assign its id again, while records of topics may still have it.
+ * A hidden version that reserves the highest id of a context. Compaction removes the records of a permanently deleted
+ * schema, so the next leader would otherwise reassign its id while records in topics may still carry it.
  */
 export function reservationRecord(context: string, id: number): SchemaRecord {
   const subject = `${settingsOfContext(context)}${reservedSubject}`;

@@ -2,7 +2,7 @@ import type { Config, Mode } from './model.ts';
 import type { RegistryState } from './state.ts';
 import { defaultContext, globalContext, normalizeSubject, parseSubject, settingsOfContext } from './subject-name.ts';
 
-/** The names whose settings apply to a subject, the strongest first: the subject, its context, all contexts. */
+/** The names whose settings apply to a subject, in descending precedence: the subject, its context, all contexts. */
 function scopesOf(subject: string): readonly string[] {
   const { context, name } = parseSubject(subject);
   return [...(name === '' ? [] : [subject]), settingsOfContext(context), settingsOfContext(globalContext)];
@@ -32,7 +32,7 @@ export function modeInScope({ modes }: RegistryState, subject: string): Mode {
   return 'READWRITE';
 }
 
-/** The subject that a name stands for. */
+/** Resolves an alias to its subject. */
 export function resolveAlias({ configs }: RegistryState, subject: string): string {
   const alias = configs.get(subject)?.alias;
   return alias === undefined || alias === '' ? subject : normalizeSubject(alias);

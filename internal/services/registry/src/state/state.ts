@@ -5,7 +5,7 @@ import { type Change, isReservation, parseRecord } from './records.ts';
 import { Subject } from './subject.ts';
 import { defaultContext, parseSubject, subjectInContext } from './subject-name.ts';
 
-/** Everything that the records of `_schemas` say. Only they change it. */
+/** The state built from the records of `_schemas`. Nothing else changes it. */
 export class RegistryState {
   readonly subjects: Map<string, Subject> = new Map<string, Subject>();
   readonly configs: Map<string, Config> = new Map<string, Config>();
@@ -14,7 +14,7 @@ export class RegistryState {
   /** Versions that refer to a version, by its subject and number. */
   private readonly users = new Map<string, Set<Version>>();
 
-  /** @throws Error if the record is none of a registry */
+  /** @throws Error if the record is not a schema registry record */
   apply(record: StoredSchemaRecord): void {
     const change = parseRecord(record);
     if (change !== undefined) this.change(change, record.timestampMs);
@@ -112,7 +112,7 @@ export class RegistryState {
   }
 }
 
-/** A subject without a context is in that of the schema which refers to it. */
+/** A referenced subject without a context is in the context of the referring schema. */
 function placeOf({ subject, version }: VersionReference, user: Version): string {
   return `${subjectInContext(subject, parseSubject(user.subject).context)}|${version}`;
 }

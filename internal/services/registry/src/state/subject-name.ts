@@ -1,4 +1,7 @@
-/** Contexts keep subjects and ids apart. The name of a subject begins with its context: `:.staging:orders`, or `orders` in the default one. */
+/**
+ * Contexts keep subjects and ids apart. The name of a subject begins with its context: `:.staging:orders`, or `orders`
+ * in the default one.
+ */
 export const defaultContext = '.';
 
 /** Its settings apply to all contexts that have none. */
@@ -6,7 +9,7 @@ export const globalContext = '.__GLOBAL';
 
 export interface SubjectName {
   readonly context: string;
-  /** Without the context. Empty: the context itself, which has settings too. */
+  /** The name without the context. Empty for the context itself, which has settings too. */
   readonly name: string;
 }
 
@@ -20,12 +23,12 @@ export function formatSubject({ context, name }: SubjectName): string {
   return context === defaultContext ? name : `:${context}:${name}`;
 }
 
-/** One spelling of each name: `:.:orders` is `orders`. */
+/** Returns the canonical form of a name: `:.:orders` becomes `orders`. */
 export function normalizeSubject(subject: string): string {
   return subject.startsWith(':') ? formatSubject(parseSubject(subject)) : subject;
 }
 
-/** A subject inside of a context, unless its name has a context. */
+/** Qualifies a subject with a context, unless its name already has one. */
 export function subjectInContext(subject: string, context: string): string {
   const { context: own, name } = parseSubject(subject);
   return formatSubject({ context: subject.startsWith(':.') ? own : context, name });

@@ -1,21 +1,21 @@
 import type { SchemaContent } from './model.ts';
 
-/** One that is not closed reaches to the end, so that the search takes linear time. */
+/** An unclosed comment matches to the end of the text, so that the search takes linear time. */
 const comment = /\/\*[\s\S]*?(?:\*\/|$)|\/\/[^\n]*/g;
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_';
 const isLetter: Uint8Array = new Uint8Array(0x80);
 for (const letter of letters) isLetter[letter.charCodeAt(0)] = 1;
 
-/** Words that one spelling of a schema has and another one of the same schema may lack. */
+/** Words that one notation of a schema may have while an equivalent one lacks them. */
 const optional = hashesOf('namespace aliases order ascending syntax proto2 type', new Set());
 
 /** Reused, since a new set for each schema takes half of the time. */
 const words = new Set<number>();
 
 /**
- * A number that all spellings of a schema have in common, and few other schemas. It finds the schemas that are worth parsing: a
- * registry may have 100,000 of them, written by other registries in other forms.
+ * A hash that all notations of a schema share, and few other schemas. It selects the candidates that are worth parsing:
+ * a registry may have 100,000 schemas, written by other registries in other forms.
  */
 export function sumOfWords({ type, text }: Pick<SchemaContent, 'type' | 'text'>): number {
   if (text.length < longCharacters) return computeSum(type, text);
@@ -23,7 +23,7 @@ export function sumOfWords({ type, text }: Pick<SchemaContent, 'type' | 'text'>)
   return last.sum;
 }
 
-/** A registration needs the sum several times, and that of a long schema takes milliseconds. */
+/** The sum of a long schema is cached: a registration needs it several times, and computing it takes milliseconds. */
 const longCharacters = 65_536;
 let last = { type: '', text: '', sum: 0 };
 
@@ -39,7 +39,7 @@ function computeSum(type: SchemaContent['type'], text: string): number {
 function hashesOf(text: string, hashes: Set<number>): ReadonlySet<number> {
   let hash = 0;
   for (let at = 0; at <= text.length; at++) {
-    // Behind the end, the code is NaN.
+    // Past the end of the string, the code is NaN.
     const code = text.charCodeAt(at);
     if (code < 0x80 && isLetter[code] === 1) hash = Math.imul(hash ^ code, 0x01000193) || 1;
     else if (hash !== 0) {

@@ -18,14 +18,14 @@ export interface FetchAction {
   readonly maxWaitMs: number;
 }
 
-/** Positions that a broker has to find or check: all partitions are in the same step. */
+/** Positions that a broker must look up or validate. All partitions are in the same step. */
 export interface PositionAction {
   readonly broker: number;
   readonly step: 'locate' | 'validate' | 'range';
   readonly partitions: readonly PartitionFetch[];
 }
 
-/** What the driver has to do now. */
+/** The actions that the driver must perform now. */
 export interface FetchPlan {
   readonly fetches: readonly FetchAction[];
   readonly positions: readonly PositionAction[];
@@ -34,7 +34,7 @@ export interface FetchPlan {
   readonly wakeAtMs: number;
 }
 
-/** A broker's answer for one partition. */
+/** The part of a Fetch response for one partition. */
 export interface FetchAnswer {
   readonly errorCode: number;
   readonly highWatermark: number;
@@ -45,29 +45,28 @@ export interface FetchAnswer {
   readonly records: Uint8Array | null;
 }
 
-/** Settings of a {@link FetchCore}. */
 export interface FetchLimits {
-  /** The size of all records that were fetched ahead. */
+  /** The limit on the total size of prefetched records. */
   readonly maxAheadBytes: number;
   readonly isCommittedOnly: boolean;
   /** Default true. */
   readonly checkCrcs?: boolean | undefined;
 }
 
-/** As with Kafka's own clients. */
+/** The same default as in Kafka's Java client. */
 const maxPartitionBytes = 1024 * 1024;
-/** How far ahead one partition is read. While the application reads that, a busy broker has time for the next answer. */
+/** The prefetch limit of one partition. While the application consumes this much, a busy broker has time to respond. */
 const maxPartitionAheadBytes = 4 * 1024 * 1024;
 const maxWaitMs = 500;
-/** How often to ask for new records of some partitions while the records of others on the same broker wait for the application. */
+/** The poll interval for some partitions of a broker while its other partitions have unconsumed records. */
 const pollMs = 100;
-/** How long to use a follower before the leader is asked again which one is the closest. */
+/** How long to read from a follower before asking the leader for the preferred replica again. */
 const closestMs = 300_000;
 
-/** A topic that no broker knows after so many attempts, which take about five seconds, was deleted. */
+/** A topic counts as deleted when no broker knows it after this many attempts, which take about five seconds. */
 const deletedFailures = 8;
 
-/** Errors after which another broker may have the partition. */
+/** Errors which mean that the partition may have moved to another broker. */
 const movedErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_LEADER_OR_FOLLOWER,
   errorCodes.LEADER_NOT_AVAILABLE,
@@ -82,22 +81,22 @@ const movedErrors: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Reads partitions, without I/O: answers and the time go in, requests come out.
+ * Decides what to fetch, without I/O: it takes responses and the time, and returns requests.
  *
- * 1. The batches of a partition are handed out in the order of their offsets, each once.
- * 2. An offset is skipped only if it has no record to read, or after a batch that says what is missing.
- * 3. What was fetched ahead stays within `maxAheadBytes`, but for batches that are larger than the share of their partition. It takes at most twice as
- *    much memory, as partitions share that of a response.
+ * 1. The batches of a partition are delivered in offset order, each once.
+ * 2. An offset is skipped only if it has no readable record, or after a batch that reports the gap.
+ * 3. Prefetched records stay within `maxAheadBytes`, except for batches larger than their partition's share. They use
+ *    at most twice that much memory, because partitions share the buffer of a response.
  */
 export class FetchCore {
   readonly #view: ClusterView;
   readonly #random: Random;
   readonly #limits: FetchLimits;
   readonly #partitions = new Set<PartitionFetch>();
-  /** Partitions with batches to hand out, each once; the first is next. */
+  /** Partitions with batches to deliver, in round-robin order. */
   readonly #filled = new Set<PartitionFetch>();
   readonly #memory = new ResponseMemory();
-  /** When a request to a broker has ended; undefined for one that is on its way. */
+  /** When the last request to each broker ended; undefined while one is in flight. */
   readonly #brokers = new Map<number, { endedAtMs: number | undefined }>();
   #needsMetadata = false;
   #failure: ClientError | undefined;
@@ -125,7 +124,7 @@ export class FetchCore {
     partition.clear(this.#memory);
   }
 
-  /** The next batch, from each partition in turn. */
+  /** Takes the next batch, round-robin across partitions. */
   take(mayTake: (partition: PartitionFetch) => boolean = () => true): FetchedBatch | undefined {
     for (const partition of this.#filled) {
       if (partition.isPaused || !mayTake(partition)) continue;
@@ -139,7 +138,7 @@ export class FetchCore {
 
   plan(nowMs: number): FetchPlan {
     let wakeAtMs = Number.POSITIVE_INFINITY;
-    // The application gets the failure after what was fetched before, so busy partitions must not keep adding to that.
+    // The failure is delivered after the prefetched records, so busy partitions must stop prefetching.
     if (this.#failure !== undefined) return { fetches: [], positions: [], needsMetadata: false, wakeAtMs };
     const ready = new Map<number, PartitionFetch[]>();
     const positions = new Map<string, PositionAction & { readonly partitions: PartitionFetch[] }>();
@@ -181,7 +180,7 @@ export class FetchCore {
     return { fetches, positions: [...positions.values()], needsMetadata, wakeAtMs };
   }
 
-  /** The answer to a Fetch request, or its loss. Partitions without an answer have nothing new. */
+  /** Handles a Fetch response, or the failure of its request. Partitions that it omits have no new records. */
   answerFetch(
     action: FetchAction,
     answers: ReadonlyMap<PartitionFetch, FetchAnswer> | ClientError,
@@ -206,7 +205,7 @@ export class FetchCore {
     }
   }
 
-  /** Frees responses of which little is left, beginning with partitions that have waited longest. */
+  /** Frees mostly consumed response buffers, starting with the partitions that have waited longest. */
   #freeMemory(): void {
     for (const partition of this.#filled) {
       if (this.#memory.bytes <= this.#limits.maxAheadBytes) return;
@@ -222,7 +221,7 @@ export class FetchCore {
     partition.step = 'fetch';
   }
 
-  /** The leader's log has what was read before up to `endOffset`; behind it, the records are others. */
+  /** Handles the result of validation: the leader's log matches what was read up to `endOffset`, and diverges there. */
   validate(partition: PartitionFetch, endOffset: number, endEpoch: number): void {
     partition.succeed();
     partition.step = 'fetch';
@@ -230,7 +229,7 @@ export class FetchCore {
     this.#skip(partition, { reason: 'replaced', from: endOffset, to: partition.offset }, endOffset, endEpoch);
   }
 
-  /** The offset to fetch does not exist; the log has those from `beginning` up to `end`. */
+  /** Handles an out-of-range fetch offset, given that the log spans `beginning` to `end`. */
   limit(partition: PartitionFetch, beginning: number, end: number): void {
     partition.succeed();
     partition.step = 'fetch';
@@ -239,7 +238,7 @@ export class FetchCore {
     else if (offset > end) this.#skip(partition, { reason: 'replaced', from: end, to: offset }, end, -1);
   }
 
-  /** A request for a position failed. */
+  /** Handles a failed position request. */
   refuse(partition: PartitionFetch, error: ClientError, nowMs: number): void {
     if (!this.#partitions.has(partition)) return;
     const isMoved = error.kafkaError !== undefined && movedErrors.has(errorCodes[error.kafkaError]);
@@ -256,7 +255,7 @@ export class FetchCore {
     this.#failure ??= error;
   }
 
-  /** A topic that was created again has other records at the same offsets. */
+  /** Detects a recreated topic, which has different records at the same offsets. */
   #heedTopic(partition: PartitionFetch): void {
     const id = this.#view.topic(partition.topic)?.id;
     const isSame = partition.topicId === undefined || partition.topicId === id;
@@ -271,7 +270,7 @@ export class FetchCore {
     if (epoch === partition.leaderEpoch) return;
     partition.leaderEpoch = epoch;
     partition.closest = undefined;
-    // What was read in the newest epoch is there.
+    // Records that were read in the latest leader epoch need no validation.
     if (partition.step === 'fetch' && partition.offsetEpoch >= 0 && partition.offsetEpoch < epoch)
       partition.step = 'validate';
   }
@@ -284,14 +283,14 @@ export class FetchCore {
     return leader;
   }
 
-  /** @returns a time to wait for if the broker was asked a moment ago */
+  /** @returns the time to wait until, if the broker was polled very recently */
   #planFetch(broker: number, partitions: readonly PartitionFetch[], nowMs: number): FetchAction | number | undefined {
     const state = this.#brokers.get(broker);
     if (state !== undefined && state.endedAtMs === undefined) return undefined;
     // Records take up to twice their size: a response stays in memory until its last batch is read.
     const share = Math.max(1, Math.floor(this.#limits.maxAheadBytes / 2 / this.#partitions.size));
     const aheadBytes = Math.min(maxPartitionAheadBytes, share);
-    // A partition gets another answer while a part of the last one is left.
+    // A partition is fetched again while part of its last response is still unconsumed.
     const partitionMaxBytes = Math.min(maxPartitionBytes, Math.ceil((aheadBytes * 2) / 3));
     const active = partitions.filter(({ isPaused }) => !isPaused);
     const wanted = active.filter(({ bufferedBytes }) => bufferedBytes <= aheadBytes - partitionMaxBytes);
@@ -299,7 +298,7 @@ export class FetchCore {
     const isComplete = wanted.length === active.length;
     const isIdle = wanted.every(({ isCaughtUp }) => isCaughtUp);
     const pollAtMs = (state?.endedAtMs ?? Number.NEGATIVE_INFINITY) + pollMs;
-    // A request that waits would delay the partitions that are left out, once the application has read their records.
+    // A long poll would delay the omitted partitions once the application has consumed their records.
     if (!isComplete && isIdle && pollAtMs > nowMs) return pollAtMs;
     return { broker, partitions: wanted, partitionMaxBytes, maxWaitMs: isComplete ? maxWaitMs : 0 };
   }
@@ -308,7 +307,7 @@ export class FetchCore {
     const { topic, partition: index } = partition;
     const { errorCode, preferredReadReplica } = answer;
     if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
-      // A follower may be behind. The leader decides.
+      // A follower may lag, so only the leader decides that an offset is out of range.
       if (partition.closest === undefined) partition.step = 'range';
       partition.closest = undefined;
     } else if (errorCode !== 0) {
@@ -358,7 +357,7 @@ export class FetchCore {
     this.#filled.add(batch.source);
   }
 
-  /** Tells the application of a gap after all records before it, and continues behind it. */
+  /** Reports a gap to the application after all earlier records, and continues after the gap. */
   #skip(partition: PartitionFetch, missing: MissingRecords, nextOffset: number, leaderEpoch: number): void {
     const { topicId } = partition;
     this.#add({
@@ -375,7 +374,7 @@ export class FetchCore {
   }
 
   #loseAnswer(partition: PartitionFetch, error: ClientError, nowMs: number): void {
-    // A follower that is away must not end the reading of what the leader has.
+    // An unreachable follower must not stop the client from reading from the leader.
     partition.closest = undefined;
     if (error.retriable || error.kafkaError !== undefined) this.#needsMetadata = true;
     this.#postpone(partition, nowMs, error);

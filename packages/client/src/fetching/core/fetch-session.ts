@@ -14,13 +14,13 @@ export interface FetchItem {
 export interface SessionRequest {
   readonly sessionId: number;
   readonly sessionEpoch: number;
-  /** Partitions that the broker does not know yet as they are. */
+  /** Partitions that are new to the session or have changed. */
   readonly changed: readonly FetchItem[];
-  /** Partitions that the broker must leave out from now on. */
+  /** Partitions to remove from the session. */
   readonly forgotten: readonly FetchItem[];
 }
 
-/** Errors that end a session, but say nothing of the partitions. */
+/** Errors that end a session without saying anything about its partitions. */
 const sessionErrors: ReadonlySet<number> = new Set([
   errorCodes.FETCH_SESSION_ID_NOT_FOUND,
   errorCodes.INVALID_FETCH_SESSION_EPOCH,
@@ -29,17 +29,17 @@ const sessionErrors: ReadonlySet<number> = new Set([
 
 const maxEpoch = 2 ** 31 - 1;
 
-/** Tells one broker only what changes from request to request (KIP-227). */
+/** An incremental fetch session with one broker: each request carries only the changes (KIP-227). */
 export class FetchSession {
   #id = 0;
   #epoch = 0;
   #sent = new Map<string, FetchItem>();
   #next = new Map<string, FetchItem>();
 
-  /** Begins a request for all of these partitions. The next one is made after its answer. */
+  /** Builds the request for these partitions. The next request must wait for its response. */
   request(items: readonly FetchItem[]): SessionRequest {
     this.#next = new Map(items.map((item) => [`${item.partition} ${item.topic}`, item]));
-    // The broker would keep the partition of a topic that was deleted.
+    // The broker would keep the partition of a deleted topic in the session.
     const isReplaced = items.some(({ partition, topic, topicId }) => {
       const sent = this.#sent.get(`${partition} ${topic}`);
       return sent !== undefined && sent.topicId !== topicId;
@@ -56,7 +56,7 @@ export class FetchSession {
     };
   }
 
-  /** Whether the answer is one to the partitions. If not, the next request begins another session. */
+  /** Whether the response has partition data. If not, the next request starts a new session. */
   accept(errorCode: number, sessionId: number): boolean {
     if (errorCode !== 0) {
       this.reset(sessionErrors.has(errorCode) ? 0 : this.#id);
@@ -64,12 +64,12 @@ export class FetchSession {
     }
     this.#sent = this.#next;
     this.#id = sessionId;
-    // Brokers with too many sessions answer with 0: every request names all partitions then.
+    // A broker with too many sessions returns the id 0. Every request then lists all partitions.
     this.#epoch = sessionId === 0 ? 0 : (this.#epoch % maxEpoch) + 1;
     return true;
   }
 
-  /** Begins again, after a lost answer. @param id - of a session that the broker should forget */
+  /** Starts a new session after a lost response. @param id - the session that the broker should discard */
   reset(id: number = this.#id): void {
     this.#id = id;
     this.#epoch = 0;

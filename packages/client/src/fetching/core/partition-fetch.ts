@@ -6,17 +6,19 @@ import type { ResponseMemory } from './response-memory.ts';
 /** The timestamps with which ListOffsets finds the ends of a partition. */
 export const edges = { beginning: -2, end: -1 } as const;
 
-/** Where to begin to read a partition: at an offset, or at the first record from a timestamp on (or one of {@link edges}). */
+/**
+ * The start position in a partition: an offset, or the first record at or after a timestamp (or one of {@link edges}).
+ */
 export type StartAt =
   | { readonly offset: number; readonly leaderEpoch?: number | undefined }
   | { readonly timestamp: number };
 
-/** Records that a reader cannot have. */
+/** A range of records that can no longer be read. */
 export interface MissingRecords {
   /**
    * - `deleted`: retention has removed them before they were read.
-   * - `replaced`: the partition has others at their offsets, or will have, because a broker without them became the leader
-   *   (`unclean.leader.election.enable`), or the topic was deleted and created again.
+   * - `replaced`: the partition has others at their offsets, or will have, because a broker without them became the
+   *   leader (`unclean.leader.election.enable`), or the topic was deleted and created again.
    */
   readonly reason: 'deleted' | 'replaced';
   /** The first offset. */
@@ -30,59 +32,59 @@ export interface FetchedBatch {
   readonly source: PartitionFetch;
   /** A record batch; undefined if there are only offsets without records. */
   readonly bytes: Uint8Array | undefined;
-  /** Records of the batch below this offset were requested by nobody. */
+  /** Records of the batch below this offset were not requested and are skipped. */
   readonly fromOffset: number;
-  /** Where to continue after the batch. */
+  /** The offset at which to continue after the batch. */
   readonly nextOffset: number;
   readonly leaderEpoch: number;
-  /** A topic that was created again has the same name. */
+  /** Distinguishes a recreated topic from its predecessor with the same name. */
   readonly topicId?: string | undefined;
   /** A gap before `nextOffset`, instead of records. */
   readonly missing?: MissingRecords;
 }
 
 /**
- * - `locate`: the offset has to be found by a timestamp.
- * - `validate`: another leader has to say whether its log has what was read (KIP-320).
- * - `range`: the offset does not exist; which ones do?
- * - `fetch`: the position is good.
+ * - `locate`: the offset must be looked up by timestamp.
+ * - `validate`: a new leader must confirm that its log has the records that were read (KIP-320).
+ * - `range`: the offset is out of range, and the valid range must be looked up.
+ * - `fetch`: the position is valid.
  */
 export type FetchStep = 'locate' | 'validate' | 'range' | 'fetch';
 
-/** One partition that is read. There is one object for each time that reading begins, so that late answers find no other one. */
+/** The fetch state of one partition. Each start of reading creates a new object, so late responses cannot affect it. */
 export class PartitionFetch implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
   step: FetchStep;
-  /** For `locate`. */
+  /** The timestamp to look up in the `locate` step. */
   timestamp: number | undefined;
   /** Differs when the topic was deleted and created again. */
   topicId: string | undefined;
   /** The next offset to fetch. */
   offset = -1;
-  /** In which the record before `offset` was written; -1 if unknown. */
+  /** The leader epoch of the record before `offset`; -1 if unknown. */
   offsetEpoch = -1;
-  /** The leader epoch for which the position is known to be good. */
+  /** The leader epoch in which the position was validated. */
   leaderEpoch = -1;
-  /** Whether a request with this partition is on its way. */
+  /** Whether a request for this partition is in flight. */
   isBusy = false;
   isPaused = false;
-  /** Whether the application does not want it any more. */
+  /** Whether the application has stopped reading this partition. */
   isOver = false;
-  /** Whether the last answer reached the end. */
+  /** Whether the last response reached the end. */
   isCaughtUp = false;
-  /** The offset after the last record that can be read, as the last answer had it. */
+  /** The offset after the last readable record, according to the last response. */
   endOffset = -1;
   bufferedBytes = 0;
   #batches: FetchedBatch[] = [];
-  /** Those before it were taken. */
+  /** The index of the first batch that has not been taken. */
   #first = 0;
-  /** A follower that the leader has named, and until when (KIP-392). */
+  /** The preferred read replica that the leader has named, and when that choice expires (KIP-392). */
   closest: { readonly broker: number; readonly untilMs: number } | undefined;
   retryAtMs = 0;
-  /** In a row. */
+  /** The number of consecutive failures. */
   failures = 0;
-  /** Of the last request. Undefined if it succeeded, or the partition had no leader to ask. */
+  /** The error of the last request. Undefined if it succeeded, or if the partition had no leader. */
   lastError: ClientError | undefined;
 
   constructor({ topic, partition }: TopicPartition, start: StartAt) {
@@ -110,7 +112,7 @@ export class PartitionFetch implements TopicPartition {
     memory.hold(batch.bytes);
   }
 
-  /** The next batch, with memory of its own. */
+  /** Takes the next batch, which no longer shares the response buffer. */
   take(memory: ResponseMemory): FetchedBatch | undefined {
     const batch = this.#shift();
     if (batch?.bytes === undefined) return batch;
@@ -129,7 +131,7 @@ export class PartitionFetch implements TopicPartition {
     const batch = this.nextBatch;
     if (batch === undefined) return undefined;
     this.#first++;
-    // Moves the rest rarely, so that each batch costs the same.
+    // The array is compacted rarely, so that taking a batch is amortized constant time.
     if (this.#first === this.#batches.length || this.#first === 1024) {
       this.#batches = this.#batches.slice(this.#first);
       this.#first = 0;
@@ -143,8 +145,8 @@ export class PartitionFetch implements TopicPartition {
   }
 
   /**
-   * Copies what is left of responses. All partitions of a response share its memory, so one that is read slowly would keep what the others have long
-   * used.
+   * Copies the remaining batches out of their response buffers. All partitions of a response share one buffer, so a
+   * slow partition would otherwise pin memory that the others no longer need.
    */
   detach(memory: ResponseMemory): void {
     const left = this.#batches.slice(this.#first);
@@ -164,7 +166,7 @@ export class PartitionFetch implements TopicPartition {
     for (const batch of copies) this.add(batch, memory);
   }
 
-  /** A request failed, or there is no leader; the next attempt has to wait. */
+  /** Delays the next attempt after a failed request, or while there is no leader. */
   postpone(atMs: number, error?: ClientError): void {
     this.lastError = error;
     this.failures++;

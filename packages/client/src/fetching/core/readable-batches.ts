@@ -16,7 +16,7 @@ export interface ReadableBatches {
   readonly batches: readonly Uint8Array[];
   /** The offset to fetch next, after everything that was read. */
   readonly nextOffset: number;
-  /** In which the last record before `nextOffset` was written; undefined if there is no batch. */
+  /** The leader epoch of the last record before `nextOffset`; undefined if there is no batch. */
   readonly leaderEpoch: number | undefined;
   /** The base offset of a batch with a wrong checksum. Reading has stopped before it. */
   readonly corruptOffset: number | undefined;
@@ -29,8 +29,8 @@ interface ReadRules {
 }
 
 /**
- * Finds the batches of a response to read. Leaves out transaction markers, aborted transactions, batches before `fetchOffset`, and a
- * batch that is cut off at the end.
+ * Finds the batches of a response to read. Leaves out transaction markers, aborted transactions, batches before
+ * `fetchOffset`, and a batch that is cut off at the end.
  *
  * @throws KafkaError for malformed batches and for formats before v2
  */
@@ -46,7 +46,7 @@ export function readableBatches(
   for (let at = 0; !isCutOff(records, at); ) {
     const batch = records.subarray(at, nextBatch(records, at));
     at += batch.length;
-    // Also batches that are left out: the checksum covers the fields that decide this.
+    // Skipped batches are verified too, because the checksum covers the fields that decide whether to skip.
     if (checkCrcs && computeBatchCrc(batch) !== batchCrc(batch))
       return { batches, nextOffset, leaderEpoch, corruptOffset: batchBaseOffset(batch) };
     const visibility = filter.classify(batch);

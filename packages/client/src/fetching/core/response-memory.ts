@@ -1,11 +1,12 @@
 import { returnMemory } from '@streambus/runtime';
 
 /**
- * The memory of responses of which some batches were not handed out yet. All partitions of a response share it. The next responses are read into it
- * afterwards: V8 frees memory that has lived for so long in full collections only, which would take a quarter of the time.
+ * Tracks response buffers that still hold undelivered batches. All partitions of a response share its buffer. Buffers
+ * are reused for later responses: V8 frees such long-lived memory only in full garbage collections, which would take a
+ * quarter of the time.
  */
 export class ResponseMemory {
-  /** How many batches lie in each. */
+  /** The number of batches in each buffer. */
   readonly #batches = new Map<ArrayBufferLike, number>();
   #bytes = 0;
 

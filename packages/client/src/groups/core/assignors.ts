@@ -6,14 +6,14 @@ export interface AssignableMember {
   readonly id: string;
   readonly instanceId: string | null;
   readonly topics: readonly string[];
-  /** What it has now. */
+  /** The partitions that the member currently owns. */
   readonly owned: readonly TopicPartition[];
 }
 
 /**
- * Divides partitions among members. Returns the partitions of each member by its id.
+ * Assigns partitions to members, and returns the partitions by member id.
  *
- * A function of the application is called for each topic, with the members that read it.
+ * An application's assignor is called once per topic, with the members that subscribe to it.
  */
 export type Assign = (
   members: readonly AssignableMember[],
@@ -22,7 +22,7 @@ export type Assign = (
 
 export const partitionName = ({ topic, partition }: TopicPartition): string => `${partition} ${topic}`;
 
-/** As many partitions for each member as for the others, and as few moves as possible. */
+/** Balances the partitions evenly while moving as few as possible. */
 export const assignSticky: Assign = (members, partitions) => {
   const assigned = new Map<string, TopicPartition[]>(members.map(({ id }) => [id, []]));
   const free = new Map(partitions.map((partition) => [partitionName(partition), partition]));
@@ -53,7 +53,7 @@ export const assignSticky: Assign = (members, partitions) => {
   return assigned;
 };
 
-/** Neighbouring partitions of each topic for each member, as Kafka's `range` does it. */
+/** Gives each member a contiguous range of each topic, like Kafka's `range` assignor. */
 export const assignRange: Assign = (members, partitions) => {
   const assigned = new Map<string, TopicPartition[]>(members.map(({ id }) => [id, []]));
   for (const [topic, own] of Map.groupBy(partitions, (partition) => partition.topic)) {
@@ -71,7 +71,10 @@ export const assignRange: Assign = (members, partitions) => {
   return assigned;
 };
 
-/** Calls a function of the application for each topic. @throws ClientError `CLIENT_INVALID` if it does not give each partition to one member */
+/**
+ * Calls an application's assignor for each topic.
+ * @throws ClientError `CLIENT_INVALID` unless it assigns each partition to exactly one member
+ */
 export function assignByTopic(assign: Assign): Assign {
   return (members, partitions) => {
     const assigned = new Map<string, TopicPartition[]>(members.map(({ id }) => [id, []]));
@@ -106,8 +109,8 @@ function misassigned({ topic, partition }: TopicPartition, id?: string): ClientE
 }
 
 /**
- * Leaves out the partitions that another member still has. It gives them up when it sees its assignment, and the next generation assigns them
- * (KIP-429).
+ * Omits the partitions that another member still owns. That member revokes them when it sees its assignment, and the
+ * next generation assigns them (KIP-429).
  */
 export function withoutMoving(
   members: readonly AssignableMember[],

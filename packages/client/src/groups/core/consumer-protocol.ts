@@ -12,11 +12,11 @@ import type { AssignableMember } from './assignors.ts';
 const version = 3;
 const versionBytes = 2;
 
-/** What a member tells the leader of its group. */
+/** The metadata that a member sends to its group leader. */
 export interface Subscription {
   readonly topics: readonly string[];
   readonly owned: readonly TopicPartition[];
-  /** In which generation it got them. */
+  /** The generation in which the member received its partitions. */
   readonly generation: number;
   readonly rack: string;
 }
@@ -27,7 +27,9 @@ export function encodeSubscription({ topics, owned, generation, rack }: Subscrip
   return encodeMessage(consumerProtocolSubscription, version, fields, true);
 }
 
-/** The members of a generation, whatever client they use. Only those of the newest generation have partitions. */
+/**
+ * Decodes the members of a generation, whichever client they use. Only those of the latest generation own partitions.
+ */
 export function readMembers(
   members: readonly {
     readonly memberId: string;

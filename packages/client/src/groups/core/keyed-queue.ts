@@ -1,11 +1,11 @@
-/** Items to work on at the same time, but for those with the same key, which come one after the other in their order. */
+/** A queue whose items run concurrently, except that items with the same key run sequentially and in order. */
 export class KeyedQueue<Item> {
   /** Items that may begin. */
   #ready: Item[] = [];
-  /** Items behind another one with their key, for each key in work. */
+  /** For each key in progress, the items that wait for it. */
   readonly #behind = new Map<string, Item[]>();
 
-  /** @param key - undefined for items without an order */
+  /** @param key - undefined for items that need no ordering */
   add(key: string | undefined, item: Item): void {
     const behind = key === undefined ? undefined : this.#behind.get(key);
     if (behind !== undefined) {
@@ -21,7 +21,7 @@ export class KeyedQueue<Item> {
     return this.#ready.shift();
   }
 
-  /** An item is over, or is tried again with {@link again}. */
+  /** Marks the current item of a key as finished. To retry it instead, call {@link again}. */
   finish(key: string | undefined): void {
     if (key === undefined) return;
     const next = this.#behind.get(key)?.shift();
@@ -29,7 +29,7 @@ export class KeyedQueue<Item> {
     else this.#ready.push(next);
   }
 
-  /** An item that was taken begins once more. Those with its key still wait. */
+  /** Requeues a taken item for a retry. Later items with its key keep waiting. */
   again(item: Item): void {
     this.#ready.push(item);
   }

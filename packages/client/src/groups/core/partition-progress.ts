@@ -1,19 +1,19 @@
-/** Where a group continues in a partition. */
+/** The position at which a group resumes in a partition. */
 export interface ProgressPosition {
   readonly offset: number;
-  /** Of the record before `offset`; -1 if unknown. */
+  /** The leader epoch of the record before `offset`; -1 if unknown. */
   readonly leaderEpoch: number;
-  /** Undefined if the cluster does not tell. */
+  /** Undefined if the cluster does not report topic ids. */
   readonly topicId?: string | undefined;
 }
 
-/** One record in work, as the position where to continue when it and all before it are finished. */
+/** A record in progress, represented by the position to commit once it and all earlier records are finished. */
 export class WorkStep implements ProgressPosition {
   readonly offset: number;
   readonly leaderEpoch: number;
   readonly topicId: string | undefined;
   isDone = false;
-  /** The one that was begun after it. */
+  /** The record that was started after this one. */
   next: WorkStep | undefined = undefined;
 
   constructor(offset: number, leaderEpoch: number, topicId: string | undefined) {
@@ -23,9 +23,12 @@ export class WorkStep implements ProgressPosition {
   }
 }
 
-/** How far the records of a partition are processed. They may be finished in any order; the position stays before the first that is not. */
+/**
+ * Tracks the progress of a partition. Records may finish in any order; the position stays before the first unfinished
+ * one.
+ */
 export class PartitionProgress {
-  /** The first that is not finished. */
+  /** The first unfinished record. */
   #first: WorkStep | undefined;
   #last: WorkStep | undefined;
   #size = 0;
@@ -36,7 +39,7 @@ export class PartitionProgress {
     return this.#position;
   }
 
-  /** How many records are in work, or wait for an earlier one. */
+  /** The number of records that are in progress or wait for an earlier one. */
   get size(): number {
     return this.#size;
   }
@@ -59,7 +62,7 @@ export class PartitionProgress {
     }
   }
 
-  /** There are no further records before this position. */
+  /** Advances to a position before which there are no more records. */
   pass({ offset, leaderEpoch, topicId }: ProgressPosition): void {
     this.finish(this.begin(offset, leaderEpoch, topicId));
   }

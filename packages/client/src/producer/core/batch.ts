@@ -8,10 +8,10 @@ import {
 } from '@streambus/kafka';
 import type { ClientError } from '../../errors/client-error.ts';
 
-/** What a record costs beside its bytes: its promise and the caller's callbacks. */
+/** The memory that a record needs in addition to its bytes: its promise and the caller's callbacks. */
 export const recordOverheadBytes = 256;
 
-/** Who writes a batch, and its place among the batches of this producer and partition. */
+/** The producer of a batch, and the batch's sequence number for this producer and partition. */
 export interface BatchIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -23,7 +23,7 @@ export class Batch<Receipt> {
   readonly topic: string;
   readonly partition: number;
   readonly createdMs: number;
-  /** One for each record. Empty once the callers have their answers. */
+  /** One per record. Empty once the results have been delivered. */
   receipts: Receipt[] = [];
   /** An attempt may have written the batch, although no broker has said so. */
   isMaybeWritten = false;
@@ -47,7 +47,7 @@ export class Batch<Receipt> {
     return this.#builder.byteLength;
   }
 
-  /** What the batch counts for the limit of buffered bytes. */
+  /** The size that counts toward `maxBufferedBytes`. */
   get bufferedBytes(): number {
     return this.#builder.byteLength + this.#builder.count * recordOverheadBytes;
   }
@@ -57,7 +57,7 @@ export class Batch<Receipt> {
     return this.#finished !== undefined;
   }
 
-  /** The records as they are before compression. No further ones can be added while a batch is on its way. */
+  /** The uncompressed records. None can be added while the batch is in flight. */
   get records(): Uint8Array {
     return this.#builder.records;
   }
@@ -69,7 +69,7 @@ export class Batch<Receipt> {
     return true;
   }
 
-  /** The bytes to send. The first call ends the batch. */
+  /** Returns the bytes to send. The first call seals the batch. */
   encode(identity: BatchIdentity, isTransactional: boolean, codec: CompressionCodec | undefined): Uint8Array {
     if (this.#finished === undefined) {
       this.#finished = this.#builder.finish({ ...identity, isTransactional, ...(codec && { codec }) });
@@ -80,12 +80,12 @@ export class Batch<Receipt> {
     return this.#finished;
   }
 
-  /** The records are written, so that their memory can be used for others. */
+  /** Releases the memory of the written records for reuse. */
   release(): void {
     this.#builder.release();
   }
 
-  /** Divides the batch by record, after the broker has refused it as a whole. It would have refused earlier attempts too. */
+  /** Splits a batch that the broker refused as a whole. The broker would have refused earlier attempts too. */
   split(isInFirst: (index: number) => boolean): readonly [Batch<Receipt>, Batch<Receipt>] {
     const { topic, partition, createdMs } = this;
     const parts = [

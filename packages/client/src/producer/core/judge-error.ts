@@ -7,7 +7,8 @@ import { errorByCode, errorCodes } from '@streambus/kafka';
  * - `moved`: another broker leads the partition.
  * - `retry`: the same broker may accept the batch later.
  * - `split`: the batch is too large.
- * - `restart`: the broker does not know the sequence of this producer. The batch was not written; it begins a new sequence.
+ * - `restart`: the broker does not know the sequence of this producer. The batch was not written; it begins a new
+ *   sequence.
  * - `renew`: as `restart`, with a new producer id.
  * - `fail`: the records cannot be written.
  */
@@ -31,8 +32,8 @@ const judgements: ReadonlyMap<number, Judgement> = new Map<number, Judgement>([
 ]);
 
 /**
- * Errors that a broker answers also after it has written the batch, when something went wrong while the followers copied it: the leader
- * was replaced, the topic deleted, the time was over.
+ * Errors that a broker can return even after appending the batch, if something failed during replication: the leader
+ * changed, the topic was deleted, or the request timed out.
  */
 const afterWriting: ReadonlySet<number> = new Set([
   errorCodes.NOT_LEADER_OR_FOLLOWER,
@@ -46,7 +47,7 @@ const afterWriting: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_SERVER_ERROR,
 ]);
 
-/** Whether the batch may be written although the broker answers with this error. */
+/** Whether the batch may have been written despite this error. */
 export function mayBeWritten(kafkaCode: number): boolean {
   return afterWriting.has(kafkaCode);
 }

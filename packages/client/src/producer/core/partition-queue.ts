@@ -10,21 +10,21 @@ const maxSequence = 2 ** 31 - 1;
 const maxEpoch = 2 ** 15 - 2;
 
 /**
- * The batches of one partition, oldest first. One is on its way at a time: the next one collects records meanwhile, and no broker can
- * write them in another order.
+ * The batches of one partition, oldest first. Only one is in flight at a time, so no broker can reorder them, and the
+ * next one collects records meanwhile.
  */
 export class PartitionQueue<Receipt> {
   readonly topic: string;
   readonly partition: number;
   readonly waiting: Batch<Receipt>[] = [];
   inFlight: Batch<Receipt> | undefined;
-  /** In a row. */
+  /** The number of consecutive failures. */
   failures = 0;
   /** No attempt before this moment, unless there is a new leader. */
   retryAtMs = 0;
   /** The leader epoch of the last attempt. */
   triedEpoch: number | undefined;
-  /** The broker has said that it accepts no larger batch. */
+  /** The batch size limit learned from the broker's errors. */
   maxBatchBytes: number = Number.POSITIVE_INFINITY;
   #producer: ProducerIdentity | undefined;
   #nextSequence = 0;
@@ -39,7 +39,7 @@ export class PartitionQueue<Receipt> {
     return this.inFlight === undefined && this.waiting.length === 0;
   }
 
-  /** The batch that takes further records. */
+  /** The batch that still accepts records. */
   get open(): Batch<Receipt> | undefined {
     return this.waiting.at(-1);
   }
@@ -49,24 +49,25 @@ export class PartitionQueue<Receipt> {
     return this.#producer?.producerId;
   }
 
-  /** The identity of the next batch. A batch that is repeated has the same one. */
+  /** The identity of the next batch. A retried batch keeps its identity. */
   identityFor(producer: ProducerIdentity): BatchIdentity {
     this.#producer ??= producer;
     this.#identity ??= { ...this.#producer, baseSequence: this.#nextSequence };
     return this.#identity;
   }
 
-  /** The batch with the last identity was written. */
+  /** Advances the sequence after a batch was written. */
   advance(count: number): void {
-    // The sequence continues with 0 after the largest one.
+    // The sequence number wraps around to 0.
     const next = this.#nextSequence + count;
     this.#nextSequence = next > maxSequence ? next - maxSequence - 1 : next;
     this.#identity = undefined;
   }
 
   /**
-   * Begins a new sequence, which the broker accepts whatever it knows of the last one, and which fences attempts that are still on
-   * their way (KIP-360). Epochs are counted by partition, because each partition checks its own.
+   * Starts a new sequence in a new epoch. The broker accepts it regardless of the previous sequence, and it fences
+   * attempts that are still in flight (KIP-360). Epochs are counted per partition, because each partition checks its
+   * own.
    *
    * @returns false if the producer needs a new id
    */

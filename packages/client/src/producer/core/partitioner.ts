@@ -4,20 +4,20 @@ import { ClientError } from '../../errors/client-error.ts';
 import type { ChoosePartition } from '../../topics/topic.ts';
 import { partitionOfKey } from './murmur2.ts';
 
-/** What waits for the partitions. */
+/** The backlog of each partition. */
 export interface QueuedRecords {
   queuedBytes(topic: string, partition: number): number;
   openRecords(topic: string, partition: number): number;
 }
 
 /**
- * Chooses partitions as Kafka's clients for Java do: by the key, or for records without one, the same partition until its batch is
- * full or sent. The next one is the less loaded of two random ones.
+ * Chooses partitions like Kafka's Java client: by key, or for records without a key, the same partition until its batch
+ * is full or sent. The next partition is the less loaded of two random ones.
  */
 export class Partitioner {
   readonly #queued: QueuedRecords;
   readonly #random: Random;
-  /** By topic: where records without a key go, and how many its open batch had at the last look. */
+  /** Per topic: the sticky partition for records without a key, and the last seen record count of its open batch. */
   readonly #current = new Map<string, { readonly partition: number; records: number }>();
 
   constructor(queued: QueuedRecords, random: Random) {
@@ -25,7 +25,10 @@ export class Partitioner {
     this.#random = random;
   }
 
-  /** @param choosePartition - of the application @throws ClientError `CLIENT_INVALID` if it chooses a partition that the topic does not have */
+  /**
+   * @param choosePartition - the application's partitioner
+   * @throws ClientError `CLIENT_INVALID` if it chooses a partition that the topic does not have
+   */
   choose(topic: TopicView, key: Uint8Array | null, choosePartition?: ChoosePartition): number {
     const { name, partitions } = topic;
     if (choosePartition !== undefined)
@@ -35,7 +38,7 @@ export class Partitioner {
     const current = this.#current.get(name);
     if (current !== undefined) {
       const records = this.#queued.openRecords(name, current.partition);
-      // Under load there is always an open batch. It is another one if it has not grown.
+      // Under load there is always an open batch. If its record count has not grown, it is a new batch.
       const isSameBatch = records > current.records;
       current.records = records;
       if (isSameBatch) return current.partition;

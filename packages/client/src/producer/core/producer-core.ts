@@ -8,24 +8,23 @@ import { Batch, recordOverheadBytes } from './batch.ts';
 import { judgeError, mayBeWritten } from './judge-error.ts';
 import { PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
 
-/** What the core has to know of the cluster. */
+/** The metadata that the core needs. */
 export interface Leaders {
-  /** Differs after each change. */
+  /** Changes with every metadata update. */
   readonly version?: number;
   leaderOf(topic: string, partition: number): { readonly id: number; readonly epoch: number } | undefined;
 }
 
-/** Limits of the core. */
 export interface ProducerLimits {
   readonly maxBatchBytes: number;
   readonly maxBufferedBytes: number;
-  /** How long a record may wait for its answer. */
+  /** How long a record may wait for its acknowledgement. */
   readonly timeoutMs: number;
-  /** Writes nothing to a partition behind a record that failed, as long as that waits. Default false. */
+  /** When a batch fails, also fails the later batches queued for its partition, to preserve order. Default false. */
   readonly endsAtFailure?: boolean;
 }
 
-/** The answer to one batch. */
+/** The response for one batch. */
 export type BatchAnswer =
   | { readonly baseOffset: number; readonly appendTimeMs: number }
   | {
@@ -36,12 +35,12 @@ export type BatchAnswer =
     }
   | { readonly lost: ClientError };
 
-/** The end of some records: they are written, or not, or nobody knows. */
+/** The final result of some records: written, not written, or unknown. */
 export interface Settlement<Receipt> {
   readonly topic: string;
   readonly partition: number;
   readonly receipts: readonly Receipt[];
-  /** For written records. -1 if the broker did not tell it. */
+  /** Set for written records; -1 if the broker did not return it. */
   readonly baseOffset: number;
   readonly appendTimeMs: number;
   readonly error: ClientError | undefined;
@@ -53,27 +52,27 @@ export interface ProduceAction<Receipt> {
   readonly batches: readonly Batch<Receipt>[];
 }
 
-/** What the driver has to do now. */
+/** The actions that the driver must perform now. */
 export interface ProducerPlan<Receipt> {
   readonly requests: readonly ProduceAction<Receipt>[];
   readonly settled: readonly Settlement<Receipt>[];
   readonly needsProducerId: boolean;
-  /** To add to the transaction before anything can be sent to them. */
+  /** Partitions that must be added to the transaction before anything is sent to them. */
   readonly unregistered: readonly TopicPartition[];
   readonly needsMetadata: boolean;
-  /** When to ask again, in monotonic milliseconds; Infinity for not before the next event. */
+  /** When to plan again, in monotonic milliseconds; Infinity to wait for the next event. */
   readonly wakeAtMs: number;
 }
 
-/** Beyond this, further batches wait for the answers. A broker answers one request of a connection after the other. */
+/** The limit on in-flight requests per broker. A broker handles the requests of a connection sequentially. */
 const maxRequestsPerBroker = 4;
 /** Brokers close the connection at 100 MiB by default. */
 const maxRequestBytes = 8 * 1024 * 1024;
 /** A batch takes no more records after this time, so that all of them have waited for about the same time. */
 const maxBatchAgeMs = 1000;
-/** The next turn of the event loop continues with the others. */
+/** The remaining partitions are planned in the next event-loop turn. */
 const maxPlannedPartitions = 2000;
-/** Partitions that have to wait are looked at together, at multiples of this time. */
+/** Wake-up times are rounded to multiples of this, so that waiting partitions are checked together. */
 const gridMs = 16;
 
 /** Requests of one plan. */
@@ -83,10 +82,12 @@ interface OpenRequest<Receipt> extends ProduceAction<Receipt> {
 }
 
 /**
- * Decides when which batch is sent to which broker, without I/O. Each record is settled exactly once, in the order of its partition.
+ * Decides which batch goes to which broker and when, without I/O. Each record is resolved exactly once, in partition
+ * order.
  *
- * A plan takes as long as there are partitions with news, however many wait for an answer. Those that cannot be sent to yet wait in a set of
- * their own for what they lack: time or another leader, a producer id, a place in the transaction, or the end of a request.
+ * The cost of a plan depends on the partitions that have changed, not on those that wait for a response. A partition
+ * that cannot send yet waits in a separate set for what it lacks: a backoff or a new leader, a producer id,
+ * registration in the transaction, or a free request slot.
  */
 export class ProducerCore<Receipt> {
   readonly #limits: ProducerLimits;
@@ -94,25 +95,25 @@ export class ProducerCore<Receipt> {
   readonly #random: Random;
   /** By topic and partition. */
   readonly #queues = new Map<string, (PartitionQueue<Receipt> | undefined)[]>();
-  /** Those that are not idle. */
+  /** The queues that are not idle. */
   readonly #active = new Set<PartitionQueue<Receipt>>();
-  /** Those to look at in the next plan; the first is next. */
+  /** The queues to check in the next plan, in order. */
   readonly #ready = new Set<PartitionQueue<Receipt>>();
   readonly #delayed = new Set<PartitionQueue<Receipt>>();
   readonly #unidentified = new Set<PartitionQueue<Receipt>>();
   readonly #unregistered = new Set<PartitionQueue<Receipt>>();
-  /** By broker. */
+  /** The queues that wait for a free request slot, by broker. */
   readonly #blocked = new Map<number, Set<PartitionQueue<Receipt>>>();
-  /** When to look at `#delayed`. */
+  /** When to check `#delayed`. */
   #retryAtMs = Number.POSITIVE_INFINITY;
-  /** No record is too old before this moment. */
+  /** No record expires before this time. */
   #expiryMs = Number.POSITIVE_INFINITY;
   #leadersVersion: number | undefined;
   readonly #requests = new Map<number, number>();
   #settled: Settlement<Receipt>[] = [];
   readonly #isTransactional: boolean;
   #producer: ProducerIdentity | undefined;
-  /** The partitions in the transaction. Undefined if brokers add them by themselves. */
+  /** The partitions in the transaction. Undefined if brokers add them implicitly. */
   #registered: Set<PartitionQueue<Receipt>> | undefined;
   #isUncertain = false;
   #needsMetadata = false;
@@ -125,7 +126,10 @@ export class ProducerCore<Receipt> {
     this.#random = random;
   }
 
-  /** Whether a batch of this epoch was given up in a transaction, and may still arrive: the next one needs another epoch. */
+  /**
+   * Whether a failed transactional batch of this epoch may still arrive, so that the next transaction needs a new
+   * epoch.
+   */
   get isUncertain(): boolean {
     return this.#isUncertain;
   }
@@ -134,18 +138,18 @@ export class ProducerCore<Receipt> {
     return this.#bufferedBytes;
   }
 
-  /** Whether every record has its answer. */
+  /** Whether every record has its result. */
   get isIdle(): boolean {
     return this.#active.size === 0 && this.#settled.length === 0;
   }
 
-  /** The size of what waits for a partition, so that records without a key go where the least is. */
+  /** The bytes queued for a partition, so that records without a key go to the least loaded one. */
   queuedBytes(topic: string, partition: number): number {
     const queue = this.#queues.get(topic)?.[partition];
     return queue === undefined ? 0 : queue.waiting.reduce((sum, { byteLength }) => sum + byteLength, 0);
   }
 
-  /** How many records the next one of a partition would join. */
+  /** The number of records in the open batch of a partition. */
   openRecords(topic: string, partition: number): number {
     return this.#queues.get(topic)?.[partition]?.open?.count ?? 0;
   }
@@ -166,7 +170,7 @@ export class ProducerCore<Receipt> {
       this.#bufferedBytes += open.byteLength - before + recordOverheadBytes;
       return;
     }
-    // Behind a batch that still waits, this one will probably be as large.
+    // If an earlier batch is still queued, this one will probably be as large.
     const batch = new Batch<Receipt>(topic, partition, nowMs, Math.min(before, maxBytes));
     batch.add(record, receipt, maxBytes);
     queue.waiting.push(batch);
@@ -199,7 +203,7 @@ export class ProducerCore<Receipt> {
     this.#release(this.#unregistered);
   }
 
-  /** The topics with records that wait for an answer, each with the last of these partitions. */
+  /** The topics with pending records, each with its highest partition that has any. */
   activeTopics(): ReadonlyMap<string, number> {
     const topics = new Map<string, number>();
     for (const { topic, partition } of this.#active) topics.set(topic, Math.max(partition, topics.get(topic) ?? 0));
@@ -207,10 +211,10 @@ export class ProducerCore<Receipt> {
   }
 
   /**
-   * Gives up all records that wait, for example because the producer may not write.
+   * Fails all pending records, for example because the producer lacks the Write permission.
    *
-   * @param topic - only those of this one
-   * @param fromPartition - only those of this partition and the ones behind it
+   * @param topic - only the records of this topic
+   * @param fromPartition - only the records of this and higher partitions
    */
   failAll(error: ClientError, topic?: string, fromPartition = 0): void {
     for (const queue of this.#active) {
@@ -222,7 +226,7 @@ export class ProducerCore<Receipt> {
     }
   }
 
-  /** @returns what to do now. Each action is returned once. */
+  /** @returns the actions to perform now. Each action is returned once. */
   plan(nowMs: number): ProducerPlan<Receipt> {
     if (nowMs >= this.#expiryMs) this.#expireAll(nowMs);
     const { version } = this.#leaders;
@@ -281,7 +285,7 @@ export class ProducerCore<Receipt> {
     if (blocked !== undefined) this.#release(blocked);
   }
 
-  /** Takes the answer to a batch, or the reason why there is none. */
+  /** Handles the response for a batch, or the reason why there is none. */
   answer(batch: Batch<Receipt>, answer: BatchAnswer, nowMs: number): void {
     const queue = this.#queueOf(batch.topic, batch.partition);
     queue.inFlight = undefined;
@@ -297,7 +301,7 @@ export class ProducerCore<Receipt> {
     }
   }
 
-  /** Every record of the partition has its answer. */
+  /** Forgets a partition that has no pending records. */
   #forget(queue: PartitionQueue<Receipt>): void {
     this.#active.delete(queue);
     this.#delayed.delete(queue);
@@ -305,13 +309,13 @@ export class ProducerCore<Receipt> {
     this.#unregistered.delete(queue);
   }
 
-  /** Has the next plan look at these partitions. */
+  /** Marks these partitions for the next plan. */
   #release(queues: Set<PartitionQueue<Receipt>>): void {
     for (const queue of queues) this.#ready.add(queue);
     queues.clear();
   }
 
-  /** @returns undefined if there is none, or it has to be left alone for a while */
+  /** @returns undefined if there is no leader, or the partition is in backoff */
   #findLeader(
     queue: PartitionQueue<Receipt>,
     nowMs: number,
@@ -327,7 +331,7 @@ export class ProducerCore<Receipt> {
     return undefined;
   }
 
-  /** @returns undefined if the broker has to answer others first */
+  /** @returns undefined if the broker has too many requests in flight */
   #openRequest(
     queue: PartitionQueue<Receipt>,
     broker: number,
@@ -368,7 +372,7 @@ export class ProducerCore<Receipt> {
       this.#restart(queue, judgement === 'renew');
       this.#repeat(queue, batch, error, nowMs);
     } else if (batch.receipts.length === 0) {
-      // Its callers have been told that the time is over.
+      // Its callers have already received a timeout.
       this.#drop(queue, batch);
     } else if (judgement === 'split' && batch.count > 1) {
       queue.maxBatchBytes = Math.min(queue.maxBatchBytes, Math.ceil(batch.byteLength / 2));
@@ -394,7 +398,7 @@ export class ProducerCore<Receipt> {
   }
 
   #restart(queue: PartitionQueue<Receipt>, needsNewId: boolean): void {
-    // The epoch belongs to the coordinator, which gives another one after the transaction.
+    // The coordinator owns the epoch, and issues a new one after the transaction.
     this.#isUncertain = this.#isTransactional;
     if (this.#isTransactional) return;
     const { producerId } = queue;
@@ -404,7 +408,7 @@ export class ProducerCore<Receipt> {
   }
 
   #take(queue: PartitionQueue<Receipt>, leaderEpoch: number, producer: ProducerIdentity): void {
-    // The producer id may be given up for another partition before the batch is encoded.
+    // Another partition may cause the producer id to be replaced before this batch is encoded.
     queue.identityFor(producer);
     queue.inFlight = queue.waiting.shift();
     queue.triedEpoch = leaderEpoch;
@@ -418,7 +422,7 @@ export class ProducerCore<Receipt> {
   #repeat(queue: PartitionQueue<Receipt>, batch: Batch<Receipt>, error: ClientError, nowMs: number): void {
     batch.lastError = error;
     if (batch.receipts.length === 0) {
-      // Its callers have been told that the time is over.
+      // Its callers have already received a timeout.
       this.#drop(queue, batch);
       return;
     }
@@ -452,7 +456,7 @@ export class ProducerCore<Receipt> {
     }
   }
 
-  /** Forgets a batch. If it may be written, the next one cannot continue its sequence. */
+  /** Drops a batch. If it may have been written, the next batch cannot continue its sequence. */
   #drop(queue: PartitionQueue<Receipt>, batch: Batch<Receipt>): void {
     this.#bufferedBytes -= batch.bufferedBytes;
     if (batch.isMaybeWritten) this.#restart(queue, false);
@@ -474,12 +478,12 @@ export class ProducerCore<Receipt> {
     this.#expiryMs = onGrid(nextMs);
   }
 
-  /** Tells the callers of batches that have waited for too long. @returns when to look again */
+  /** Fails the records of batches that have timed out. @returns when to check again */
   #expire(queue: PartitionQueue<Receipt>, nowMs: number): number {
     const { timeoutMs } = this.#limits;
     const { inFlight, waiting } = queue;
     const isOver = (batch: Batch<Receipt>): boolean => nowMs >= batch.createdMs + timeoutMs;
-    // The batch stays on its way: only its answer says how the sequence continues.
+    // The batch stays in flight, because only its response tells how the sequence continues.
     if (inFlight !== undefined && isOver(inFlight)) this.#settleFailed(inFlight, expired(inFlight, timeoutMs, true));
     while (waiting[0] !== undefined && isOver(waiting[0])) {
       const batch = waiting.shift();
@@ -507,7 +511,7 @@ function onGrid(ms: number): number {
   return Math.ceil(ms / gridMs) * gridMs;
 }
 
-/** The error of a record that was not taken. */
+/** The error for a record that does not fit in the buffer. */
 export function bufferFull(maxBufferedBytes: number): ClientError {
   const message = `the records that wait to be sent have reached maxBufferedBytes (${maxBufferedBytes}); wait for earlier ones, or raise it`;
   return new ClientError('CLIENT_BUFFER_FULL', message, { retriable: true });
