@@ -82,8 +82,8 @@ export async function operateBackup(program: Program, backup: BackupOperator): P
   await operate(program, 12, () => ({
     'backup status': () => backup.status(),
     'switch backup off and on': () => backup.switchOffAndOn(),
-    'change backup location': () => backup.changeLocation(),
-    'move the backup': () => backup.move(),
+    'change backup location': program.stage.hasSaved && (() => backup.changeLocation()),
+    'move the backup': program.stage.hasSaved && (() => backup.move()),
     'verify and restore':
       (counts['verify and restore'] ?? 0) < maxRestores &&
       (() => backup.status().then(() => backup.verifyAndRestore())),

@@ -65,7 +65,7 @@ export class StageFaults {
     const { store, world, sites } = this.#stage;
     const member = pick(this.#random, sites[0].members);
     const isAtStart = kind === 'store not mounted at a start';
-    if (isAtStart && !member.alive) return;
+    if (isAtStart && !(member.alive && this.#stage.hasSaved)) return;
     const victim = isAtStart || chance(this.#random, 30) ? member.name : undefined;
     const defect = { kind: defects[kind], victim, sinceUs: world.nowUs - this.#random.below(5_000_000) };
     this.#injected(kind, `for ${victim ?? 'all'}`);

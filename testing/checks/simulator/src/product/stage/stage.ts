@@ -60,6 +60,12 @@ export class Stage {
     }
   }
 
+  /** Until the first cluster has saved something, no broker can tell a wrong location from the right one. */
+  get hasSaved(): boolean {
+    const { backupLocation = firstLocation } = this.sites[0].settings;
+    return [...this.store.bucket(backupLocation).keys()].some((key) => key.includes('/metadata/'));
+  }
+
   /** The true time, which a broker's clock may differ from. */
   get wallMs(): number {
     return Math.floor(this.#wallStartMs + this.world.nowUs / 1000);
