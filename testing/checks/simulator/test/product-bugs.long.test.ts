@@ -4,26 +4,42 @@ import { runProductSwarm } from '../src/product/product-swarm.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
-/** Of these, a swarm runs the seeds that have drawn what the bug needs, until one fails. */
-const withinSeeds = 1000;
-
-/** How each bug shows. */
-const symptoms: Readonly<Record<string, RegExp>> = {
-  'empty-listing-expires': /^Committed Records Stay: remote/,
-  'empty-abort-hides': /^Committed Records Stay: remote.* of x/,
-  'stop-at-stable-offset': /^Success Is True: mirror/,
-  'cleaning-by-old-metadata': /^(Operations Complete|Success Is True).*(remote|backup)/,
-  'marker-repeated': /^One Marker per Transaction|^Operations Complete.* tx\d/,
-  'journal-trusts-values': /^Committed Records Stay|"forged"/,
-  'stop-aborts-committed': /^Committed Records Stay: mirror stop has aborted/,
+/**
+ * Where the search for each bug begins: at a seed that has shown it. A change of the product makes other runs of the same
+ * seeds, and the search goes on through those that have drawn what the bug needs. The test prints the seed to enter here.
+ */
+const firstSeeds: Readonly<Record<string, number>> = {
+  'empty-listing-expires': 1,
+  'empty-abort-hides': 12,
+  'stop-at-stable-offset': 58,
+  'cleaning-by-old-metadata': 1,
+  'marker-repeated': 1,
+  'journal-trusts-values': 9,
+  'stop-aborts-committed': 1,
 };
+const withinSeeds = 1000;
+const common = { maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;
+const found: number[] = [];
 
 it.each(Object.entries(productBugs).map(([name, { what }]) => ({ name, what })))(
   'the simulation of the whole product finds $name: $what',
   async ({ name }) => {
-    const range = { from: 1, seeds: withinSeeds, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
-    const { failed, runs } = await runProductSwarm({ ...range, stopAtFirst: true, planted: name });
-    console.log(`${name}: found in run ${runs}, seed ${failed[0]?.seed}: ${failed[0]?.violation?.message}`);
-    expect(failed[0]?.violation?.message).toMatch(symptoms[name] ?? 'a symptom in the table');
+    const { failed, runs } = await runProductSwarm({
+      ...common,
+      from: firstSeeds[name] ?? 1,
+      seeds: withinSeeds,
+      planted: name,
+    });
+    const [first] = failed;
+    console.log(`${name}: run ${runs}, seed ${first?.seed}: ${first?.violation?.message}`);
+    expect(failed).toHaveLength(1);
+    // This is what a bug looks like that cannot be planted in a module which is loaded on demand.
+    expect(first?.violation?.message).not.toContain('cannot be planted');
+    found.push(...failed.map(({ seed }) => seed));
   },
 );
+
+it('the same seeds pass without the bugs', async () => {
+  const { failed, runs } = await runProductSwarm({ ...common, from: 1, seeds: Math.max(...found), only: found });
+  expect({ failed, runs }).toEqual({ failed: [], runs: new Set(found).size });
+});

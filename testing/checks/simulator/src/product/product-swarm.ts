@@ -19,6 +19,8 @@ export interface TracedReport extends ProductReport {
 /** What to run. */
 export interface ProductSwarmOptions extends SeedRange, ProductWorkerSettings {
   readonly stopAtFirst: boolean;
+  /** Default: all seeds of the range, or those that suit the planted bug. */
+  readonly only?: readonly number[];
   /** In the order in which they end. */
   readonly onReport?: (report: TracedReport, tally: ProductTally) => void;
 }
@@ -47,7 +49,7 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: { planted, wantsTrace } satisfies ProductWorkerSettings,
-    isWanted: (seed) => hasDrawn(seed, productBugs[planted ?? '']?.needs ?? []),
+    isWanted: (seed) => options.only?.includes(seed) ?? hasDrawn(seed, productBugs[planted ?? '']?.needs ?? []),
     shouldStop: () => stopAtFirst && tally.failed.length > 0,
     onReport,
     onCrash(seed, message) {

@@ -92,9 +92,11 @@ function auditPartition(
 function findUnhandled(program: Program, kind: GroupKind): string | undefined {
   const topic = topicOfGroup(program, kind);
   if (topic === undefined) return undefined;
+  // A group continues in a copy behind what was deleted in the source.
+  const homes = program.ledger.topics.filter(({ handled }) => handled === topic.handled);
   const unhandled = [...topic.records.values()].filter((record) => {
     if (promisedSince(record) === undefined || topic.handled[kind].has(record.id)) return false;
-    return !program.ledger.isDeletable(topic, record) && !isSuperseded(topic, record);
+    return !homes.some((home) => program.ledger.isDeletable(home, record) || isSuperseded(home, record));
   });
   return unhandled.length === 0 ? undefined : `the ${kind} of ${topic.name} have not handled ${describe(unhandled)}`;
 }

@@ -8,7 +8,7 @@ import { emptyFigures } from '../../setup/figures.ts';
 import { createTrace, noTrace } from '../../setup/trace.ts';
 import { World } from '../../world/world.ts';
 import { useCurrentPorts } from '../adapters/current-adapters.ts';
-import { type Counted, countedKinds } from '../setup/kinds.ts';
+import { type Counted, disturbances } from '../setup/kinds.ts';
 import { chance, drawProductTraits, hourMs } from '../setup/product-traits.ts';
 import type { Site } from '../stage/site.ts';
 import { Stage } from '../stage/stage.ts';
@@ -97,21 +97,12 @@ async function breakAndHeal(stage: Stage): Promise<void> {
     // The backup removes old objects long after it has chosen them.
     for (let left = 2; left > 0; left--) {
       faults.suspend(7 * hourMs);
-      await world.run(traits.storeMs * 10_000 + 1_000_000);
+      await world.run(traits.storeMs * 15_000 + 1_000_000);
     }
   }
-  const disturbances = [
-    ...countedKinds.faults,
-    'lose a broker',
-    'switch backup off and on',
-    'change backup location',
-    'move the backup',
-    'stop a mirror',
-    'pause a mirror',
-  ] as const;
-  const isUndisturbed =
-    !traits.features.has('balancing') && disturbances.every((kind) => stage.counts[kind] === undefined);
-  for (const _step of cast.audits(() => isUndisturbed)) await complete(stage, () => cast.isIdle, busy);
+  const isUndisturbed = !traits.features.has('balancing') && disturbances.every((kind) => !stage.counts[kind]);
+  for (const _step of cast.audits(({ site }) => isUndisturbed && site === sites[0]))
+    await complete(stage, () => cast.isIdle, busy);
 }
 
 async function complete({ world }: Stage, isDone: () => boolean, waiting: () => string | undefined): Promise<void> {

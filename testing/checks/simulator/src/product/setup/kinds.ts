@@ -60,6 +60,19 @@ export const actionKinds = [
 
 export type ActionKind = (typeof actionKinds)[number];
 
+/** After these, a coordinator or leader may have changed, or a response may be lost. */
+export const disturbances: readonly Counted[] = [
+  ...siteFaultKinds,
+  'store not mounted at a start',
+  'clock jump of days',
+  'suspension',
+  'lose a broker',
+  'switch backup off and on',
+  'change backup location',
+  'move the backup',
+  'reverse a mirror',
+];
+
 /** Settings and conditions that last for a whole run. */
 export const variations = [
   'several brokers',

@@ -6,6 +6,7 @@ import {
   type ActionKind,
   actionKinds,
   type Counted,
+  disturbances,
   type Feature,
   features,
   type StageFaultKind,
@@ -57,7 +58,7 @@ export function drawProductTraits(seed: number): ProductTraits {
   // A record would be up to an hour late, and no broker would be wrong.
   if (used.has('delayed records')) siteFaults.delete('wall clock jump');
   if (used.has('journal imitations')) siteFaults.add(pick(random, ['kill', 'power loss']));
-  return {
+  const traits = {
     seed,
     features: used,
     variations,
@@ -72,7 +73,14 @@ export function drawProductTraits(seed: number): ProductTraits {
     faultEveryMs: pick(random, [3000, 8000]),
     thinkMs: pick(random, [600, 1500]),
     config: drawConfig(random, variations),
-  };
+  } satisfies ProductTraits;
+  // Some promises hold only where nothing goes wrong but speed.
+  if (variations.has('slow network') && chance(random, 40)) {
+    for (const kinds of [siteFaults, traits.stageFaults, traits.actions] as Set<Counted>[]) {
+      for (const kind of disturbances) kinds.delete(kind);
+    }
+  }
+  return traits;
 }
 
 /** Whether a seed has all of these features, variations, faults and actions. */
@@ -120,7 +128,7 @@ function drawConfig(random: SeededRandom, variations: ReadonlySet<Variation>): P
     logCleanerBackoffMs: 2000,
     logCleanerDedupeBufferSize: 65_536,
     backupMaxDelayMs: pick(random, [2000, 4000]),
-    backupRetentionMs: pick(random, [hourMs, 7 * dayMs]),
+    backupRetentionMs: pick(random, [hourMs, hourMs, hourMs, 7 * dayMs]),
     remoteLogIndexFileCacheTotalSizeBytes: 1_073_741_824,
     balanceCheckIntervalSeconds: 2,
     balanceAbsenceSeconds: 10,

@@ -77,10 +77,10 @@ export class SimulatedStore {
     return found;
   }
 
-  /** The time for one half of a request. Most take far less than the longest. */
-  legUs(process: SimulatedProcess): number {
+  /** The time for one half of a request. Listings take longest, and most others far less. */
+  legUs(process: SimulatedProcess, isListing: boolean): number {
     const maxUs = (this.defectOf(process, 'slow') === undefined ? this.#usualMs : slowMs) * 500;
-    return this.random.below(4) === 0 ? maxUs : this.random.below(maxUs / 4);
+    return isListing || this.random.below(8) === 0 ? maxUs : this.random.below(maxUs / 4);
   }
 }
 
@@ -192,12 +192,13 @@ class OpenStore implements ObjectStore {
     if (this.#isClosed) return Promise.reject(unreachable('the store is closed'));
     const process = this.#process;
     const store = this.#store;
+    const isListing = what.startsWith('list');
     return new Promise<T>((resolve, reject) => {
       this.#waiting.add(reject);
-      process.world.after(store.legUs(process), () => {
+      process.world.after(store.legUs(process, isListing), () => {
         const result = this.#carryOut(effect);
         store.trace.line('store', () => `${process.name}: ${what}${'error' in result ? `: ${result.error.code}` : ''}`);
-        process.wakeAfter(store.legUs(process), 'input', () => {
+        process.wakeAfter(store.legUs(process, isListing), 'input', () => {
           this.#waiting.delete(reject);
           if ('error' in result) reject(result.error);
           else resolve(result.value);
