@@ -13,7 +13,7 @@ const firstSeeds: Readonly<Record<string, number>> = {
   'empty-abort-hides': 12,
   'stop-at-stable-offset': 58,
   'cleaning-by-old-metadata': 1,
-  'marker-repeated': 1,
+  'marker-repeated': 489,
   'journal-trusts-values': 9,
   'stop-aborts-committed': 1,
 };

@@ -127,8 +127,12 @@ export function checkDeletedKeys(ledger: Ledger, topic: Topic, reading: Reading)
 }
 
 /** Checks that no transaction has written more than one marker to a partition. */
-export function checkMarkers(topic: Topic, { label, partition, markers }: Reading): void {
-  const records = [...topic.records.values(), ...topic.strays.values()].filter((one) => one.partition === partition);
+export function checkMarkers(ledger: Ledger, { name }: Topic, { label, partition, markers }: Reading): void {
+  // A marker goes to the topic that has the name by then.
+  const namesakes = ledger.topics.filter((topic) => topic.name === name);
+  const records = namesakes
+    .flatMap((topic) => [...topic.records.values()])
+    .filter((one) => one.partition === partition);
   const transactions = new Set(records.flatMap(({ transaction }) => transaction ?? []));
   const mayCommit = [...transactions].filter(({ state }) => state === 'committed' || state === 'committing').length;
   const commits = markers.filter(({ marker }) => marker === 'commit').length;

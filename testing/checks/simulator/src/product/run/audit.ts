@@ -74,7 +74,7 @@ function auditPartition(
   const { label, partition, startOffset, visible } = reading;
   checkReading(ledger, topic, reading);
   checkDeletedKeys(ledger, topic, reading);
-  if (isUndisturbed) checkMarkers(topic, reading);
+  if (isUndisturbed) checkMarkers(ledger, topic, reading);
   const deletedBelow = topic.deletedBelow[partition] ?? 0;
   if (startOffset < deletedBelow) {
     throw new Violation(

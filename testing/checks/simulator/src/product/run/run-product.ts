@@ -89,6 +89,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
     for (const kind of faultKinds) if (nemesis.counts[kind] > 0) stage.count(kind, nemesis.counts[kind]);
   }
   faults.heal();
+  stage.correctClocks();
   for (const site of sites) site.restartAfterDiskErrors();
   cast.resetStaleConnections();
   stage.isHealed = true;

@@ -82,6 +82,11 @@ export class Stage {
     for (const { process } of this.#members()) process?.clock.jump(byMs);
   }
 
+  /** Sets the clocks of brokers to the true time. */
+  correctClocks(): void {
+    for (const { process } of this.#members()) process?.clock.jump(this.wallMs - process.clock.wallTimeMs());
+  }
+
   /** A machine for a restore, with an empty disk and no running broker. */
   addSpareSite(): Site {
     const number = this.#restored.length + 1;
