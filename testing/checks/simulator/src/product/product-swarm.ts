@@ -49,7 +49,7 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: { planted, wantsTrace } satisfies ProductWorkerSettings,
-    isWanted: (seed) => options.only?.includes(seed) ?? hasDrawn(seed, productBugs[planted ?? '']?.needs ?? []),
+    isWanted: (seed) => options.only?.includes(seed) ?? suits(seed, planted),
     shouldStop: () => stopAtFirst && tally.failed.length > 0,
     onReport,
     onCrash(seed, message) {
@@ -58,6 +58,13 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
     },
   });
   return tally;
+}
+
+/** Whether a seed is worth running with a planted bug. Larger clusters than the bug needs only cost time. */
+function suits(seed: number, planted: string | undefined): boolean {
+  const needs = productBugs[planted ?? '']?.needs;
+  if (needs === undefined) return true;
+  return hasDrawn(seed, needs) && hasDrawn(seed, ['several brokers']) === needs.includes('several brokers');
 }
 
 /** The features, faults, actions and outcomes that no run has had. */
