@@ -212,6 +212,19 @@ describe('a location with the identity', () => {
 describe('a move', () => {
   const named = (location: string): ObjectStore => ({ ...createMemoryStore(), location });
 
+  it('can be repeated after an interruption that has left damaged metadata in the target', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const [source, target] = [world.mounted, named('new')];
+    const metadataKeys = (await keysIn(source)).filter((key) => key.includes('/metadata/'));
+    for (const key of metadataKeys)
+      await target.put(
+        key,
+        (await source.get(key)).bytes.map((byte) => byte ^ 1),
+      );
+    expect(await moveBackup({}, { source, target, clock: world.clock })).toMatchObject({ isMoved: true, problems: [] });
+  });
+
   it('takes along what a broker saves in the meantime, and stops it from saving to the old location', async () => {
     const { world, backup } = await startRemote();
     const [source, target] = [world.mounted, named('new')];

@@ -2,7 +2,8 @@ import { type ObjectStore, requireConditions } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import { encodeIdentity, type LocationIdentity, readIdentity } from '../format/identity-object.ts';
-import { conditionsKey, identityKey } from '../format/keys.ts';
+import { conditionsKey, identityKey, metadataPrefix } from '../format/keys.ts';
+import { firstObject } from '../format/listing.ts';
 import { verifyBackup } from '../inspection/verify-backup.ts';
 import { findLacking, isForeign } from '../location/adoption.ts';
 import { readContents } from '../restoring/backup-contents.ts';
@@ -49,7 +50,7 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
   const { source, target, clock, onProgress = () => {} } = dependencies;
   const { clusterId, metadata } = await readContents(source, { clusterId: options.clusterId });
   const { id, wasTargetInUse } = await checkIdentities(clusterId, dependencies);
-  if (!wasTargetInUse && (await isForeign(target, clusterId, metadata))) {
+  if (!wasTargetInUse && !(await hasBegun(clusterId, dependencies)) && (await isForeign(target, clusterId, metadata))) {
     throw refused(`${target.location} has the backup of another cluster with the id ${clusterId}`);
   }
   await requireConditions(target, conditionsKey(clusterId));
@@ -87,6 +88,12 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
   if (isAccepted()) await mark(target, { id });
   else await giveBack();
   return report(isAccepted(), problems);
+}
+
+/** Whether an interrupted move has written the target's metadata. That copy may be damaged, so its name decides. */
+async function hasBegun(clusterId: string, { source, target }: MoveDependencies): Promise<boolean> {
+  const newest = await firstObject(target, { prefix: metadataPrefix(clusterId) });
+  return newest !== undefined && (await source.stat(newest.key)) !== undefined;
 }
 
 async function checkIdentities(
