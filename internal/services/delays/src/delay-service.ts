@@ -32,7 +32,7 @@ const maxDelayKey = 'streambus.delay.max.ms';
 const defaultMaxDelayMs = 365 * 24 * 60 * 60 * 1000;
 
 /** The timeout for a queue on another broker to store records. */
-const passTimeoutMs = 10_000;
+const forwardTimeoutMs = 10_000;
 
 const request = { api: collectDelays, version: 0 };
 
@@ -193,7 +193,7 @@ export class DelayService {
       random,
       logger,
       processor: this.#processorNow,
-      pass: (collected, signal) => this.#pass(collected, signal),
+      pass: (collected, signal) => this.#forward(collected, signal),
     });
     this.#collectors.set(key, created);
     return created;
@@ -247,7 +247,7 @@ export class DelayService {
     return queueOf(source, this.#dependencies.store.state.topics.get(delaysTopicName)?.partitions.length ?? 1);
   }
 
-  async #pass(collected: CollectedRecords, signal: AbortSignal): Promise<Collected> {
+  async #forward(collected: CollectedRecords, signal: AbortSignal): Promise<Collected> {
     const { store, nodeId, peers, createTopic } = this.#dependencies;
     if (!store.state.topics.has(delaysTopicName)) await createTopic(delaysTopicName);
     const queue = this.#queueOf(collected);
@@ -256,7 +256,7 @@ export class DelayService {
     if (leader === nodeId) return this.queues.collect(queue, collected);
     const { topicId, partition, leaderEpoch, from, to, records } = collected;
     const late = new AbortController();
-    const timer = this.#dependencies.clock.setTimer(passTimeoutMs, () => late.abort());
+    const timer = this.#dependencies.clock.setTimer(forwardTimeoutMs, () => late.abort());
     try {
       const answer = await callPeer(
         peers,
@@ -321,7 +321,7 @@ export class DelayService {
 /** Whether the queue of a partition accepts records, or will within a few seconds. */
 async function isReadySoon({ ready }: { readonly ready: Promise<unknown> }, clock: Clock): Promise<boolean> {
   const late = defer<boolean>();
-  const timer = clock.setTimer(passTimeoutMs, () => late.resolve(false));
+  const timer = clock.setTimer(forwardTimeoutMs, () => late.resolve(false));
   const isReady = await Promise.race([
     late.promise,
     ready.then(

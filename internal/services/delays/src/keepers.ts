@@ -33,7 +33,7 @@ export class Keepers<A extends Api> {
   get peerHandler(): PeerHandler<A> {
     return {
       api: this.#dependencies.api,
-      handle: (_from, request, _signal, client) => this.#answerHere(request, client ?? ''),
+      handle: (_from, request, _signal, client) => this.#handleLocally(request, client ?? ''),
     };
   }
 
@@ -49,10 +49,10 @@ export class Keepers<A extends Api> {
     client = '',
   ): Promise<readonly (ResponseInputOf<A> | ResponseOf<A>)[]> {
     const leaders = new Set(partitions.map(({ leader }) => leader));
-    return Promise.all(Array.from(leaders, (leader) => this.#ask(leader, request, signal, client)));
+    return Promise.all(Array.from(leaders, (leader) => this.#sendToLeader(leader, request, signal, client)));
   }
 
-  async #ask(
+  async #sendToLeader(
     leader: number | undefined,
     request: RequestOf<A> & RequestInputOf<A>,
     signal: AbortSignal,
@@ -60,7 +60,7 @@ export class Keepers<A extends Api> {
   ): Promise<ResponseInputOf<A> | ResponseOf<A>> {
     const { nodeId, peers, api, failed } = this.#dependencies;
     if (leader === undefined) return failed('COORDINATOR_NOT_AVAILABLE', `${delaysTopicName} has no leader`);
-    if (leader === nodeId) return this.#answerHere(request, client);
+    if (leader === nodeId) return this.#handleLocally(request, client);
     try {
       return await callPeer(peers, leader, { api, version: 0 }, request, signal, client);
     } catch (thrown) {
@@ -69,7 +69,7 @@ export class Keepers<A extends Api> {
     }
   }
 
-  async #answerHere(request: RequestOf<A>, client: string): Promise<ResponseInputOf<A>> {
+  async #handleLocally(request: RequestOf<A>, client: string): Promise<ResponseInputOf<A>> {
     const { execute, failed } = this.#dependencies;
     try {
       return await execute(request, client);

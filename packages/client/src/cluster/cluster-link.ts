@@ -45,10 +45,10 @@ const metadataMaxAgeMs = 300_000;
 /** A request goes to another broker when the first has not responded for this long. */
 const hangingMs = 500;
 /** A broker may delay a response for up to a second during an election. */
-const unansweredMs = 1500;
+const noResponseMs = 1500;
 const defaultNewTopicMs = 3000;
 /** The number of brokers to ask before a topic counts as missing. */
-const witnesses = 3;
+const brokersToAsk = 3;
 
 /** The client's internal interface to the cluster: metadata, connections and request routing. */
 export class ClusterLink {
@@ -70,7 +70,7 @@ export class ClusterLink {
     this.#bootstrap = bootstrap;
     this.#connections = new Connections(settings, ports);
     this.#metadata = new MetadataLoader(
-      (request) => this.#ask(apis.metadata, request),
+      (request) => this.#callAnyBroker(apis.metadata, request),
       (response) => {
         this.view.apply(response);
         this.#loadedMs = ports.clock.monotonicMs();
@@ -115,7 +115,7 @@ export class ClusterLink {
     if ('broker' in target) return this.#connections.get(await this.#addressOf(target.broker), lane);
     const { coordinator, key } = target;
     const address = await this.#coordinators.find(coordinator, key, (api, request) =>
-      this.#ask(api, request as (version: number) => RequestInputOf<typeof api>),
+      this.#callAnyBroker(api, request as (version: number) => RequestInputOf<typeof api>),
     );
     try {
       return await this.#connections.get(address, lane);
@@ -245,10 +245,10 @@ export class ClusterLink {
   }
 
   /** Sends a request to any broker, and to another one if the first hangs, as it does after a power loss. */
-  async #ask<A extends Api>(api: A, request: RequestFor<A>): Promise<ResponseOf<A>> {
+  async #callAnyBroker<A extends Api>(api: A, request: RequestFor<A>): Promise<ResponseOf<A>> {
     const settled = new AbortController();
     const first = this.call('any', api, request);
-    const second = delay(this.ports.clock, unansweredMs, settled.signal).then(() =>
+    const second = delay(this.ports.clock, noResponseMs, settled.signal).then(() =>
       Promise.any([first, this.call('any', api, request)]),
     );
     second.catch(() => {});
@@ -264,10 +264,10 @@ export class ClusterLink {
       if ((answer.topics[0]?.partitions.length ?? 0) > partition) this.view.apply(answer);
     };
     const asked = this.#shuffled([...this.view.brokers.values()])
-      .slice(0, witnesses)
+      .slice(0, brokersToAsk)
       .map(ask);
     const settled = new AbortController();
-    const late = delay(this.ports.clock, unansweredMs, settled.signal).catch(() => {});
+    const late = delay(this.ports.clock, noResponseMs, settled.signal).catch(() => {});
     await Promise.race([Promise.allSettled(asked), late]).finally(() => settled.abort());
   }
 

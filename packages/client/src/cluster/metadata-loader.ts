@@ -5,7 +5,7 @@ import type { MetadataRequestInput, MetadataResponse } from '@streambus/kafka';
  * because the current response may be older than what they already know.
  */
 export class MetadataLoader {
-  readonly #ask: (request: MetadataRequestInput) => Promise<MetadataResponse>;
+  readonly #send: (request: MetadataRequestInput) => Promise<MetadataResponse>;
   readonly #apply: (response: MetadataResponse) => void;
   /** Maps each topic to whether the broker may auto-create it. */
   readonly #wanted = new Map<string, boolean>();
@@ -16,7 +16,7 @@ export class MetadataLoader {
     ask: (request: MetadataRequestInput) => Promise<MetadataResponse>,
     apply: (response: MetadataResponse) => void,
   ) {
-    this.#ask = ask;
+    this.#send = ask;
     this.#apply = apply;
   }
 
@@ -58,6 +58,6 @@ export class MetadataLoader {
   }
 
   async #request(names: readonly string[], allowAutoTopicCreation: boolean): Promise<void> {
-    this.#apply(await this.#ask({ topics: names.map((name) => ({ name })), allowAutoTopicCreation }));
+    this.#apply(await this.#send({ topics: names.map((name) => ({ name })), allowAutoTopicCreation }));
   }
 }

@@ -51,10 +51,10 @@ export class BrokerConnection {
   readonly #throttle: Throttle;
   #versions: OfferedVersions = offeredVersions([]);
   /** Set during re-authentication, when the broker refuses other requests. */
-  #login: Promise<void> | undefined;
+  #reauthentication: Promise<void> | undefined;
   #pendingCalls = 0;
   /** The time of the last response, or the time when the oldest pending request was sent. */
-  #heardMs = 0;
+  #lastActivityMs = 0;
   /** Whether the broker has responded to a request that requires authentication. */
   #isTrusted = false;
 
@@ -93,7 +93,7 @@ export class BrokerConnection {
 
   /** How long in-flight requests have had no response, in milliseconds; 0 if there are none. */
   get silentMs(): number {
-    return this.#pendingCalls === 0 ? 0 : this.#ports.clock.monotonicMs() - this.#heardMs;
+    return this.#pendingCalls === 0 ? 0 : this.#ports.clock.monotonicMs() - this.#lastActivityMs;
   }
 
   get closed(): Promise<void> {
@@ -119,7 +119,7 @@ export class BrokerConnection {
   async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits = {}): Promise<ResponseOf<A>> {
     const throttled = this.#throttle.wait();
     if (throttled !== undefined) await throttled;
-    if (this.#login !== undefined) await this.#login;
+    if (this.#reauthentication !== undefined) await this.#reauthentication;
     const version = limits.version ?? this.versionOf(api, limits.maxVersion);
     if (version === undefined) {
       const message = `${this.address} supports no version of ${api.name} that this client supports`;
@@ -127,12 +127,12 @@ export class BrokerConnection {
     }
     const body = typeof request === 'function' ? (request as (version: number) => RequestInputOf<A>)(version) : request;
     const { clock } = this.#ports;
-    if (this.#pendingCalls++ === 0) this.#heardMs = clock.monotonicMs();
+    if (this.#pendingCalls++ === 0) this.#lastActivityMs = clock.monotonicMs();
     try {
       const response = await this.#client.call(api, version, body, limits.timeoutMs);
       this.#throttle.observe(response);
       this.#isTrusted = true;
-      this.#heardMs = clock.monotonicMs();
+      this.#lastActivityMs = clock.monotonicMs();
       return response;
     } catch (thrown) {
       rethrowProgrammingError(thrown);
@@ -180,14 +180,14 @@ export class BrokerConnection {
   /** A broker closes a connection whose SASL session has expired (KIP-368). */
   #renewIn(delayMs: number): void {
     const timer = this.#ports.clock.setTimer(delayMs, () => {
-      this.#login = this.#logIn()
+      this.#reauthentication = this.#logIn()
         .catch((thrown) => {
           reportIfProgrammingError(thrown);
           this.#ports.logger.warn({ broker: this.address, err: thrown }, 're-authentication failed');
           this.close();
         })
         .finally(() => {
-          this.#login = undefined;
+          this.#reauthentication = undefined;
         });
     });
     void this.closed.then(() => timer.cancel());

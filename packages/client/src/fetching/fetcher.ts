@@ -163,7 +163,9 @@ export class Fetcher {
     const ends = late.length === 0 ? [] : await this.#find(broker, late, () => edges.end);
     for (const [at, partition] of partitions.entries()) {
       const answer = isAbsent(found[at]) ? ends[late.indexOf(partition)] : found[at];
-      this.#settle(partition, answer, ({ offset, leaderEpoch }) => this.#core.locate(partition, offset, leaderEpoch));
+      this.#handlePositionResult(partition, answer, ({ offset, leaderEpoch }) =>
+        this.#core.locate(partition, offset, leaderEpoch),
+      );
     }
   }
 
@@ -176,7 +178,7 @@ export class Fetcher {
     }));
     const found = await findEpochEnds(this.#link, broker, questions);
     for (const [at, partition] of partitions.entries())
-      this.#settle(partition, found[at], ({ offset, leaderEpoch }) =>
+      this.#handlePositionResult(partition, found[at], ({ offset, leaderEpoch }) =>
         this.#core.validate(partition, offset, leaderEpoch),
       );
   }
@@ -185,8 +187,10 @@ export class Fetcher {
     const beginnings = await this.#find(broker, partitions, () => edges.beginning);
     const ends = await this.#find(broker, partitions, () => edges.end);
     for (const [at, partition] of partitions.entries())
-      this.#settle(partition, beginnings[at], (beginning) =>
-        this.#settle(partition, ends[at], (end) => this.#core.limit(partition, beginning.offset, end.offset)),
+      this.#handlePositionResult(partition, beginnings[at], (beginning) =>
+        this.#handlePositionResult(partition, ends[at], (end) =>
+          this.#core.limit(partition, beginning.offset, end.offset),
+        ),
       );
   }
 
@@ -204,7 +208,11 @@ export class Fetcher {
     return findOffsets(this.#link, broker, questions, this.#parts.isolationLevel);
   }
 
-  #settle<T>(partition: PartitionFetch, answer: T | ClientError | undefined, accept: (answer: T) => void): void {
+  #handlePositionResult<T>(
+    partition: PartitionFetch,
+    answer: T | ClientError | undefined,
+    accept: (answer: T) => void,
+  ): void {
     if (answer instanceof ClientError) this.#core.refuse(partition, answer, this.#link.ports.clock.monotonicMs());
     else if (answer !== undefined) accept(answer);
   }

@@ -149,7 +149,7 @@ export class ClassicMembership implements Membership {
   }
 
   async #rebalance(): Promise<void> {
-    if (!this.#strategy.isCooperative) await this.#giveUpAll();
+    if (!this.#strategy.isCooperative) await this.#revokeAll();
     const joined = await this.#join();
     const assigned = await this.#sync(joined);
     this.#generation = joined.generationId;
@@ -184,7 +184,7 @@ export class ClassicMembership implements Membership {
   async #sync({ generationId, ...joined }: JoinGroupResponse): Promise<readonly TopicPartition[]> {
     const { groupId, instanceId, rebalanceTimeoutMs } = this.#settings;
     const isLeader = joined.leader === joined.memberId;
-    const assignments = isLeader && !joined.skipAssignment ? await this.#divide(joined) : [];
+    const assignments = isLeader && !joined.skipAssignment ? await this.#computeAssignment(joined) : [];
     if (!isLeader) this.#led = undefined;
     const request = {
       groupId,
@@ -203,7 +203,7 @@ export class ClassicMembership implements Membership {
   }
 
   /** Computes the assignment as the group leader. */
-  async #divide({
+  async #computeAssignment({
     members: joined,
     protocolName,
   }: Pick<JoinGroupResponse, 'members' | 'protocolName'>): Promise<
@@ -234,7 +234,7 @@ export class ClassicMembership implements Membership {
     this.#mustJoin = true;
   }
 
-  async #giveUpAll(): Promise<void> {
+  async #revokeAll(): Promise<void> {
     const moving = this.#owned;
     if (moving.length === 0) return;
     await this.#whileBeating(this.#owner.revoke(moving));

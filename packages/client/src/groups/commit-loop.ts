@@ -7,7 +7,7 @@ import type { HeldPartition } from './held-partition.ts';
 import type { Membership } from './membership.ts';
 
 /** The minimum interval between commits. Records processed in between are committed together. */
-const pauseMs = 500;
+const commitIntervalMs = 500;
 
 /** This many attempts take about three seconds. */
 const maxUnknown = 6;
@@ -52,7 +52,7 @@ export class CommitLoop {
       this.#running = undefined;
       this.#timer = this.#clock.setTimer(waitMs, () => {
         this.#timer = undefined;
-        if (this.#news().length > 0) this.schedule();
+        if (this.#uncommitted().length > 0) this.schedule();
       });
     });
   }
@@ -73,7 +73,7 @@ export class CommitLoop {
     this.#timer?.cancel();
   }
 
-  #news(): readonly HeldPartition[] {
+  #uncommitted(): readonly HeldPartition[] {
     return [...this.#parts.held()].filter(({ hasNews }) => hasNews);
   }
 
@@ -82,7 +82,7 @@ export class CommitLoop {
     const { link, groupId, instanceId } = this.#parts;
     const membership = this.#parts.membership();
     const news: HeldPosition[] = [];
-    for (const held of this.#news()) {
+    for (const held of this.#uncommitted()) {
       const { topic, partition, progress } = held;
       const next = progress.position;
       if (next === undefined) continue;
@@ -95,24 +95,24 @@ export class CommitLoop {
       const refused = await commitPositions(link, groupId, instanceId, membership.identity, news);
       for (const position of news) if (!refused.has(position)) accept(position);
       const missing = [...refused].filter(([, { code }]) => code === 'CLIENT_TOPIC_MISSING').map(([each]) => each);
-      if (missing.length > 0) await this.#heedMissing(missing);
+      if (missing.length > 0) await this.#handleMissingTopics(missing);
       for (const error of refused.values()) throw error;
       this.#backoff.reset();
-      return pauseMs;
+      return commitIntervalMs;
     } catch (thrown) {
       if (!(thrown instanceof ClientError)) throw thrown;
-      this.#heed(thrown, membership);
+      this.#handleError(thrown, membership);
       return this.#backoff.next();
     }
   }
 
   /** A broker that has just started may not know a topic yet, so it counts as deleted only after several attempts. */
-  async #heedMissing(positions: readonly HeldPosition[]): Promise<void> {
+  async #handleMissingTopics(positions: readonly HeldPosition[]): Promise<void> {
     await this.#parts.link.refresh().catch(fallbackTo(undefined));
     for (const position of positions) if (++position.held.unknownCount >= maxUnknown) accept(position);
   }
 
-  #heed(error: ClientError, membership: Membership): void {
+  #handleError(error: ClientError, membership: Membership): void {
     const { link, groupId, onFailure } = this.#parts;
     if (isMembershipError(error)) membership.poke();
     else if (error.retriable) link.forgetCoordinator('group', groupId);

@@ -10,8 +10,8 @@ import type { MemberIdentity } from './membership.ts';
 /**
  * How long the owner of the first partition may take to commit the group's initial offsets before another member does.
  */
-const founderMs = 5000;
-const lookEveryMs = 100;
+const initialCommitTimeoutMs = 5000;
+const pollIntervalMs = 100;
 
 /**
  * Finds the positions at which members resume or start.
@@ -48,8 +48,9 @@ export class GroupBeginning {
       return begin(() => ({ timestamp: edges.beginning }));
     const { clock } = this.#link.ports;
     this.#sinceMs ??= clock.monotonicMs();
-    if (partitions.includes(0) || clock.monotonicMs() - this.#sinceMs >= founderMs) await this.#found(member, indexes);
-    else await delay(clock, lookEveryMs);
+    if (partitions.includes(0) || clock.monotonicMs() - this.#sinceMs >= initialCommitTimeoutMs)
+      await this.#found(member, indexes);
+    else await delay(clock, pollIntervalMs);
     return undefined;
   }
 
@@ -60,7 +61,7 @@ export class GroupBeginning {
   async #found(member: MemberIdentity, partitions: readonly number[]): Promise<void> {
     const { group, instanceId = null, uncommitted = false } = this.#options;
     // A partition that stays leaderless for longer is read from its beginning once it has a leader.
-    const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, founderMs);
+    const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, initialCommitTimeoutMs);
     const positions = Array.from(ends, ([partition, offset]) => ({
       topic: this.#topic,
       partition,

@@ -79,7 +79,7 @@ export class GroupConsumer implements PartitionOwner {
       clock: link.ports.clock,
       topic,
       isOver: () => this.#closing !== undefined || this.#failure !== undefined,
-      onEnd: (batch) => this.#pass(batch),
+      onEnd: (batch) => this.#finishBatch(batch),
     });
     this.#owner = { view: link.view, onEnd: (held, batch, isProcessed) => this.#end(held, batch, isProcessed) };
     this.#commits = new CommitLoop({
@@ -98,7 +98,7 @@ export class GroupConsumer implements PartitionOwner {
       await this.#link.topic(this.#topic.name);
       const { assign, isClassic = false } = this.#options;
       const isModern = assign === undefined && !isClassic && (await this.#hasModernGroups());
-      if (this.#closing === undefined) void this.#takePart(isModern);
+      if (this.#closing === undefined) void this.#runMembership(isModern);
     } catch (thrown) {
       // A startup failure is not reported once the consumer is being closed.
       if (this.#closing === undefined) throw thrown;
@@ -223,7 +223,7 @@ export class GroupConsumer implements PartitionOwner {
     return connection.versionOf(apis.consumerGroupHeartbeat) !== undefined && connection.levelOf('group.version') > 0;
   }
 
-  async #takePart(isModern: boolean): Promise<void> {
+  async #runMembership(isModern: boolean): Promise<void> {
     const { group, instanceId = null, rack = '', rebalanceTimeoutMs = 300_000, assign } = this.#options;
     const settings: MemberSettings = {
       groupId: group,
@@ -240,7 +240,7 @@ export class GroupConsumer implements PartitionOwner {
       await membership.run();
     } catch (thrown) {
       const mayBeClassic = isModern && membership.identity.generation === 0 && thrown instanceof ClientError;
-      if (mayBeClassic && classicErrors.has(thrown.kafkaError)) await this.#takePart(false);
+      if (mayBeClassic && classicErrors.has(thrown.kafkaError)) await this.#runMembership(false);
       else this.#fail(thrown);
     }
   }
@@ -275,7 +275,7 @@ export class GroupConsumer implements PartitionOwner {
     return thrown.retriable || isMembershipError(thrown);
   }
 
-  #pass(batch: FetchedBatch): void {
+  #finishBatch(batch: FetchedBatch): void {
     reportMissing(batch, this.#options);
     const held = this.#held.get(batch.source.partition);
     if (held === undefined || held.source !== batch.source) return;

@@ -70,7 +70,7 @@ export class GroupWorker {
   #takenBytes = 0;
   #running = 0;
   /** Resolved when another record may be taken. */
-  #onRoom: (() => void) | undefined;
+  #onCapacity: (() => void) | undefined;
 
   constructor(parts: GroupWorkerParts) {
     this.#parts = parts;
@@ -94,7 +94,7 @@ export class GroupWorker {
         const work = next instanceof Promise ? await next : next;
         if (work === undefined) return;
         this.#add(new Task(work));
-        while (this.#isFull) await new Promise<void>((resolve) => (this.#onRoom = resolve));
+        while (this.#isFull) await new Promise<void>((resolve) => (this.#onCapacity = resolve));
       }
     } finally {
       signal?.removeEventListener('abort', close);
@@ -135,7 +135,7 @@ export class GroupWorker {
       this.#end(task, true);
     } catch (thrown) {
       (options.onError ?? warn)(thrown, work.record);
-      if (await this.#isGivenUp(task, thrown)) this.#end(task, true);
+      if (await this.#tryDeadLetter(task, thrown)) this.#end(task, true);
       else this.#postpone(task);
     } finally {
       task.isRunning = false;
@@ -145,7 +145,7 @@ export class GroupWorker {
   }
 
   /** @returns whether the record was sent to the dead-letter topic */
-  async #isGivenUp({ work, attempts }: Task, cause: unknown): Promise<boolean> {
+  async #tryDeadLetter({ work, attempts }: Task, cause: unknown): Promise<boolean> {
     const { deadLetterTopic, maxAttempts = 5, group, onError = warn } = this.#parts.options;
     if (deadLetterTopic === undefined || attempts < maxAttempts || work.isLost) return false;
     try {
@@ -181,8 +181,8 @@ export class GroupWorker {
     if (isProcessed) task.work.finish();
     else task.work.abandon();
     this.#queue.finish(task.key);
-    this.#onRoom?.();
-    this.#onRoom = undefined;
+    this.#onCapacity?.();
+    this.#onCapacity = undefined;
   }
 
   /** Gives back the records of revoked partitions, except those that a handler is processing. */
@@ -199,8 +199,8 @@ export class GroupWorker {
         this.#queue.finish(task.key);
       }
     }
-    this.#onRoom?.();
-    this.#onRoom = undefined;
+    this.#onCapacity?.();
+    this.#onCapacity = undefined;
     this.#begin();
   }
 }

@@ -17,7 +17,7 @@ export class HeldPartition implements TopicPartition {
   isMoving = false;
   /** Whether another member may already own the partition. */
   isLost = false;
-  #inWork = 0;
+  #inProgress = 0;
   #idle: Deferred<void> | undefined;
 
   constructor({ topic, partition }: TopicPartition) {
@@ -39,15 +39,15 @@ export class HeldPartition implements TopicPartition {
   }
 
   begin(offset: number, leaderEpoch: number, topicId: string | undefined): WorkStep {
-    this.#inWork++;
+    this.#inProgress++;
     return this.progress.begin(offset, leaderEpoch, topicId);
   }
 
   /** @param isProcessed - false if the record has to be read again */
   end(step: WorkStep, isProcessed: boolean): void {
     if (isProcessed) this.progress.finish(step);
-    this.#inWork--;
-    if (this.#inWork === 0) this.#idle?.resolve();
+    this.#inProgress--;
+    if (this.#inProgress === 0) this.#idle?.resolve();
   }
 
   lose(): void {
@@ -58,7 +58,7 @@ export class HeldPartition implements TopicPartition {
 
   /** Resolves when no record is in progress, or the partition is lost. */
   async idle(): Promise<void> {
-    if (this.#inWork === 0 || this.isLost) return;
+    if (this.#inProgress === 0 || this.isLost) return;
     this.#idle ??= defer<void>();
     await this.#idle.promise;
   }

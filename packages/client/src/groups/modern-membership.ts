@@ -40,7 +40,7 @@ export class ModernMembership implements Membership {
   #target: ReadonlyMap<string, OwnedPartition> | undefined;
   #isReconciling = false;
   /** The content of the next heartbeat: the full state, or only the owned partitions. */
-  #news: 'all' | 'partitions' | undefined = 'all';
+  #pendingUpdate: 'all' | 'partitions' | undefined = 'all';
   /** The next heartbeat interval while the member has no partitions. */
   #quickMs = firstBeatsMs;
   #unreleasedSinceMs: number | undefined;
@@ -79,20 +79,20 @@ export class ModernMembership implements Membership {
 
   /** @returns when to send the next heartbeat, in milliseconds from now */
   async #beat(): Promise<number> {
-    const news = this.#epoch === 0 ? 'all' : this.#news;
-    this.#news = undefined;
+    const news = this.#epoch === 0 ? 'all' : this.#pendingUpdate;
+    this.#pendingUpdate = undefined;
     const { rack, rebalanceTimeoutMs, topic } = this.#settings;
     const all = { rebalanceTimeoutMs, subscribedTopicNames: [topic], rackId: rack === '' ? null : rack };
     const partitions = { topicPartitions: this.#epoch === 0 ? [] : byTopicId(this.#owned.values()) };
     const fields = { ...(news === 'all' && all), ...(news !== undefined && partitions) };
     try {
       const answer = await this.#call({ memberEpoch: this.#epoch, ...fields });
-      return this.#heed(answer);
+      return this.#handleResponse(answer);
     } catch (thrown) {
       if (!(thrown instanceof ClientError) || !thrown.retriable || this.#link.isClosed) throw thrown;
       this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
       // The coordinator may or may not have received the last heartbeat.
-      this.#news = 'all';
+      this.#pendingUpdate = 'all';
       this.#link.forgetCoordinator('group', this.#settings.groupId);
       return this.#backoff.next();
     }
@@ -105,9 +105,9 @@ export class ModernMembership implements Membership {
     return this.#link.call(target, apis.consumerGroupHeartbeat, request, { lane: this.#lane });
   }
 
-  #heed({ errorCode, errorMessage, ...answer }: ConsumerGroupHeartbeatResponse): number {
+  #handleResponse({ errorCode, errorMessage, ...answer }: ConsumerGroupHeartbeatResponse): number {
     if (this.#isLeaving) return 0;
-    if (errorCode !== 0) return this.#heedError(errorCode, errorMessage);
+    if (errorCode !== 0) return this.#handleError(errorCode, errorMessage);
     this.#backoff.reset();
     this.#unreleasedSinceMs = undefined;
     this.#memberId = answer.memberId ?? this.#memberId;
@@ -128,7 +128,7 @@ export class ModernMembership implements Membership {
     return this.#quickMs;
   }
 
-  #heedError(errorCode: number, errorMessage: string | null): number {
+  #handleError(errorCode: number, errorMessage: string | null): number {
     const { groupId, instanceId } = this.#settings;
     if (errorCode === errorCodes.UNKNOWN_MEMBER_ID || errorCode === errorCodes.FENCED_MEMBER_EPOCH) {
       this.#epoch = 0;
@@ -166,7 +166,7 @@ export class ModernMembership implements Membership {
 
   /** The topic was just recreated. The coordinator resends the assignment after a full heartbeat. */
   #learnTopics(): number {
-    this.#news = 'all';
+    this.#pendingUpdate = 'all';
     void this.#link.refresh().catch(fallbackTo(undefined));
     return this.#backoff.next();
   }
@@ -187,7 +187,7 @@ export class ModernMembership implements Membership {
       if (this.#owned !== before) continue;
       this.#owned = target;
       this.#owner.assign([...target].filter(([name]) => !before.has(name)).map(([, partition]) => partition));
-      this.#news ??= 'partitions';
+      this.#pendingUpdate ??= 'partitions';
       this.#pause.poke();
     }
     this.#isReconciling = false;

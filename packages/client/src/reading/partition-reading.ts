@@ -42,7 +42,7 @@ export class PartitionReading implements RecordSource {
       clock: link.ports.clock,
       topic,
       isOver: () => this.#isClosed || this.#ends?.size === 0,
-      onEnd: (batch) => this.#pass(batch),
+      onEnd: (batch) => this.#finishBatch(batch),
       onIdle: () => {
         for (const partition of this.#partitions.values())
           if (partition.step === 'fetch' && !partition.isOver) this.#endAt(partition, partition.offset);
@@ -121,7 +121,7 @@ export class PartitionReading implements RecordSource {
     });
   }
 
-  #pass(batch: FetchedBatch): void {
+  #finishBatch(batch: FetchedBatch): void {
     reportMissing(batch, this.#options);
     this.#endAt(batch.source, batch.nextOffset);
   }

@@ -29,14 +29,14 @@ export interface RecordReaderParts {
 /** The longest time to deliver records without yielding to other work, such as fetching more. */
 const maxTurnMs = 5;
 /** The clock is read once per this many records. */
-const recordsPerLook = 64;
+const recordsPerClockRead = 64;
 
 /** Splits fetched batches into records. */
 export class RecordReader {
   readonly #parts: RecordReaderParts;
   readonly #compression = createCompression();
   #records: BatchRecords | undefined;
-  #untilLook = recordsPerLook;
+  #untilLook = recordsPerClockRead;
   #turnBeganMs = 0;
 
   constructor(parts: RecordReaderParts) {
@@ -54,7 +54,7 @@ export class RecordReader {
     const { fetcher, onEnd, isOver } = this.#parts;
     while (!isOver()) {
       if (--this.#untilLook <= 0 && this.#isTurnOver()) return this.#nextTurn().then(() => this.next(mayWait));
-      const taken = this.#take();
+      const taken = this.#nextInBatch();
       if (taken !== undefined) {
         const decoding = taken.record.decode();
         if (decoding === undefined) return taken;
@@ -77,7 +77,7 @@ export class RecordReader {
   }
 
   #isTurnOver(): boolean {
-    this.#untilLook = recordsPerLook;
+    this.#untilLook = recordsPerClockRead;
     return this.#parts.clock.monotonicMs() - this.#turnBeganMs > maxTurnMs;
   }
 
@@ -88,7 +88,7 @@ export class RecordReader {
   }
 
   /** The next record of the current batch. */
-  #take(): TakenRecord | undefined {
+  #nextInBatch(): TakenRecord | undefined {
     const records = this.#records;
     if (records === undefined) return undefined;
     const { batch } = records;

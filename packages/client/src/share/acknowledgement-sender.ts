@@ -39,7 +39,7 @@ export class AcknowledgementSender {
   readonly #backoff: Backoff;
   #sending: Promise<void> | undefined;
   /** Set during the backoff after a failed request. */
-  #pause: Timer | undefined;
+  #retryTimer: Timer | undefined;
 
   constructor(options: AcknowledgementSenderOptions) {
     this.#options = options;
@@ -57,7 +57,7 @@ export class AcknowledgementSender {
 
   /** Sends the queued acknowledgements now, or after the request that is in flight. */
   send(): void {
-    if (this.#sending !== undefined || this.#pause !== undefined || this.#queue.isEmpty) return;
+    if (this.#sending !== undefined || this.#retryTimer !== undefined || this.#queue.isEmpty) return;
     this.#sending = this.#request(this.#options.epoch.next(), this.#queue.take()).finally(() => {
       this.#sending = undefined;
       this.send();
@@ -66,15 +66,15 @@ export class AcknowledgementSender {
 
   /** Sends everything, then ends the session, so that the broker gives all other records to other consumers. */
   async finish(): Promise<void> {
-    this.#pause?.cancel();
-    this.#pause = undefined;
+    this.#retryTimer?.cancel();
+    this.#retryTimer = undefined;
     for (this.send(); this.#sending !== undefined; this.send()) await this.#sending;
     await this.#request(SessionEpoch.final, new Map());
   }
 
   /** No request can be sent any more. */
   fail(error: ShareError): void {
-    this.#pause?.cancel();
+    this.#retryTimer?.cancel();
     for (const { onAcknowledged } of this.#queue.clear()) onAcknowledged?.(error);
   }
 
@@ -92,7 +92,7 @@ export class AcknowledgementSender {
         })),
       });
       if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
-      this.#settle(response, groups);
+      this.#handleResponse(response, groups);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       const message = `${connection.address} has not confirmed the acknowledgement`;
@@ -102,7 +102,7 @@ export class AcknowledgementSender {
     }
   }
 
-  #settle(response: ShareAcknowledgeResponse, groups: Groups): void {
+  #handleResponse(response: ShareAcknowledgeResponse, groups: Groups): void {
     const left = new Map(groups);
     for (const { topicId, partitions } of response.responses) {
       for (const { partitionIndex, errorCode, errorMessage } of partitions) {
@@ -144,8 +144,8 @@ export class AcknowledgementSender {
     const again = group.filter(isLocked);
     if (again.length === 0) return;
     this.#queue.addAgain(from, again);
-    this.#pause ??= clock.setTimer(this.#backoff.next(), () => {
-      this.#pause = undefined;
+    this.#retryTimer ??= clock.setTimer(this.#backoff.next(), () => {
+      this.#retryTimer = undefined;
       this.send();
     });
   }

@@ -91,10 +91,10 @@ export class Membership {
     }
     if (errorCode !== 0) this.#refuse(answer);
     this.#epoch = answer.memberEpoch;
-    return this.#take(answer);
+    return this.#handleResponse(answer);
   }
 
-  #take({ assignment, heartbeatIntervalMs }: ShareGroupHeartbeatResponse): number {
+  #handleResponse({ assignment, heartbeatIntervalMs }: ShareGroupHeartbeatResponse): number {
     if (assignment !== null) {
       this.#hasPartitions = assignment.topicPartitions.length > 0;
       this.#options.onAssignment(

@@ -21,7 +21,7 @@ export class RecordStore {
   #first = 0;
   #workers: ((delivery: Delivery | undefined) => void)[] = [];
   /** The number of records in progress. */
-  #inWork = 0;
+  #inProgress = 0;
   #reserved = 0;
   #postponed = 0;
   #isClosed = false;
@@ -69,7 +69,7 @@ export class RecordStore {
 
   /** A worker does not work on the record any more. */
   finish(delivery: Delivery): void {
-    this.#inWork--;
+    this.#inProgress--;
     this.#readAhead.worked(this.#clock.monotonicMs() - delivery.takenAtMs);
   }
 
@@ -93,7 +93,7 @@ export class RecordStore {
   /** Reserves records of one of `brokers` brokers; undefined while none are wanted. */
   reserve(brokers: number): Demand | undefined {
     if (this.#isClosed || this.#postponed >= maxPostponed) return undefined;
-    const readAhead = this.#readAhead.size(this.#workers.length + this.#inWork);
+    const readAhead = this.#readAhead.size(this.#workers.length + this.#inProgress);
     const stored = this.#records.length - this.#first;
     // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;
@@ -118,7 +118,7 @@ export class RecordStore {
   }
 
   #give(delivery: Delivery): void {
-    this.#inWork++;
+    this.#inProgress++;
     delivery.takenAtMs = this.#clock.monotonicMs();
   }
 }

@@ -54,10 +54,10 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   readonly #stopping = new AbortController();
   readonly #workers = new Set<Promise<void>>();
   /** The records in progress. A promise for whether one was processed is created only when a caller waits for it. */
-  readonly #inWork = new Map<Delivery, Deferred<boolean> | undefined>();
+  readonly #inProgress = new Map<Delivery, Deferred<boolean> | undefined>();
   readonly #unconfirmed = new UnconfirmedWork();
   /** Resolved when records in progress are no longer waited for. */
-  readonly #giveUp = defer<void>();
+  readonly #stopTimedOut = defer<void>();
   #isStarted = false;
   #failure: Error | undefined;
   #stopped: Promise<void> | undefined;
@@ -127,7 +127,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     const loop = defer<void>();
     this.#workers.add(loop.promise);
     try {
-      for (let record = await this.#take(); record !== undefined; record = await this.#take()) {
+      for (let record = await this.#nextDelivery(); record !== undefined; record = await this.#nextDelivery()) {
         let isProcessed = false;
         try {
           yield record;
@@ -155,7 +155,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#stopped ??= this.#shutDown();
     if (options.timeoutMs !== undefined) {
-      const timer = this.#clock.setTimer(options.timeoutMs, () => this.#giveUp.resolve());
+      const timer = this.#clock.setTimer(options.timeoutMs, () => this.#stopTimedOut.resolve());
       void this.#stopped.finally(() => timer.cancel());
     }
     return this.#stopped;
@@ -174,7 +174,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     void this.#reader.run();
   }
 
-  async #take(): Promise<Delivery | undefined> {
+  async #nextDelivery(): Promise<Delivery | undefined> {
     for (;;) {
       const taken = this.#store.take();
       this.#reader.poke();
@@ -184,7 +184,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
         this.#store.finish(record);
         void record.accept();
       } else {
-        this.#inWork.set(record, undefined);
+        this.#inProgress.set(record, undefined);
         return record;
       }
     }
@@ -192,16 +192,16 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
 
   #finish(record: Delivery, isProcessed: boolean): void {
     this.#store.finish(record);
-    this.#inWork.get(record)?.resolve(isProcessed);
-    this.#inWork.delete(record);
+    this.#inProgress.get(record)?.resolve(isProcessed);
+    this.#inProgress.delete(record);
   }
 
   /** Handles records that lost their locks while in progress. */
   #lose(records: readonly Delivery[], error: ShareError): void {
     for (const record of records) {
-      if (this.#inWork.has(record)) {
+      if (this.#inProgress.has(record)) {
         const finished = defer<boolean>();
-        this.#inWork.set(record, finished);
+        this.#inProgress.set(record, finished);
         this.#unconfirmed.add(record, finished.promise);
       }
       record.lose(error);
@@ -209,7 +209,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   }
 
   async #work(handler: (record: ShareRecord) => unknown): Promise<void> {
-    for (let record = await this.#take(); record !== undefined; record = await this.#take()) {
+    for (let record = await this.#nextDelivery(); record !== undefined; record = await this.#nextDelivery()) {
       try {
         await handler(record);
         this.#finish(record, true);
@@ -245,9 +245,9 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   async #shutDown(): Promise<void> {
     this.#stopping.abort();
     this.#store.close();
-    await Promise.race([Promise.all(this.#workers), this.#giveUp.promise]);
+    await Promise.race([Promise.all(this.#workers), this.#stopTimedOut.promise]);
     const error = new ShareError('SHARE_STOPPED', 'the consumer was stopped');
-    for (const record of this.#inWork.keys()) record.lose(error);
+    for (const record of this.#inProgress.keys()) record.lose(error);
     await this.#reader.end();
   }
 }

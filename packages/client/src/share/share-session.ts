@@ -198,7 +198,7 @@ export class ShareSession implements Acknowledger {
     try {
       const sentAtMs = clock.monotonicMs();
       const response = await this.#request(demand);
-      const isHealthy = await this.#take(response, sentAtMs);
+      const isHealthy = await this.#handleFetchResponse(response, sentAtMs);
       if (isHealthy) this.#backoff.reset();
       else await delay(clock, this.#backoff.next(), this.#stop.signal).catch(() => {});
     } catch (thrown) {
@@ -237,7 +237,7 @@ export class ShareSession implements Acknowledger {
   }
 
   /** @returns whether all partitions could be read */
-  async #take(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
+  async #handleFetchResponse(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
     const { groupId, connection } = this.#options;
     if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
     this.#held.lockMs = response.acquisitionLockTimeoutMs;

@@ -27,7 +27,7 @@ export interface CredentialPorts {
 /** Credentials are renewed this long before they expire, so that no request is signed with old ones. */
 const renewBeforeMs = 5 * 60_000;
 /** After an access-denied error, credentials are reloaded at most this often. */
-const doubtAfterMs = 10_000;
+const minReloadIntervalMs = 10_000;
 
 /** Caches the credentials of a source until shortly before they expire. */
 export class CachedCredentials {
@@ -35,7 +35,7 @@ export class CachedCredentials {
   readonly #clock: Clock;
   #current: Promise<Credentials | undefined> | undefined;
   #renewAtMs = Number.POSITIVE_INFINITY;
-  #askedMs = 0;
+  #loadedMs = 0;
 
   constructor(source: CredentialSource, clock: Clock) {
     this.#source = source;
@@ -56,11 +56,11 @@ export class CachedCredentials {
 
   /** Called when the store has denied a request, since the source may have new credentials by now. */
   doubt(credentials: Credentials | undefined): void {
-    if (this.#clock.monotonicMs() - this.#askedMs >= doubtAfterMs) this.refuse(credentials);
+    if (this.#clock.monotonicMs() - this.#loadedMs >= minReloadIntervalMs) this.refuse(credentials);
   }
 
   #renew(): void {
-    this.#askedMs = this.#clock.monotonicMs();
+    this.#loadedMs = this.#clock.monotonicMs();
     const renewal = this.#source();
     this.#current = renewal;
     this.#renewAtMs = Number.POSITIVE_INFINITY;

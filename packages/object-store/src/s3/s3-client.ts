@@ -42,7 +42,7 @@ export interface S3ClientDependencies {
   readonly signal: AbortSignal;
 }
 
-const pauses = { minMs: 200, maxMs: 8_000 };
+const retryBounds = { minMs: 200, maxMs: 8_000 };
 const noBodyHash = createHash('sha256').digest('hex');
 
 /** A store accepts signatures that are up to 15 minutes old. */
@@ -81,7 +81,7 @@ export class S3Client {
       // The clock, the region and the credentials may each need one correction.
       if (failure.isCorrected && ++corrections <= 3) continue;
       if (!failure.error.retriable || attempt >= maxAttempts || signal.aborted) throw failure.error;
-      await delay(clock, backoffMs(attempt, pauses, random), signal).catch(() => {
+      await delay(clock, backoffMs(attempt, retryBounds, random), signal).catch(() => {
         throw failure.error;
       });
     }

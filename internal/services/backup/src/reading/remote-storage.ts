@@ -51,7 +51,7 @@ export interface RemoteStorageStatus {
 }
 
 /** After a failure, reads fail fast for this long. */
-const pauseMs = 1_000;
+const failFastMs = 1_000;
 /** A persistent failure is logged again after this time. */
 const remindAfterMs = 10 * 60_000;
 
@@ -96,15 +96,16 @@ export class RemoteStorage {
         const found = find();
         return found && copiedRecords(topicId, partition, found.partition.leaderEpoch)?.endOffset;
       },
-      read: (request) => this.#inTime(this.#ask(name, segments, () => segments.read(request, request.localOffset))),
+      read: (request) =>
+        this.#inTime(this.#withStore(name, segments, () => segments.read(request, request.localOffset))),
       findTimestamp: (timestampMs, fromOffset, endOffset) =>
-        this.#ask(name, segments, () => segments.findTimestamp(timestampMs, fromOffset, endOffset)),
+        this.#withStore(name, segments, () => segments.findTimestamp(timestampMs, fromOffset, endOffset)),
       latestTimestamp: (fromOffset, endOffset) =>
-        this.#ask(name, segments, () => segments.latestTimestamp(fromOffset, endOffset)),
+        this.#withStore(name, segments, () => segments.latestTimestamp(fromOffset, endOffset)),
       confirmCopied: (fromOffset, toOffset) => confirmCopied(topicId, partition, { fromOffset, toOffset }),
       firstRetained: (retention) => {
         const from = find()?.partition.startOffset ?? retention.endOffset;
-        return this.#ask(name, segments, () => segments.firstRetained(from, retention));
+        return this.#withStore(name, segments, () => segments.firstRetained(from, retention));
       },
       moveStart: (startOffset, epoch) => {
         // Until the metadata has a start, only the backup knows what earlier leaders have deleted.
@@ -163,7 +164,7 @@ export class RemoteStorage {
   }
 
   /** @throws PartitionError */
-  async #ask<Answer>(name: string, segments: RemotePartition, work: () => Promise<Answer>): Promise<Answer> {
+  async #withStore<Answer>(name: string, segments: RemotePartition, work: () => Promise<Answer>): Promise<Answer> {
     const { clock, logger } = this.#dependencies;
     const failure = this.#failure;
     if (failure !== undefined && clock.monotonicMs() < failure.untilMs) throw failure.error;
@@ -194,7 +195,7 @@ export class RemoteStorage {
     const isNews = nowMs - loggedMs > remindAfterMs;
     if (isNews) logger.warn({ err: error }, 'old records cannot be read from the remote storage; new ones can');
     // One damaged object says nothing about the others.
-    const untilMs = cause instanceof BackupError ? nowMs : nowMs + pauseMs;
+    const untilMs = cause instanceof BackupError ? nowMs : nowMs + failFastMs;
     this.#failure = { error, untilMs, loggedMs: isNews ? nowMs : loggedMs };
     return error;
   }

@@ -108,7 +108,7 @@ export class SegmentCache {
         this.#damaged.set(key, { error, untilMs: clock.monotonicMs() + damagedForMs });
       throw error;
     });
-    await this.#makeRoom(bytes.length);
+    await this.#evict(bytes.length);
     const path = `${this.#options.folder}/${++this.#fileCount}`;
     const file = await disk.open(path, 'write');
     try {
@@ -132,7 +132,7 @@ export class SegmentCache {
   }
 
   /** The most recently read segment is never evicted, since the new one may be its prefetched successor. */
-  async #makeRoom(neededBytes: number): Promise<void> {
+  async #evict(neededBytes: number): Promise<void> {
     let freeBytes = this.#options.maxBytes - this.sizeBytes - neededBytes;
     for (const [key, { path, index, users }] of [...this.#entries].slice(0, -1)) {
       if (freeBytes >= 0) return;

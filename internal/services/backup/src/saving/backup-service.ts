@@ -57,9 +57,9 @@ interface Session {
 
 /** How often to check whether cleanup is due, since the controller may have changed. */
 const mayCleanEveryMs = 10 * 60_000;
-const segmentPauseMs = 5_000;
-const auditPauseMs = 5_000;
-const shortestPauseMs = 100;
+const segmentIntervalMs = 5_000;
+const auditIntervalMs = 5_000;
+const minIntervalMs = 100;
 /** The final wait at shutdown is limited, because a hung file system cannot be interrupted. */
 const endMs = 1_000;
 /** Records that wait longer than this are reported, even if the store returns no errors. */
@@ -149,8 +149,8 @@ export class BackupService {
     this.#running ??= Promise.all([
       // A record waits for the next pass, and then for its end.
       this.#repeat('save the newest records', maxDelayMs / 2, pass),
-      this.#repeat('save segments', segmentPauseMs, () => this.#saveSegments()),
-      this.#repeat('find old records', auditPauseMs, () => this.#audit()),
+      this.#repeat('save segments', segmentIntervalMs, () => this.#saveSegments()),
+      this.#repeat('find old records', auditIntervalMs, () => this.#audit()),
       this.#repeat('remove old objects', mayCleanEveryMs, () => this.#clean()),
       this.#repeat('keep up', maxDelayMs, async () => this.#requireSpeed()),
     ]);
@@ -331,7 +331,7 @@ export class BackupService {
         if (!signal.aborted) this.#failures.failed(what, toError(thrown));
       }
       const restMs = everyMs - (clock.monotonicMs() - beganMs);
-      await delay(clock, Math.max(shortestPauseMs, restMs), signal).catch(() => {});
+      await delay(clock, Math.max(minIntervalMs, restMs), signal).catch(() => {});
     }
   }
 

@@ -4,7 +4,7 @@ import { type Clock, type Logger, reportIfProgrammingError, type Timer } from '@
 
 const compareEveryMs = 30_000;
 /** A broker that does not respond within this time is ignored. The error of a comparison is at most half of it. */
-const answerWithinMs = 2500;
+const responseTimeoutMs = 2500;
 /** A larger clock skew is more than a delay in synchronization. */
 const toleratedMs = 5000;
 /** With fewer other brokers, it is impossible to tell which clock is wrong. */
@@ -92,7 +92,7 @@ export class ClusterClock implements Clock {
   async #ask(broker: number): Promise<number | undefined> {
     const { clock, peers } = this.#dependencies;
     const late = new AbortController();
-    const timer = clock.setTimer(answerWithinMs, () => late.abort());
+    const timer = clock.setTimer(responseTimeoutMs, () => late.abort());
     const askedMs = clock.monotonicMs();
     try {
       const { wallTimeMs } = await callPeer(peers, broker, { api: readClock, version: 0 }, {}, late.signal);

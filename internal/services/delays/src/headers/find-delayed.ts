@@ -9,7 +9,7 @@ export const maxWaitingBytes: number = 15 * 1024 * 1024;
 
 /** The longest event-loop turn, and the number of records between two clock reads. */
 const maxTurnMs = 5;
-const recordsPerLook = 256;
+const recordsPerClockRead = 256;
 
 /** The bytes that delivery can add to a record: its own batch header, and the header with its due time. */
 const deliveryBytes = 128;
@@ -57,7 +57,7 @@ export async function findDelayed(
 ): Promise<{ readonly delayed: readonly DelayedRecord[]; readonly recordErrors: readonly DelayProblem[] }> {
   const delayed: DelayedRecord[] = [];
   const recordErrors: DelayProblem[] = [];
-  const turns = createTurns(rules.clock, maxTurnMs, recordsPerLook);
+  const turns = createTurns(rules.clock, maxTurnMs, recordsPerClockRead);
   const cursor = createRecordCursor(section);
   for (let index = 0; cursor.next(); index++) {
     if (turns.isOver()) await turns.next();

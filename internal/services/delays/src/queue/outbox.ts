@@ -193,7 +193,7 @@ export class Outbox {
         return;
       }
       if (refusalsOfRecords.includes(error)) {
-        this.#takeBack(records, error);
+        this.#handleRefusal(records, error);
         return;
       }
       if (refusalsOfProducer.includes(error)) {
@@ -214,7 +214,7 @@ export class Outbox {
    * Splits a batch that the partition refuses. A single record is retried later, because the topic's settings may
    * change.
    */
-  #takeBack(records: readonly LoggedWaiting[], error: ErrorName): void {
+  #handleRefusal(records: readonly LoggedWaiting[], error: ErrorName): void {
     const { clock, logger, signal } = this.#dependencies;
     const offsets = records.map(({ loggedAt }) => loggedAt);
     this.#producerId = -1;

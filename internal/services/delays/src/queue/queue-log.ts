@@ -33,7 +33,7 @@ export class QueueLog {
   readonly #clock: Clock;
   readonly #recent = new RecentRecords();
   /** The first offsets of the appends that are not yet known to be replicated, in order. */
-  readonly #untold = new Set<number>();
+  readonly #unconfirmed = new Set<number>();
 
   constructor(partition: Partition, clock: Clock) {
     this.#partition = partition;
@@ -55,11 +55,11 @@ export class QueueLog {
     }
     if (result.kind === 'refused') throw new RefusedAppend(result.code, result.message);
     const { firstOffset, endOffset } = result;
-    this.#untold.add(firstOffset);
+    this.#unconfirmed.add(firstOffset);
     try {
       await this.#whenReplicated(endOffset);
     } finally {
-      this.#untold.delete(firstOffset);
+      this.#unconfirmed.delete(firstOffset);
     }
     return firstOffset;
   }
@@ -93,7 +93,7 @@ export class QueueLog {
 
   /** The end offset of the records that are readable and whose appends have been confirmed to their callers. */
   get endOffset(): number {
-    const [untold = Number.POSITIVE_INFINITY] = this.#untold;
+    const [untold = Number.POSITIVE_INFINITY] = this.#unconfirmed;
     return Math.min(this.#partition.highWatermark, untold);
   }
 

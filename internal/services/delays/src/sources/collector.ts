@@ -117,7 +117,7 @@ export class Collector {
   end(): void {
     this.#ending.abort();
     this.#stopWatching();
-    this.#settle();
+    this.#resolveWaiters();
   }
 
   /** Gets the position from the queue, or initializes it. */
@@ -125,10 +125,10 @@ export class Collector {
     const { partition } = this.#dependencies;
     // Records are delayed only once the queue has a position. If it has none, the log has no delayed records yet.
     const endOffset = partition.logEndOffset;
-    let { position } = await this.#pass({ from: undefined, to: this.#stored, records: [] });
+    let { position } = await this.#forward({ from: undefined, to: this.#stored, records: [] });
     if (position === undefined) {
       const to = { offset: endOffset, count: 0 };
-      ({ position } = await this.#pass({ from: this.#stored, to, records: [] }));
+      ({ position } = await this.#forward({ from: this.#stored, to, records: [] }));
     }
     await this.#continueFrom(position ?? { leaderEpoch: this.leaderEpoch, offset: endOffset, count: 0 });
   }
@@ -139,7 +139,7 @@ export class Collector {
     const kept = partition.epochEndOffset(position.leaderEpoch)?.endOffset ?? position.offset;
     if (kept < position.offset) {
       const to = { offset: kept, count: 0 };
-      const { error, position: next } = await this.#pass({ from: position, to, records: [] });
+      const { error, position: next } = await this.#forward({ from: position, to, records: [] });
       if (error !== 'NONE' && next !== undefined) return this.#continueFrom(next);
       this.#stored = to;
     } else this.#stored = position;
@@ -187,7 +187,7 @@ export class Collector {
     if (from === undefined) {
       const offset = partition.lastStableOffset;
       this.#readTo = Math.max(this.#readTo, offset);
-      this.#settle();
+      this.#resolveWaiters();
       if (offset - this.#stored.offset > maxUnstoredOffsets) await this.#advance({ offset, count: 0 }, []);
       return false;
     }
@@ -198,9 +198,9 @@ export class Collector {
       maxBytes: from < this.#searchedTo ? searchedBytes : knownBytes,
     });
     if (found === undefined) return false;
-    if (!(await this.#passOn(found))) return true;
+    if (!(await this.#forwardBatches(found))) return true;
     this.#readTo = found.nextOffset;
-    this.#settle();
+    this.#resolveWaiters();
     return true;
   }
 
@@ -219,7 +219,7 @@ export class Collector {
   }
 
   /** Forwards the records of several batches together. @returns false if the queue has another position */
-  async #passOn({ batches, nextOffset }: FoundBatches): Promise<boolean> {
+  async #forwardBatches({ batches, nextOffset }: FoundBatches): Promise<boolean> {
     const all = batches.flatMap(({ offset, records, nextOffset: after }) =>
       records.map((record, index) => {
         const isLast = index === records.length - 1;
@@ -245,7 +245,7 @@ export class Collector {
 
   /** @returns the duplicates among the records; undefined if the queue has another position, from which to continue */
   async #advance(to: Position, records: readonly WaitingRecord[]): Promise<readonly Duplicate[] | undefined> {
-    const { error, position, duplicates = [] } = await this.#pass({ from: this.#stored, to, records });
+    const { error, position, duplicates = [] } = await this.#forward({ from: this.#stored, to, records });
     if (error !== 'NONE' && position !== undefined) {
       await this.#continueFrom(position);
       return undefined;
@@ -261,7 +261,7 @@ export class Collector {
     if (this.#firstOffsets.size > maxFirstOffsets && oldest !== undefined) this.#firstOffsets.delete(oldest);
   }
 
-  #settle(): void {
+  #resolveWaiters(): void {
     for (const waiter of this.#waiting) {
       if (waiter.endOffset > this.#readTo && !this.#ending.signal.aborted) continue;
       this.#waiting.delete(waiter);
@@ -270,7 +270,7 @@ export class Collector {
   }
 
   /** Forwards records, and retries until the queue has them. */
-  async #pass(change: Pick<CollectedRecords, 'from' | 'to' | 'records'>): Promise<Collected> {
+  async #forward(change: Pick<CollectedRecords, 'from' | 'to' | 'records'>): Promise<Collected> {
     const { clock, random, pass } = this.#dependencies;
     const { signal } = this.#ending;
     const backoff = new Backoff(retryWait, random);

@@ -15,7 +15,7 @@ import type { NextStep, PartitionCopy } from './partition-copy.ts';
 import { type PlannedCopy, planFetch } from './plan-fetch.ts';
 
 /** The poll interval for partitions that wait for something other than records. */
-const pauseMs = 100;
+const pollIntervalMs = 100;
 const maxBytes = 16 * 1024 * 1024;
 /** The backoff after a failure. A server may lock out a user whose authentication fails too often. */
 const retryBounds: BackoffBounds = { minMs: 100, maxMs: 3000 };
@@ -130,8 +130,8 @@ export class Copier {
       const ready = own.filter((copy) => copy.isReady(nowMs) && this.#isSameTopic(copy));
       throttle.noteInflow(link, failures === 0 ? inflowOfBehind(own) : 0, nowMs);
       const { planned, waitMs } = planFetch(ready, throttle, { nowMs, roundTripMs: link.roundTripMs });
-      const atMostMs = ready.length === own.length ? waitMs : Math.min(waitMs, pauseMs);
-      if (planned.length === 0) await delay(clock, ready.length === 0 ? pauseMs : atMostMs);
+      const atMostMs = ready.length === own.length ? waitMs : Math.min(waitMs, pollIntervalMs);
+      if (planned.length === 0) await delay(clock, ready.length === 0 ? pollIntervalMs : atMostMs);
       else if (await this.#fetch(link, planned, atMostMs)) failures = 0;
       else await delay(clock, backoffMs(++failures, retryBounds, random));
       // Any refresh of the metadata can move a partition to a broker without a loop.
@@ -176,7 +176,7 @@ export class Copier {
         // A full disk has dropped appended records meanwhile. Appending now would fill their offsets as if they were
         // compacted.
         if ((wanted[index]?.fetchOffset ?? 0) > one.copy.fetchOffset) return;
-        steps.set(one.copy, this.#take(one, answer, { askedMs, isFirst: index === 0 }));
+        steps.set(one.copy, this.#handlePartitionResponse(one, answer, { askedMs, isFirst: index === 0 }));
       });
       await this.#follow(steps);
       return true;
@@ -187,7 +187,7 @@ export class Copier {
     }
   }
 
-  #take(
+  #handlePartitionResponse(
     { copy, isThrottled }: PlannedCopy,
     answer: FetchedPartition,
     { askedMs, isFirst }: { readonly askedMs: number; readonly isFirst: boolean },

@@ -159,7 +159,8 @@ export class PartitionCopy {
     if (missingNotes.length > 0) void this.#writeNotes(() => this.#notes.addTransactions(missingNotes));
     if (appendable.length === 0) return false;
     const epochs = receivedEpochs(appendable);
-    if (!this.#heed(partition.copies.append(appendable, highWatermark >= 0 ? highWatermark : undefined))) return false;
+    if (!this.#handleCopyResult(partition.copies.append(appendable, highWatermark >= 0 ? highWatermark : undefined)))
+      return false;
     this.#lastBatch = undefined;
     const { logEndOffset } = partition;
     this.inflow.noteCopied(logEndOffset - fromOffset, this.copiedBytes - copiedBytes);
@@ -170,7 +171,7 @@ export class PartitionCopy {
   /** The markers of open transactions may be among the offsets that the source has deleted. */
   #endTransactionsBefore(offset: number): boolean {
     const isCommitted = (firstOffset: number): boolean => this.#notes.outcomeOf(firstOffset) === 'committed';
-    return this.#heed(this.partition.copies.endTransactions(isCommitted, offset));
+    return this.#handleCopyResult(this.partition.copies.endTransactions(isCommitted, offset));
   }
 
   /** Nothing is fetched until the metadata has the notes. */
@@ -239,7 +240,7 @@ export class PartitionCopy {
   }
 
   #skipTo(offset: number): void {
-    if (this.#endTransactionsBefore(offset)) this.#heed(this.partition.copies.skipTo(offset));
+    if (this.#endTransactionsBefore(offset)) this.#handleCopyResult(this.partition.copies.skipTo(offset));
   }
 
   /** @param endOffset - an upper bound of the offset at which the logs diverge; -1 if unknown */
@@ -267,7 +268,7 @@ export class PartitionCopy {
     this.#silentSinceMs = undefined;
   }
 
-  #heed(result: CopyResult): boolean {
+  #handleCopyResult(result: CopyResult): boolean {
     if (result.kind !== 'copied') {
       this.fail(result.message);
       return false;
@@ -276,11 +277,11 @@ export class PartitionCopy {
     const { endOffset, sizeBytes } = result;
     this.copiedBytes += sizeBytes;
     this.#pendingBytes += sizeBytes;
-    void this.#settle(endOffset, sizeBytes);
+    void this.#awaitReplication(endOffset, sizeBytes);
     return true;
   }
 
-  async #settle(endOffset: number, sizeBytes: number): Promise<void> {
+  async #awaitReplication(endOffset: number, sizeBytes: number): Promise<void> {
     try {
       await this.partition.whenAcknowledged(endOffset);
       const start = this.#trimTo;

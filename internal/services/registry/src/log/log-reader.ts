@@ -13,7 +13,7 @@ import { SchemaLogError } from '../ports/schema-log-error.ts';
 import { RegistryState } from '../state/state.ts';
 
 const retryMs = 500;
-const conflictPauseMs = 20;
+const conflictBackoffMs = 20;
 const loadingFactor = 6;
 
 interface Waiting {
@@ -107,7 +107,7 @@ export class LogReader {
           if (!(error instanceof SchemaLogError) || error.code !== 'CONFLICT') throw error;
           if (this.clock.monotonicMs() > endMs)
             refuse('TIMED_OUT', 'the topic _schemas could not be read to its end in time');
-          await delay(this.clock, conflictPauseMs, this.stopped.signal);
+          await delay(this.clock, conflictBackoffMs, this.stopped.signal);
         }
       }
     });

@@ -155,8 +155,8 @@ export class FetchCore {
         wakeAtMs = Math.min(wakeAtMs, partition.retryAtMs);
         continue;
       }
-      this.#heedTopic(partition);
-      this.#heedLeader(partition, leader.epoch);
+      this.#checkTopicId(partition);
+      this.#checkLeaderEpoch(partition, leader.epoch);
       const { step } = partition;
       if (step === 'fetch') append(ready, this.#sourceOf(partition, leader.id, nowMs), partition);
       else {
@@ -200,7 +200,7 @@ export class FetchCore {
         partition.succeed();
         partition.isCaughtUp = true;
       } else {
-        this.#heed(partition, action.broker, answer, nowMs);
+        this.#handlePartitionResponse(partition, action.broker, answer, nowMs);
       }
     }
   }
@@ -256,7 +256,7 @@ export class FetchCore {
   }
 
   /** Detects a recreated topic, which has different records at the same offsets. */
-  #heedTopic(partition: PartitionFetch): void {
+  #checkTopicId(partition: PartitionFetch): void {
     const id = this.#view.topic(partition.topic)?.id;
     const isSame = partition.topicId === undefined || partition.topicId === id;
     partition.topicId = id;
@@ -266,7 +266,7 @@ export class FetchCore {
     partition.step = 'locate';
   }
 
-  #heedLeader(partition: PartitionFetch, epoch: number): void {
+  #checkLeaderEpoch(partition: PartitionFetch, epoch: number): void {
     if (epoch === partition.leaderEpoch) return;
     partition.leaderEpoch = epoch;
     partition.closest = undefined;
@@ -303,7 +303,7 @@ export class FetchCore {
     return { broker, partitions: wanted, partitionMaxBytes, maxWaitMs: isComplete ? maxWaitMs : 0 };
   }
 
-  #heed(partition: PartitionFetch, broker: number, answer: FetchAnswer, nowMs: number): void {
+  #handlePartitionResponse(partition: PartitionFetch, broker: number, answer: FetchAnswer, nowMs: number): void {
     const { topic, partition: index } = partition;
     const { errorCode, preferredReadReplica } = answer;
     if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {

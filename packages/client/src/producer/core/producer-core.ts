@@ -221,7 +221,7 @@ export class ProducerCore<Receipt> {
       if (topic !== undefined && (queue.topic !== topic || queue.partition < fromPartition)) continue;
       for (const batch of queue.waiting.splice(0)) this.#fail(queue, batch, asNeverSent(error));
       if (queue.inFlight !== undefined)
-        this.#settleFailed(queue.inFlight, this.#isTransactional ? error : asUnknown(error));
+        this.#rejectRecords(queue.inFlight, this.#isTransactional ? error : asUnknown(error));
       this.#ready.add(queue);
     }
   }
@@ -252,7 +252,7 @@ export class ProducerCore<Receipt> {
         if (request === undefined) continue;
         request.batches.push(batch);
         request.bytes += batch.byteLength;
-        this.#take(queue, leader.epoch, this.#producer);
+        this.#markInFlight(queue, leader.epoch, this.#producer);
       }
     }
     const settled = this.#settled;
@@ -297,7 +297,7 @@ export class ProducerCore<Receipt> {
       if (answer.lost.retriable) this.#repeat(queue, batch, answer.lost, nowMs);
       else this.#fail(queue, batch, answer.lost);
     } else {
-      this.#judge(queue, batch, answer, nowMs);
+      this.#handleBatchError(queue, batch, answer, nowMs);
     }
   }
 
@@ -352,7 +352,7 @@ export class ProducerCore<Receipt> {
     return request;
   }
 
-  #judge(
+  #handleBatchError(
     queue: PartitionQueue<Receipt>,
     batch: Batch<Receipt>,
     answer: Extract<BatchAnswer, { readonly kafkaCode: number }>,
@@ -407,7 +407,7 @@ export class ProducerCore<Receipt> {
     if (this.#producer?.producerId === producerId) this.#producer = undefined;
   }
 
-  #take(queue: PartitionQueue<Receipt>, leaderEpoch: number, producer: ProducerIdentity): void {
+  #markInFlight(queue: PartitionQueue<Receipt>, leaderEpoch: number, producer: ProducerIdentity): void {
     // Another partition may cause the producer id to be replaced before this batch is encoded.
     queue.identityFor(producer);
     queue.inFlight = queue.waiting.shift();
@@ -447,11 +447,11 @@ export class ProducerCore<Receipt> {
 
   #fail(queue: PartitionQueue<Receipt>, batch: Batch<Receipt>, error: ClientError): void {
     // An aborted transaction has no records, whatever was written.
-    this.#settleFailed(batch, batch.isMaybeWritten && !this.#isTransactional ? asUnknown(error) : error);
+    this.#rejectRecords(batch, batch.isMaybeWritten && !this.#isTransactional ? asUnknown(error) : error);
     this.#drop(queue, batch);
     if (this.#limits.endsAtFailure !== true) return;
     for (const next of queue.waiting.splice(0)) {
-      this.#settleFailed(next, asNeverSent(error));
+      this.#rejectRecords(next, asNeverSent(error));
       this.#drop(queue, next);
     }
   }
@@ -462,7 +462,7 @@ export class ProducerCore<Receipt> {
     if (batch.isMaybeWritten) this.#restart(queue, false);
   }
 
-  #settleFailed(batch: Batch<Receipt>, error: ClientError): void {
+  #rejectRecords(batch: Batch<Receipt>, error: ClientError): void {
     const { topic, partition, receipts } = batch;
     batch.receipts = [];
     if (receipts.length === 0) return;
@@ -484,7 +484,7 @@ export class ProducerCore<Receipt> {
     const { inFlight, waiting } = queue;
     const isOver = (batch: Batch<Receipt>): boolean => nowMs >= batch.createdMs + timeoutMs;
     // The batch stays in flight, because only its response tells how the sequence continues.
-    if (inFlight !== undefined && isOver(inFlight)) this.#settleFailed(inFlight, expired(inFlight, timeoutMs, true));
+    if (inFlight !== undefined && isOver(inFlight)) this.#rejectRecords(inFlight, expired(inFlight, timeoutMs, true));
     while (waiting[0] !== undefined && isOver(waiting[0])) {
       const batch = waiting.shift();
       if (batch !== undefined) this.#fail(queue, batch, expired(batch, timeoutMs, batch.isMaybeWritten));
