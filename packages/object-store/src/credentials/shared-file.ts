@@ -8,7 +8,7 @@ export interface SharedFiles {
   readonly credentialsPath: string;
   readonly configPath: string;
   /**
-   * Whether the environment explicitly selects these files or this profile, so that missing credentials are an error.
+   * Whether the environment names the profile or the credentials file, so that missing credentials are an error.
    */
   readonly isNamed: boolean;
 }

@@ -240,7 +240,7 @@ export class Outbox {
     this.#delivered = [];
   }
 
-  /** Tombstones precede the next delivery, so that compaction cannot remove the previous delivery before they exist. */
+  /** Tombstones are written before the next delivery, which lets compaction remove the previous one. */
   #tombstones(): ReturnType<typeof waitingRecord>[] {
     return this.#delivered.map(({ record }) => waitingRecord(this.target, record, false));
   }
