@@ -140,6 +140,7 @@ it('old records move to another location, and a broker without them says so', as
   expect(await offsetOf(first.client, 'orders', 'maxTimestamp')).toBe(0);
   const moved = await runCli(['backup', 'move', '--from', `file:${bucket}`, '--to', `file:${other}`]);
   expect(moved).toMatchObject({ code: 0, stdout: expect.stringContaining('is read-only now') });
+  expect(moved.stdout).toMatch(/you can delete [\w-]+\/ in the old location/);
   await first.close();
   renameSync(bucket, `${bucket}.gone`);
 

@@ -1,4 +1,4 @@
-import { applyCommand, backupIdentitySetting, contentOf, stateFromContent } from '@streambus/metadata';
+import { applyCommand, backupIdentitySetting, contentOf, leaderEpoch, stateFromContent } from '@streambus/metadata';
 import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
 import { describe, expect, it } from 'vitest';
 import { readIdentity } from '../src/format/identity-object.ts';
@@ -8,7 +8,7 @@ import { recordedIdentity } from '../src/location/recorded-identity.ts';
 import { readContents } from '../src/restoring/backup-contents.ts';
 import { keysIn, type StartOptions, startBackup, World } from './running-backup.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
-import { topicId } from './simulated-metadata.ts';
+import { metadataOf, topicId } from './simulated-metadata.ts';
 
 type Running = ReturnType<typeof startBackup>;
 
@@ -194,6 +194,59 @@ describe('a location with the identity', () => {
     await again.stop();
   });
 
+  it.each([
+    ['fewer', 5],
+    ['more', 20],
+  ])(
+    'that has other records in the same epoch is reported, and replaced in the next (%s records)',
+    async (_name, count) => {
+      const world = new World();
+      world.append('common', 10);
+      const snapshot = world.log.batches;
+      world.log = new SimulatedLog(0, 1, snapshot, 0);
+      world.append('undone', 10);
+      const first = startBackup(world, { isController: true });
+      await first.advance();
+      await first.stop();
+      world.log = new SimulatedLog(0, 1, snapshot, 0);
+      world.append('acknowledged', count);
+      world.log.awaitedCopyOffset = world.log.logEndOffset;
+      const topics = [...metadataOf({ leaderEpoch: leaderEpoch(1) }, 1).topics.values()];
+      world.metadata = stateFromContent({ ...contentOf(world.metadata), topics });
+      const second = startBackup(world);
+      await second.advance();
+      expect(problemOf(second)).toContain('has records of t-0 that the log lacks');
+      expect(second.service.copiedRecords(topicId, 0, 1)).toBeUndefined();
+      await second.stop();
+      world.log = new SimulatedLog(0, 2, world.log.batches, 0);
+      const third = startBackup(world);
+      await third.advance();
+      expect(problemOf(third)).toBeUndefined();
+      await third.stop();
+      const { brokers } = await readContents(world.mounted, {});
+      expect(brokers[0]?.positions.get(`${topicId}/0`)).toMatchObject({ epoch: 2, endOffset: 10 + count });
+      const objects = await Promise.all(
+        (await keysIn(world.mounted, 'c/recent/')).map((key) => world.mounted.get(key)),
+      );
+      expect(objects.some(({ bytes }) => Buffer.from(bytes).includes('acknowledged'))).toBe(true);
+    },
+  );
+
+  it('that is put back to a snapshot under a running broker gets the lost records again', async () => {
+    const world = new World();
+    const backup = startBackup(world, { isController: true });
+    world.append('before', 5);
+    await backup.advance();
+    const snapshot = await copyOf(world.mounted);
+    world.append('lost', 5);
+    await backup.advance();
+    world.mounted = snapshot;
+    world.append('after', 5);
+    await backup.advance();
+    await backup.stop();
+    expect((await verifyBackup({}, { store: snapshot, clock: world.clock })).problems).toEqual([]);
+  });
+
   it('gets a lost segment again while the disk still has its records', async () => {
     const { world, backup } = await startRemote();
     world.append('record', 10);
@@ -287,6 +340,17 @@ describe('a move', () => {
     expect((await readIdentity(stores.source, 'c'))?.movedTo).toBeUndefined();
     expect(await readIdentity(stores.target, 'c')).toBeUndefined();
     expect(await moveBackup({ acceptLoss: true }, stores)).toMatchObject({ isMoved: true });
+  });
+
+  it('makes the newest state of the old location incomplete, and names the new one', async () => {
+    const { world, backup } = await startRemote();
+    const { mounted: store, clock } = world;
+    const untilMs = clock.wallTimeMs();
+    await tier(world, backup);
+    await backup.stop();
+    await moveBackup({}, { source: store, target: named('new'), clock });
+    expect((await verifyBackup({}, { store, clock })).problems).toEqual([expect.stringContaining('has moved to new')]);
+    expect((await verifyBackup({ untilMs }, { store, clock })).problems).toEqual([]);
   });
 
   it('repairs a copy in which a bit has flipped on its way', async () => {

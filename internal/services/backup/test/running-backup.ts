@@ -61,6 +61,7 @@ export function startBackup(world: World, options: StartOptions = {}) {
   const store: ObjectStore = {
     ...target(),
     get: (key, range) => request('get', key).then(() => target().get(key, range)),
+    stat: (key) => request('stat', key).then(() => target().stat(key)),
     put: (key, ...rest) => request('put', key).then(() => target().put(key, ...rest)),
     remove: (keys) => request('remove', keys.join()).then(() => target().remove(keys)),
     async *list(listing) {

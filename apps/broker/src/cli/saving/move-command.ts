@@ -48,7 +48,7 @@ async function run(options: MoveCommandOptions, context: CliContext): Promise<vo
   try {
     const wanted = { clusterId: options.cluster, acceptLoss: options.acceptLoss };
     const report = await moveBackup(wanted, { source, target, clock, onProgress });
-    const next = `${source.location} is read-only now; restart the brokers one at a time with the new backup.location`;
+    const next = `${source.location} is read-only now; restart the brokers one at a time with the new backup.location\nwhen "streambus backup status" succeeds, you can delete ${report.clusterId}/ in the old location; other objects there may still be in use`;
     const lines = [
       `copied ${amountOf(report)} of the cluster ${report.clusterId} to ${target.location}`,
       ...report.problems,

@@ -1,3 +1,10 @@
+/** Identifies a batch of a partition. */
+export interface EpochMark {
+  readonly offset: number;
+  /** The CRC in its header. */
+  readonly checksum: number;
+}
+
 /** How far a partition was saved, as its leader knew it. */
 export interface SavedPosition {
   /** The leader epoch of the broker that saved it. The position with the higher epoch wins. */
@@ -8,6 +15,8 @@ export interface SavedPosition {
   readonly endOffset: number;
   /** The leader epoch of the last saved record, -1 without one. */
   readonly lastEpoch: number;
+  /** The first batch of `lastEpoch` that the leader had. Compacted partitions and older versions have none. */
+  readonly mark?: EpochMark | undefined;
   /** All records that were acknowledged before this wall time are saved, by whichever leader; 0 if unknown. */
   readonly completeMs: number;
   /** Records below it are in segments. */
@@ -37,18 +46,20 @@ export type PositionRow = readonly (number | string)[];
 
 export function positionToRow(key: string, position: SavedPosition): PositionRow {
   const { epoch, startOffset, endOffset, lastEpoch, completeMs } = position;
-  const { segmentsEndOffset, segmentsMs, segmentsBytes } = position;
+  const { segmentsEndOffset, segmentsMs, segmentsBytes, mark } = position;
   return [
     ...[key, epoch, startOffset, endOffset, lastEpoch, completeMs],
     ...[segmentsEndOffset, segmentsMs, segmentsBytes],
+    ...(mark === undefined ? [] : [mark.offset, mark.checksum]),
   ];
 }
 
 export function positionOfRow([key, ...rest]: PositionRow): readonly [string, SavedPosition] {
   const [epoch = 0, startOffset = 0, endOffset = 0, lastEpoch = -1, completeMs = 0, ...others] = rest.map(Number);
-  const [segmentsEndOffset = 0, segmentsMs = 0, segmentsBytes = 0] = others;
+  const [segmentsEndOffset = 0, segmentsMs = 0, segmentsBytes = 0, offset, checksum] = others;
+  const mark = offset === undefined || checksum === undefined ? undefined : { offset, checksum };
   const ends = { epoch, startOffset, endOffset, lastEpoch, completeMs };
-  return [String(key), { ...ends, segmentsEndOffset, segmentsMs, segmentsBytes }];
+  return [String(key), { ...ends, segmentsEndOffset, segmentsMs, segmentsBytes, mark }];
 }
 
 /** Merges the positions that another broker knew. The latest position of the latest leader wins. */

@@ -64,7 +64,7 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
   // The second pass shortens the time in which nothing is saved.
   await copier.copyNew();
   await copier.copyNew();
-  const problems = [...(await verifyBackup({ clusterId }, { store: target, clock })).problems];
+  const problems = [...(await verifyBackup({ clusterId, isMoveTarget: true }, { store: target, clock })).problems];
   const mark = (store: ObjectStore, identity: LocationIdentity) =>
     store.put(identityKey(clusterId), encodeIdentity(identity));
   // Makes the source writable again after an interrupted attempt, unless brokers may already be using the target.

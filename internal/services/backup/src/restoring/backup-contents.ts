@@ -2,6 +2,7 @@ import { delaysTopicName, isInternalTopic } from '@streambus/kafka';
 import { contentOf, emptySortedMap, idForOutside, type MetadataState, stateFromContent } from '@streambus/metadata';
 import type { ListedObject, ObjectStore } from '@streambus/object-store';
 import { BackupError } from '../format/backup-error.ts';
+import { readIdentity } from '../format/identity-object.ts';
 import { metadataPrefix, recentPrefix, segmentsPrefix, timeOf } from '../format/keys.ts';
 import { firstObject, listSegments } from '../format/listing.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
@@ -27,6 +28,8 @@ export interface BackupSelection {
   readonly topic?: string | undefined;
   /** Omits everything that runs automatically: mirrors, schedules and delayed records. Default false. */
   readonly isAtRest?: boolean | undefined;
+  /** The backup is being moved to this location, so it is no problem if it has moved away before. Default false. */
+  readonly isMoveTarget?: boolean | undefined;
 }
 
 /** An object with recent records. */
@@ -69,7 +72,10 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
   const { untilMs = Number.MAX_SAFE_INTEGER } = selection;
   const found = await findMetadata(store, clusterId, untilMs);
   const metadata = selectTopics(found.state, selection);
-  const recent = await listRecent(store, clusterId, untilMs);
+  const allRecent = await listRecent(store, clusterId);
+  const recent = allRecent.filter(({ timeMs }) => timeMs <= untilMs);
+  const isNewest = recent.length === allRecent.length;
+  const moved = isNewest && selection.isMoveTarget !== true ? await describeMove(store, clusterId) : [];
   const { brokers, damaged, problems } = await readNewestIndexes(store, recent);
   const positions = new Map<string, SavedPosition>();
   for (const index of brokers) mergePositions(positions, index.positions);
@@ -96,7 +102,7 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
     brokers,
     clockSkewMs,
     damaged: [...found.damaged, ...damaged],
-    problems: [...found.problems, ...problems, ...unknown],
+    problems: [...moved, ...found.problems, ...problems, ...unknown],
   };
 }
 
@@ -196,12 +202,21 @@ async function findCluster(store: ObjectStore, wanted: string | undefined): Prom
   throw new BackupError('BACKUP_NOT_FOUND', message);
 }
 
-async function listRecent(store: ObjectStore, clusterId: string, untilMs: number): Promise<readonly RecentObject[]> {
+async function describeMove(store: ObjectStore, clusterId: string): Promise<readonly string[]> {
+  const identity = await readIdentity(store, clusterId).catch((thrown: unknown) => {
+    // A restore does not need the identity.
+    if (!isDamage(thrown)) throw thrown;
+  });
+  if (identity?.movedTo === undefined) return [];
+  return [`the backup has moved to ${identity.movedTo}: ${store.location} lacks everything that was saved since then`];
+}
+
+async function listRecent(store: ObjectStore, clusterId: string): Promise<readonly RecentObject[]> {
   const found: RecentObject[] = [];
   for await (const { objects } of store.list({ prefix: recentPrefix(clusterId) })) {
     for (const object of objects) {
       const timeMs = timeOf(object.key);
-      if (timeMs !== undefined && timeMs <= untilMs) found.push({ ...object, timeMs });
+      if (timeMs !== undefined) found.push({ ...object, timeMs });
     }
   }
   return found.sort((one, other) => one.timeMs - other.timeMs);

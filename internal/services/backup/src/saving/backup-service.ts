@@ -18,7 +18,7 @@ import { RemoteAudit } from './remote-audit.ts';
 import { MetadataSaver } from './save-metadata.ts';
 import { type SaveRecentOptions, saveRecent } from './save-recent.ts';
 import { saveNextSegment } from './save-segments.ts';
-import { type CopiedRecords, SavedState } from './saved-state.ts';
+import { type CopiedRecords, keyOf, SavedState } from './saved-state.ts';
 
 export interface BackupServiceOptions extends SaveRecentOptions {
   /** The maximum age of an acknowledged record that is not saved yet, while the store works. */
@@ -200,9 +200,20 @@ export class BackupService {
   }
 
   /** After `backup reset` the location has another identity, and all cached state is invalid. */
-  async #open(): Promise<Session> {
+  async #open(isLast: boolean): Promise<Session> {
     const identity = await this.#location.identity();
-    if (this.#session?.identity === identity) return this.#session;
+    const known = this.#session;
+    if (known?.identity === identity) {
+      // A shutdown has no time to save much again.
+      if (isLast || (await known.state.isCurrent())) return known;
+      // An unmounted share lacks the object too, but has lost nothing.
+      await this.#location.require(identity);
+      const { logger, store } = this.#dependencies;
+      logger.warn(
+        { location: store.location },
+        'the backup location has lost its newest objects; saving their records again',
+      );
+    }
     this.#session = undefined;
     const { clusterId } = this.#options;
     const { clock, metadata } = this.#dependencies;
@@ -222,7 +233,7 @@ export class BackupService {
     const objectsBefore = this.#savedObjects;
     this.#passBeganMs = clock.monotonicMs();
     try {
-      const session = await this.#open();
+      const session = await this.#open(isLast);
       const metadataBytes = isController() ? await session.metadata.save(metadata()) : 0;
       if (metadataBytes > 0) this.#onSaved(metadataBytes);
       const beganMs = clock.monotonicMs();
@@ -247,9 +258,16 @@ export class BackupService {
    * lost the leadership.
    */
   #requireOwnHistory(confirmed: readonly LedPartition[], { state, store }: Session): void {
-    const behind = confirmed.find((one) => (state.positionOf(one)?.epoch ?? 0) > one.log.leaderEpoch);
+    const isEarlier = (one: LedPartition): boolean => (state.positionOf(one)?.epoch ?? 0) > one.log.leaderEpoch;
+    const behind = confirmed.find(isEarlier) ?? confirmed.find((one) => state.isDiverged(one));
     if (behind === undefined) return;
     const name = `${this.#dependencies.metadata().topicNamesById.get(behind.topicId)}-${behind.log.partition}`;
+    if (!isEarlier(behind)) {
+      throw new BackupError(
+        'BACKUP_WRONG_LOCATION',
+        `${store.location} has records of ${name} that the log lacks: the data directories were put back to an earlier state. Restore those records if you need them, then restart this broker to save its log in their place`,
+      );
+    }
     const message = `${store.location} has a later leader epoch of ${name} than the metadata. If the data directories were put back to an earlier state, begin a new backup with "streambus backup reset"`;
     throw new BackupError('BACKUP_WRONG_LOCATION', message);
   }
@@ -345,7 +363,7 @@ export class BackupService {
   }
 
   #ledAndKnown(state: SavedState): readonly LedPartition[] {
-    return this.#led().filter((partition) => state.positionOf(partition)?.epoch === partition.log.leaderEpoch);
+    return this.#led().filter((partition) => state.isTaken(keyOf(partition), partition.log.leaderEpoch));
   }
 
   #isUnsaved(partition: LedPartition): boolean {

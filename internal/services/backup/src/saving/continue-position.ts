@@ -6,8 +6,14 @@ import type { SavedLog } from './led-partition.ts';
  *
  * @param known - the position of earlier leaders; undefined if nothing was saved
  * @param nowMs - wall time
+ * @param isOtherHistory - the saved records are not those of the log, whatever their epochs say
  */
-export function continuePosition(known: SavedPosition | undefined, log: SavedLog, nowMs: number): SavedPosition {
+export function continuePosition(
+  known: SavedPosition | undefined,
+  log: SavedLog,
+  nowMs: number,
+  isOtherHistory: boolean,
+): SavedPosition {
   const { leaderEpoch: epoch, earliestOffset: startOffset, logStartOffset } = log;
   if (known === undefined) {
     // Records that the replicas no longer have are in the store.
@@ -15,7 +21,7 @@ export function continuePosition(known: SavedPosition | undefined, log: SavedLog
     return { epoch, startOffset, ...ends, lastEpoch: -1, completeMs: 0, segmentsMs: nowMs, segmentsBytes: 0 };
   }
   if (known.epoch >= epoch) return known;
-  const commonEnd = Math.min(known.endOffset, endOfCommonRecords(known, log));
+  const commonEnd = Math.min(known.endOffset, isOtherHistory ? logStartOffset : endOfCommonRecords(known, log));
   if (commonEnd === known.endOffset) {
     // This replica may not have learned of a deletion yet, and the store may no longer have the deleted records.
     return { ...known, epoch, startOffset: Math.max(known.startOffset, startOffset) };
@@ -23,7 +29,7 @@ export function continuePosition(known: SavedPosition | undefined, log: SavedLog
   // An unclean election: this leader lacks records that an earlier one had acknowledged and saved.
   if (commonEnd <= Math.max(known.startOffset, logStartOffset)) {
     const ends = { endOffset: logStartOffset, segmentsEndOffset: logStartOffset };
-    return { ...known, epoch, startOffset, ...ends, lastEpoch: -1 };
+    return { ...known, epoch, startOffset, ...ends, lastEpoch: -1, mark: undefined };
   }
   return {
     ...known,
@@ -31,6 +37,7 @@ export function continuePosition(known: SavedPosition | undefined, log: SavedLog
     startOffset: Math.max(known.startOffset, startOffset),
     endOffset: commonEnd,
     lastEpoch: log.epochOf(commonEnd - 1),
+    mark: log.epochOf(commonEnd - 1) === known.lastEpoch ? known.mark : undefined,
     segmentsEndOffset: Math.min(known.segmentsEndOffset, commonEnd),
   };
 }

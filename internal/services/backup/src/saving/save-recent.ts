@@ -4,6 +4,7 @@ import { recentKey } from '../format/keys.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { encodeRecentObject, type RecordsToSave } from '../format/recent-object.ts';
 import { isAheadOfRecent } from './compacted-logs.ts';
+import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type ConfirmedLeaders, type LedPartition } from './led-partition.ts';
 import type { Pace } from './pace.ts';
 import { segmentBytes } from './save-segments.ts';
@@ -102,8 +103,7 @@ async function saveObject(
     changes.set(key, {
       ...position,
       startOffset: Math.max(position.startOffset, partition.log.earliestOffset),
-      endOffset: read.toOffset,
-      lastEpoch: partition.log.epochOf(read.toOffset - 1),
+      ...(await describeEnd(position, partition.log, read.toOffset)),
       completeMs: read.toOffset >= untilOffset && isLeader(partition) ? savedMs : position.completeMs,
     });
   }
@@ -114,22 +114,24 @@ async function saveObject(
   const index = { brokerId, savedMs, heartbeatMs: heartbeat.everyMs, settings, positions };
   const object = await encodeRecentObject(index, records, clock);
   await pace.take(object.length, signal);
-  await store.put(recentKey(clusterId, brokerId, timeMs), object, { ifAbsent: true });
+  const objectKey = recentKey(clusterId, brokerId, timeMs);
+  await store.put(objectKey, object, { ifAbsent: true });
   for (const [key, saved] of changes) state.update(key, saved.epoch, (latest) => withRecent(latest, saved, timeMs));
-  state.published(positions);
+  state.published(objectKey, positions);
   onSaved(object.length);
   return tried;
 }
 
 /** Applies the progress of a recent object to a position, which a segment may have advanced in the meantime. */
 function withRecent(latest: SavedPosition, saved: SavedPosition, objectMs: number): SavedPosition {
-  const { endOffset, lastEpoch } = saved.endOffset >= latest.endOffset ? saved : latest;
+  const { endOffset, lastEpoch, mark } = saved.endOffset >= latest.endOffset ? saved : latest;
   const isNeeded = saved.endOffset > latest.segmentsEndOffset;
   return {
     ...latest,
     startOffset: Math.max(latest.startOffset, saved.startOffset),
     endOffset,
     lastEpoch,
+    mark,
     completeMs: saved.completeMs,
     // If a clock was ahead, `segmentsMs` is later than the object, which would then count as unneeded.
     segmentsMs: isNeeded ? Math.min(latest.segmentsMs, objectMs) : latest.segmentsMs,

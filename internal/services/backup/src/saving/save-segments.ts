@@ -4,6 +4,7 @@ import type { Clock } from '@streambus/runtime';
 import { segmentKey } from '../format/keys.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { deleteRetentionOf, isAheadOfRecent, isAheadOfSegments } from './compacted-logs.ts';
+import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type LedPartition, type SavedLog } from './led-partition.ts';
 import type { Pace } from './pace.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
@@ -106,6 +107,7 @@ async function saveSegment(
   const fromOffset = Math.max(position.segmentsEndOffset, log.logStartOffset);
   const before = state.positionOf(partition);
   const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, dependencies);
+  const end = await describeEnd(position, log, toOffset);
   const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs: nowMs };
   await pace.take(bytes.length, signal);
   await store.put(segmentKey(options.clusterId, name), bytes, { ifAbsent: true });
@@ -116,7 +118,7 @@ async function saveSegment(
   else state.resaving.delete(key);
   state.update(key, position.epoch, (latest) => ({
     startOffset: Math.max(latest.startOffset, log.earliestOffset),
-    ...(toOffset > latest.endOffset && { endOffset: toOffset, lastEpoch: log.epochOf(toOffset - 1) }),
+    ...(toOffset > latest.endOffset && end),
     segmentsEndOffset: toOffset,
     segmentsBytes: position.segmentsBytes + bytes.length,
     ...(toOffset >= untilOffset && { segmentsMs: nowMs }),

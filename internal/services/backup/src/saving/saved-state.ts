@@ -11,6 +11,7 @@ import {
 } from '../format/positions.ts';
 import { readRecentIndex } from '../format/recent-object.ts';
 import { continuePosition } from './continue-position.ts';
+import { hasOtherHistory } from './epoch-mark.ts';
 import type { LedPartition } from './led-partition.ts';
 
 export interface SavedStateOptions {
@@ -39,6 +40,9 @@ export class SavedState {
   readonly #read = new Map<string, string>();
   /** The positions in the last object of this process. */
   #published: SavedPositions = new Map();
+  #publishedKey: string | undefined;
+  /** The leader epoch in which each position was compared with the log, and whether it can be continued. */
+  readonly #compared = new Map<string, { readonly epoch: number; readonly isOwn: boolean }>();
   #lastTimeMs = 0;
   /**
    * The compacted partitions that are being saved again from their start, each with the wall time of its last segment.
@@ -88,15 +92,42 @@ export class SavedState {
     const isUnknown = (one: LedPartition): boolean => one.log.leaderEpoch > (known(one)?.epoch ?? 0);
     if (partitions.some(isUnknown)) await this.refresh();
     for (const partition of partitions) {
+      const { log } = partition;
+      const { leaderEpoch } = log;
+      const key = keyOf(partition);
+      const isNew = this.#compared.get(key)?.epoch !== leaderEpoch;
+      const saved = known(partition);
+      const isOther = isNew && saved !== undefined && (await hasOtherHistory(saved, log));
+      if (log.leaderEpoch !== leaderEpoch || log.latestOffset === undefined) continue;
       const position = known(partition);
-      const { leaderEpoch, earliestOffset: startOffset } = partition.log;
+      const startOffset = log.earliestOffset;
+      // Only a later leader epoch can replace saved records.
+      if (isNew) this.#compared.set(key, { epoch: leaderEpoch, isOwn: !isOther || position?.epoch !== leaderEpoch });
+      if (this.isDiverged(partition)) continue;
       // The store has a later leader epoch, so this broker's log must not change the position.
       if (position !== undefined && position.epoch > leaderEpoch) continue;
       if (position?.epoch === leaderEpoch && position.startOffset >= startOffset) continue;
-      const next = continuePosition(position, partition.log, this.#clock.wallTimeMs());
-      this.#positions.set(keyOf(partition), { ...next, startOffset: Math.max(next.startOffset, startOffset) });
+      const next = continuePosition(position, log, this.#clock.wallTimeMs(), isOther);
+      this.#positions.set(key, { ...next, startOffset: Math.max(next.startOffset, startOffset) });
     }
-    return partitions.filter((partition) => known(partition)?.epoch === partition.log.leaderEpoch);
+    return partitions.filter((partition) => this.isTaken(keyOf(partition), partition.log.leaderEpoch));
+  }
+
+  /** Whether this broker saves a partition in a leader epoch. */
+  isTaken(key: string, leaderEpoch: number): boolean {
+    const compared = this.#compared.get(key);
+    return compared?.epoch === leaderEpoch && compared.isOwn && this.#positions.get(key)?.epoch === leaderEpoch;
+  }
+
+  /** Whether the store has other records than the log under its present leader epoch. */
+  isDiverged(partition: LedPartition): boolean {
+    const compared = this.#compared.get(keyOf(partition));
+    return compared?.epoch === partition.log.leaderEpoch && !compared.isOwn;
+  }
+
+  /** Whether the store still has the last object of this process. It does not if it was put back to a snapshot. */
+  async isCurrent(): Promise<boolean> {
+    return this.#publishedKey === undefined || (await this.#store.stat(this.#publishedKey)) !== undefined;
   }
 
   positionOf(partition: LedPartition): SavedPosition | undefined {
@@ -106,7 +137,7 @@ export class SavedState {
   /** The offsets that segments cover for a partition, if this broker saves it in this leader epoch. */
   copiedRecords(key: string, leaderEpoch: number): CopiedRecords | undefined {
     const position = this.#positions.get(key);
-    if (position?.epoch !== leaderEpoch) return undefined;
+    if (position === undefined || !this.isTaken(key, leaderEpoch)) return undefined;
     return { startOffset: position.startOffset, endOffset: position.segmentsEndOffset };
   }
 
@@ -128,7 +159,8 @@ export class SavedState {
   }
 
   /** Called after an object with these positions was written. */
-  published(positions: SavedPositions): void {
+  published(key: string, positions: SavedPositions): void {
+    this.#publishedKey = key;
     this.#published = positions;
   }
 
@@ -150,6 +182,7 @@ export class SavedState {
     for (const key of this.#positions.keys()) {
       if (isKnown(parsePartitionKey(key))) continue;
       this.#positions.delete(key);
+      this.#compared.delete(key);
       this.resaving.delete(key);
     }
   }
