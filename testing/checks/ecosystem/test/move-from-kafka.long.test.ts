@@ -14,7 +14,7 @@ async function readCommands(): Promise<ReadonlyMap<string, readonly string[]>> {
   const page = await readFile(`${root}docs/move-from-kafka.md`, 'utf8');
   const commands = new Map<string, readonly string[]>();
   for (const section of page.split(/^## /m).slice(1)) {
-    const [there = '', back = ''] = section.split('### Way back');
+    const [there = '', back = ''] = section.split('### Roll back');
     const step = there.split('\n')[0] ?? '';
     const blocksOf = (text: string): readonly string[] =>
       Array.from(text.matchAll(/^ *```sh\n(.*?)^ *```/gms), ([, block = '']) => block);
