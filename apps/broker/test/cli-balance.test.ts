@@ -47,10 +47,10 @@ it.runIf(hasTerminals)('cluster watch says why partitions move, and s stops that
   await using terminal = startTerminal(`${binaryCommand} cluster watch --interval 1`, { environment, columns: 120 });
   await terminal.shows(/no problems/);
   await run('cluster', 'balance', '--on');
-  await terminal.shows(/balancing is on; 2 partitions on the way: broker 3 has 0 replicas.* s stops balancing/);
+  await terminal.shows(/balancing is on; 2 partitions moving: broker 3 has 0 replicas.* s stops balancing/);
   terminal.type('s');
   await terminal.shows(/! balancing was stopped by s; "streambus cluster balance --on" starts it again/);
-  await terminal.shows(/balancing is off; 2 partitions on the way/);
+  await terminal.shows(/balancing is off; 2 partitions moving/);
   expect(await run('cluster', 'settings')).toMatch(/balance\.enable +false +all\n/);
   terminal.type('q');
   expect(await terminal.ended).toBe(0);

@@ -138,7 +138,7 @@ describe('streambus certs', () => {
       return `${code} ${stderr}`;
     };
     expect(await run('list')).toBe(
-      '1 streambus: ./streambus-certs/authority.pem does not exist; "streambus certs create" creates it, and --dir names another folder\n',
+      '1 streambus: ./streambus-certs/authority.pem does not exist; "streambus certs create" creates it, and --dir names another directory\n',
     );
     expect(await run('create', '--broker', 'a=b')).toContain('2 streambus: --broker is "a=b"; allowed: ID=HOST');
     expect(await run('create', '--broker', '1=a b')).toContain('2 streambus: --broker is "1=a b"; allowed: ID=HOST');
@@ -147,7 +147,7 @@ describe('streambus certs', () => {
     await certs(folder.path, 'create', '--client', 'x');
     expect(await run('renew', 'y')).toBe('2 streambus: ./streambus-certs has no certificate of y; allowed: x\n');
     renameSync(join(folder.path, 'streambus-certs/authority.key'), join(folder.path, 'kept'));
-    expect(await run('add', '--client', 'y')).toContain('put the key of the authority there');
+    expect(await run('add', '--client', 'y')).toContain('put the CA key there');
   });
 });
 

@@ -63,7 +63,7 @@ it('takes the file of kafka-delete-records', async () => {
     writeFileSync(file, JSON.stringify({ partitions, version: 1 }));
     return run(['records', 'delete', '--offset-json-file', file, '--yes']);
   };
-  expect((await remove(partition(0, 9))).stderr).toContain(`offset 9 in ${file} is behind the end of b-0`);
+  expect((await remove(partition(0, 9))).stderr).toContain(`offset 9 in ${file} is beyond the end of b-0`);
   expect((await remove({ topic: 'b' })).stderr).toContain(
     `${file} has the partition {"topic":"b"}; allowed: {"partitions"`,
   );
@@ -107,10 +107,10 @@ it('names what is wrong, before it asks', async () => {
     [
       'kept',
       2,
-      'it is not said which records to delete; allowed: one of --before-offset, --before-time, --all, --from-file',
+      'the records to delete are not specified; allowed: one of --before-offset, --before-time, --all, --from-file',
     ],
     ['kept --all --before-offset 1', 2, 'these options cannot be combined; allowed: one of'],
-    ['kept --before-offset 7', 1, 'offset 7 is behind the end of kept-0; allowed: 0 to 6'],
+    ['kept --before-offset 7', 1, 'offset 7 is beyond the end of kept-0; allowed: 0 to 6'],
     ['kep --all', 1, 'there is no topic or partition kep; allowed: TOPIC or TOPIC-PARTITION; did you mean kept?'],
     ['state --all', 1, 'the records of state cannot be deleted: the topic is only compacted'],
     ['__consumer_offsets --all', 1, 'the records of __consumer_offsets cannot be deleted: the brokers need them'],

@@ -45,7 +45,9 @@ it('finds in the settings of Apache Kafka what "start" refuses or does not use',
   const { code, stdout, stderr } = await runCli(['doctor', '--admin-listen', 'none', '--json', '--config', settings]);
   expect(code).toBe(1);
   expect(of(JSON.parse(stdout), 'data folder')).toEqual([
-    expect.stringMatching(/^problem: .* has data of Apache Kafka that StreamBus cannot read; allowed: another folder/),
+    expect.stringMatching(
+      /^problem: .* has data of Apache Kafka that StreamBus cannot read; allowed: another directory/,
+    ),
   ]);
   expect(stderr).toMatch(/not used.*mesage\.max\.bytes/s);
 });
@@ -59,7 +61,7 @@ it('checks a broker that runs, and compares its clock', async () => {
   const before = readdirSync(folder.path);
   const report = await examine(options);
   expect(report.code).toBe(0);
-  expect(of(report, 'ports')).toEqual([expect.stringMatching(/^ok: .* which runs with this data folder$/)]);
+  expect(of(report, 'ports')).toEqual([expect.stringMatching(/^ok: .* which runs with this data directory$/)]);
   expect(of(report, 'clock')).toEqual([expect.stringMatching(/^ok: .*; this broker is the controller/)]);
   // From another machine, on which no broker runs.
   const other = ['--data-dir', join(folder.path, '../none'), '--bootstrap', `127.0.0.1:${port}`];

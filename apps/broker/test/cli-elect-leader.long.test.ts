@@ -143,7 +143,7 @@ it('subscribes to metrics of clients, and ends that', async () => {
   expect(table).toMatch(/^billing +\* +5000 +client_id=b\.\*$/m);
   const nameless = await run([...metrics, '--metrics', '*']);
   expect([nameless.code, nameless.stderr]).toEqual([2, 'streambus: the name of the subscription is missing\n']);
-  expect(await done([...metrics, 'billing', '--delete'])).toBe('nobody subscribes to metrics of clients\n');
+  expect(await done([...metrics, 'billing', '--delete'])).toBe('there are no client metrics subscriptions\n');
 });
 
 it('sends nothing to another partition than the one that is named', async () => {
@@ -167,7 +167,7 @@ it('says which brokers to start while there are too few for a controller', async
 
   expect(await done(['topics', 'list'])).toMatch(/^held +3 +1$/m);
   const described = await run(['topics', 'describe', 'held']);
-  expect([described.code, described.stderr]).toEqual([0, expect.stringContaining('no answer from broker 2, 3')]);
+  expect([described.code, described.stderr]).toEqual([0, expect.stringContaining('no response from broker 2, 3')]);
   const rows = described.stdout.split('\n').map((line) => line.split(/ {2,}/));
   const offsets = rows.flatMap(([, leader, , , start]) => (leader === undefined ? [] : [[leader, start]]));
   expect(offsets).toEqual(
@@ -188,6 +188,6 @@ it('says which brokers to start while there are too few for a controller', async
     expect([code, stderr]).toEqual([1, expect.stringMatching(reason)]);
   }
   const consumed = await run(['consume', 'held', '--from-beginning', '--exit-on-end']);
-  expect(consumed.stderr).toMatch(/the leader of a partition does not answer .*; the cluster waits for 2 of 3 voters/);
+  expect(consumed.stderr).toMatch(/the leader of a partition does not respond .*; the cluster waits for 2 of 3 voters/);
   await Promise.all([cluster.restart(2), cluster.restart(3)]);
 });

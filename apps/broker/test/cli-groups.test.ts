@@ -234,8 +234,12 @@ it('names what is wrong', async () => {
     ['reset billing', 2, 'the new position is missing; allowed: one of --to-beginning'],
     ['reset billing --to-end --by 3', 2, '--to-end and --by cannot be combined'],
     ['reset billing --by 3x', 2, "option '--by <CHANGE>' argument '3x' is invalid. Allowed: a number of records"],
-    ['reset billing --to-offset 11', 1, 'offset 11 is behind the end of orders-0; allowed: 0 to 10'],
-    ['reset billing orders-1 --by 3', 1, 'the group has no committed offset in orders-1, so that --by has no start'],
+    ['reset billing --to-offset 11', 1, 'offset 11 is beyond the end of orders-0; allowed: 0 to 10'],
+    [
+      'reset billing orders-1 --by 3',
+      1,
+      'the group has no committed offset in orders-1, so --by has no starting point',
+    ],
     ['reset billing orders-7 --to-end', 1, 'there is no partition orders-7; orders has 0 to 1'],
     [`reset billing --from-file ${file}`, 2, `the file ${file} has "orders,x,1" in line 2; allowed: `],
   ];

@@ -60,7 +60,7 @@ describe('cluster', () => {
     await createTopic(client, topic, 8, {}, 3);
     const leads = async (): Promise<number> => (await status()).brokers[1]?.leaders ?? -1;
     await vi.waitFor(async () => expect(await leads()).toBe(2), patience);
-    expect(await run('drain', '2')).toBe('broker 2 is drained; it leads nothing\n');
+    expect(await run('drain', '2')).toBe('broker 2 is drained; it leads no partitions\n');
     expect([await leads(), (await brokers('status'))[1]]).toEqual([0, 'draining']);
     const { replicas = 0 } = (await status()).brokers[1] ?? {};
     await createTopic(client, fresh('elsewhere'), 8, {}, 3);
@@ -93,7 +93,7 @@ describe('cluster', () => {
   });
 
   it('add has a new data folder take the place of one that is lost, and nothing else does', async () => {
-    await expect(run('add', '4')).rejects.toThrow('it is running, so its data folder is not lost');
+    await expect(run('add', '4')).rejects.toThrow('it is running, so its data directory is not lost');
     await expect(cluster.restart(4, { onNewDisk: true })).rejects.toThrow('node.id 4 is used by the broker at');
     await vi.waitFor(() => run('add', '4'), patience);
     expect((await brokers('status'))[3]).toBe('vacant');

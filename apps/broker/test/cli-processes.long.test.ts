@@ -90,7 +90,7 @@ describe('start --processes 2', () => {
       await ask(bootstrap, 'topics', 'create', 'orders', '--partitions', '4');
       await produceNumbers(bootstrap, 'orders', 0, 100);
       await ask(bootstrap, 'cluster', 'remove', '1001', '--move');
-      await vi.waitFor(() => expect(machine.cli.stderr()).toContain('its folder can be deleted'), patience);
+      await vi.waitFor(() => expect(machine.cli.stderr()).toContain('its directory can be deleted'), patience);
       expect([...(await machine.brokers()).keys()]).toEqual([1]);
       machine.cli.process.kill('SIGTERM');
       await machine.cli.ended;

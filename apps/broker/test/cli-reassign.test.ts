@@ -31,19 +31,19 @@ describe('cluster reassign', () => {
     expect(plan).toMatch(/^TOPIC +PARTITION +FROM +TO\norders +\d +\d,\d +\d,\d\n/);
     expect(plan).toContain('4 partitions would change, 4 copies would be made\n');
     expect(await replicasOf('orders')).toEqual(before);
-    expect(await reassign('--off', '3', '--wait', '--throttle', '50000000')).toBe('everything has arrived\n');
+    expect(await reassign('--off', '3', '--wait', '--throttle', '50000000')).toBe('all reassignments are complete\n');
     expect((await replicasOf('orders')).flat()).not.toContain(3);
     const { stdout } = await run(['consume', 'orders', '--from-beginning', '--exit-on-end']);
     expect(stdout.trimEnd().split('\n').sort()).toEqual(['one', 'three', 'two']);
     expect(JSON.parse(await reassign('--spread', '--wait', '--json', '--throttle', 'none'))).toEqual({ moving: 0 });
     const after = (await replicasOf('orders')).flat();
     for (const id of [1, 2, 3]) expect(after.filter((each) => each === id)).toHaveLength(4);
-    expect(await reassign('--spread')).toBe('everything is where it should be\n');
+    expect(await reassign('--spread')).toBe('no partition needs to move\n');
   });
 
   it('gives a topic more replicas, and fewer', async () => {
     await run(['topics', 'create', 'growing', '--partitions', '3', '--replicas', '1']);
-    expect(await reassign('--replicas', '3', '--topic', 'growing', '--wait')).toBe('everything has arrived\n');
+    expect(await reassign('--replicas', '3', '--topic', 'growing', '--wait')).toBe('all reassignments are complete\n');
     for (const replicas of await replicasOf('growing')) expect(replicas.toSorted()).toEqual([1, 2, 3]);
     await reassign('--replicas', '2', '--topic', 'growing', '--wait');
     for (const replicas of await replicasOf('growing')) expect(replicas).toHaveLength(2);
@@ -62,12 +62,12 @@ describe('cluster reassign', () => {
     expect(JSON.parse(await reassign('--plan', path, '--dry-run', '--json'))).toEqual(plan);
     // Nobody arrives where nothing may be taken.
     await run(['produce', 'parcels'], 'one\n');
-    expect(await reassign('--plan', path, '--throttle', '0')).toBe('1 partition on the way\n');
+    expect(await reassign('--plan', path, '--throttle', '0')).toBe('1 partition moving\n');
     const moving = [{ topic: 'parcels', partition: 0, replicas: [to], adding: [to], removing: [from] }];
     expect(JSON.parse(await reassign('--json'))).toEqual(moving);
     expect(JSON.parse(await reassign('--cancel', '--dry-run', '--json'))).toEqual(moving);
-    expect(await reassign('--cancel', '--throttle', 'none')).toBe('gave up 1 partition\n');
-    expect(await reassign()).toBe('nothing is on its way\n');
+    expect(await reassign('--cancel', '--throttle', 'none')).toBe('cancelled the reassignment of 1 partition\n');
+    expect(await reassign()).toBe('no reassignment is in progress\n');
     expect(await replicasOf('parcels')).toEqual([[from]]);
   });
 
@@ -91,7 +91,7 @@ describe('cluster reassign', () => {
         path,
         Buffer.from(`\uFEFF${plan(...present.map((each) => [...each])).replaceAll(',', ',\r\n')}`, encoding),
       );
-      expect(await reassign('--reassignment-json-file', path, '--execute')).toBe('everything is where it should be\n');
+      expect(await reassign('--reassignment-json-file', path, '--execute')).toBe('no partition needs to move\n');
     }
     const refuses = async (content: string, message: string): Promise<void> => {
       await writeFile(path, content);
@@ -127,7 +127,7 @@ describe('cluster reassign', () => {
     expect(await wrong('--off', '9')).toEqual([1, 'streambus: unknown broker 9; allowed: 1, 2, 3\n']);
     expect(await wrong('--off', '1', '--spread')).toEqual([
       2,
-      'streambus: --off and --spread do not go together; allowed: one of them\n',
+      'streambus: --off and --spread cannot be combined; allowed: one of them\n',
     ]);
     expect((await wrong('--plan', '/no/such/file'))[0]).toBe(2);
   });

@@ -87,7 +87,7 @@ describe('lines of JSON', () => {
     expect([wrong.code, wrong.stderr]).toEqual([
       1,
       expect.stringMatching(
-        /^streambus: line 2 does not fit the schema of counts: not JSON: .*\(records sent before: 1\)\n$/,
+        /^streambus: line 2 does not match the schema of counts: not JSON: .*\(records sent before: 1\)\n$/,
       ),
     ]);
     const missing = await run(['produce', 'counts', '--schema', 'count/s'], '1\n');

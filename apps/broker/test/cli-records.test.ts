@@ -79,7 +79,7 @@ describe('files and expressions', () => {
     const broken = join(folder.path, 'broken.json');
     writeFileSync(broken, '{"value":"a"}\n{');
     const refused = await run(['produce', 'customers', broken, '--from-json']);
-    expect(refused.stderr).toContain(`${broken}, line 2 is no JSON`);
+    expect(refused.stderr).toContain(`${broken}, line 2 is not valid JSON`);
   });
 
   it('a group continues behind the last record that was printed', async () => {

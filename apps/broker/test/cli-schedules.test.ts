@@ -38,7 +38,7 @@ it('creates, lists, pauses, runs and deletes schedules', async () => {
 
 it('lists delayed records, and delivers or deletes them', async () => {
   await run('topics', 'create', 'mails', '--config', 'streambus.delay.enable=true');
-  expect(await run('delayed', 'list', 'mails')).toMatchObject({ stdout: 'no record waits\n' });
+  expect(await run('delayed', 'list', 'mails')).toMatchObject({ stdout: 'there are no delayed records\n' });
   const connection = connect(broker.bootstrap);
   const headers = { 'streambus.delay-ms': '3600000' };
   for (const value of ['one', 'two']) await connection.send('mails', { key: 'ann', value, headers });
@@ -61,7 +61,7 @@ it.each([
   [['create', 'x', '--topic', 'jobs', '--cron', '0 0 30 2 *'], 'never matches'],
   [['create', 'x', '--topic', 'nowhere', '--cron', '@daily'], 'there is no topic nowhere'],
   [['create', 'x', '--topic', 'jobs', '--cron', '@daily', '--partition', '7'], 'jobs has partitions 0 to 0'],
-  [['create', 'x', '--topic', '__streambus_delays', '--cron', '@daily', '--key', 'a'], "is the broker's own"],
+  [['create', 'x', '--topic', '__streambus_delays', '--cron', '@daily', '--key', 'a'], 'is an internal topic'],
   [['delete', 'x'], 'cannot delete the schedule x: there is no schedule x'],
 ])('refuses %j with the reason', async (args, reason) => {
   expect(await run('schedules', ...args)).toMatchObject({ code: 1, stderr: expect.stringContaining(reason) });

@@ -70,7 +70,9 @@ it('wrong options are named before anything is asked', async () => {
     code: 2,
     stderr: expect.stringContaining('/nowhere/a.avsc cannot be read: it does not exist'),
   });
-  expect((await run('show', 'a', '--schema-version', '0')).stderr).toContain('Allowed are 1 and above, and latest');
+  expect((await run('show', 'a', '--schema-version', '0')).stderr).toContain(
+    'Allowed: an integer of at least 1, or latest',
+  );
   using folder = makeFolder();
   const path = join(folder.path, 'a.avsc');
   writeFileSync(path, '"int"');

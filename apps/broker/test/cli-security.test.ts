@@ -67,25 +67,25 @@ it('adds a user, who can do what the access rules allow, until the user is remov
   expect(await asBob('consume orders --group kitchen --from-beginning --exit-on-end')).toBe('two coffees\n');
   expect(await asBob('topics list')).toMatch(/^TOPIC.*\norders +\d+ +\d+\n$/);
   expect(await asBob('produce secret', { input: 'x' })).toContain(
-    'cannot produce to secret: TOPIC_AUTHORIZATION_FAILED: user bob,1,2 lacks the right "write" on topic secret; ',
+    'cannot produce to secret: TOPIC_AUTHORIZATION_FAILED: user bob,1,2 has no "write" permission on topic secret; ',
   );
   await asAdmin('acls add bob,1,2 --allow write --topic secret');
   const denials: readonly (readonly [string, string])[] = [
-    ['consume secret', 'TOPIC_AUTHORIZATION_FAILED: user bob,1,2 lacks the right "read" on topic secret; '],
-    ['consume orders --group bar', 'GROUP_AUTHORIZATION_FAILED: user bob,1,2 lacks the right "read" on group bar; '],
-    ['users list', 'CLUSTER_AUTHORIZATION_FAILED: user bob,1,2 lacks the right "describe" on the cluster; '],
-    ['topics delete secret', 'TOPIC_AUTHORIZATION_FAILED: user bob,1,2 lacks the right "delete" on topic secret; '],
-    ['topics alter orders --partitions 9', 'lacks the right "alter" on topic orders; '],
-    ['topics alter orders --config retention.ms=1', 'lacks the right "describeConfigs" on topic orders; '],
-    ['topics create other', 'TOPIC_AUTHORIZATION_FAILED: user bob,1,2 lacks the right "create" on topic other; '],
+    ['consume secret', 'TOPIC_AUTHORIZATION_FAILED: user bob,1,2 has no "read" permission on topic secret; '],
+    ['consume orders --group bar', 'GROUP_AUTHORIZATION_FAILED: user bob,1,2 has no "read" permission on group bar; '],
+    ['users list', 'CLUSTER_AUTHORIZATION_FAILED: user bob,1,2 has no "describe" permission on the cluster; '],
+    ['topics delete secret', 'TOPIC_AUTHORIZATION_FAILED: user bob,1,2 has no "delete" permission on topic secret; '],
+    ['topics alter orders --partitions 9', 'has no "alter" permission on topic orders; '],
+    ['topics alter orders --config retention.ms=1', 'has no "describeConfigs" permission on topic orders; '],
+    ['topics create other', 'TOPIC_AUTHORIZATION_FAILED: user bob,1,2 has no "create" permission on topic other; '],
   ];
   for (const [args, message] of denials) expect(await asBob(args)).toContain(message);
   await asAdmin('acls add bob,1,2 --allow describe --topic seen');
   await asAdmin('topics create seen');
-  expect(await asBob('produce seen', { input: 'x' })).toContain('lacks the right "write" on topic seen; ');
+  expect(await asBob('produce seen', { input: 'x' })).toContain('has no "write" permission on topic seen; ');
   expect(await asAdmin('users remove bob,1,2')).toBe('removed user bob,1,2\n');
   expect(await asBob('topics list')).toContain(
-    `${bootstrap} refused the login of bob,1,2: wrong user or password (SCRAM-SHA-512, SCRAM-SHA-256)`,
+    `${bootstrap} refused authentication as bob,1,2: wrong user or password (SCRAM-SHA-512, SCRAM-SHA-256)`,
   );
 });
 
@@ -113,9 +113,9 @@ it('refuses what would have no effect', async () => {
   );
   expect(messages).toEqual([
     'streambus: there is no user admn; did you mean admin?\n',
-    'streambus: write is no operation on a group; allowed: all, read, describe, delete, describeConfigs, alterConfigs\n',
+    'streambus: write is not an operation on a group; allowed: all, read, describe, delete, describeConfigs, alterConfigs\n',
     expect.stringContaining('did you mean write?'),
-    'streambus: this would remove every access rule; name a user or a resource\n',
+    'streambus: this would remove every ACL; name a user or a resource\n',
     'streambus: --consumer-byte-rate is not for IP addresses; allowed: --connection-creation-rate\n',
   ]);
 });
@@ -124,9 +124,11 @@ it('says what is missing where a login or TLS is', async () => {
   const run = async (args: string, environment: Readonly<Record<string, string>> = {}): Promise<string> =>
     (await runCli(`${args} --bootstrap ${bootstrap}`.split(' '), { environment })).stderr;
   const prefix = 'streambus: cannot list topics: ';
-  expect(await run('topics list')).toBe(`${prefix}${bootstrap} requires a login: name a user with --user NAME\n`);
+  expect(await run('topics list')).toBe(
+    `${prefix}${bootstrap} requires authentication: name a user with --user NAME\n`,
+  );
   expect(await run('topics list --user admin --tls-ca system', { STREAMBUS_PASSWORD: 'admin-secret' })).toBe(
-    `${prefix}${bootstrap} does not use TLS: leave --tls-ca out\n`,
+    `${prefix}${bootstrap} does not use TLS: omit --tls-ca\n`,
   );
   expect(await run('topics list --user admin')).toContain('the password of admin is missing');
 });
@@ -137,7 +139,7 @@ it('stays on the listener that it was given', async () => {
   expect(brokers).toMatchObject([{ address: secured }]);
   expect(JSON.parse(await asAdmin(`cluster settings --json ${login}`))).toEqual([]);
   expect(await asAdmin(`topics list --bootstrap ${secured}`)).toBe(
-    `streambus: cannot list topics: ${secured} expects TLS: name its authority with --tls-ca FILE\n`,
+    `streambus: cannot list topics: ${secured} expects TLS: pass its CA certificate with --tls-ca FILE\n`,
   );
 });
 

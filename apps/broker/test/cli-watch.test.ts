@@ -72,11 +72,11 @@ it('prints JSON, and reports a cluster that is gone', async () => {
     brokers: [{ status: 'active' }],
   });
   mortal.process.kill('SIGSTOP');
-  await cli.line(/"failure":"no answer since \d\d:\d\d:\d\d UTC"/);
+  await cli.line(/"failure":"no response since \d\d:\d\d:\d\d UTC"/);
   mortal.process.kill('SIGCONT');
-  await cli.line(/"failure":"no answer.*\n.*"failure":null/);
+  await cli.line(/"failure":"no response.*\n.*"failure":null/);
   mortal.process.kill('SIGKILL');
-  await cli.line(/"failure":"cannot watch the cluster: no Kafka broker answers/);
+  await cli.line(/"failure":"cannot watch the cluster: no Kafka broker responds/);
   cli.process.kill('SIGTERM');
   expect(await cli.ended).toMatchObject({ code: 0, stderr: '' });
 });
@@ -85,6 +85,6 @@ it('fails at once when there is no cluster', async () => {
   const { code, stderr } = await runCli([...watch, '--bootstrap', '127.0.0.1:1']);
   expect([code, stderr]).toEqual([
     1,
-    expect.stringMatching(/^streambus: cannot watch the cluster: no Kafka broker answers/),
+    expect.stringMatching(/^streambus: cannot watch the cluster: no Kafka broker responds/),
   ]);
 });

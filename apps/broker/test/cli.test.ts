@@ -154,7 +154,7 @@ describe('a mistake is one line that says what to do, and exit code 2', () => {
     [
       'unknown key',
       ['start', '--set', 'node.ld=1'],
-      'streambus: node.ld (in --set) is no configuration key; did you mean node.id?\n',
+      'streambus: node.ld (in --set) is not a configuration key; did you mean node.id?\n',
     ],
     [
       'bad value',
@@ -219,7 +219,7 @@ describe('a broker that is not there', () => {
     const { code, stdout, stderr } = await runCli(['topics', 'list', '--bootstrap', `127.0.0.1:${port}`]);
     expect([code, stdout]).toEqual([1, '']);
     expect(stderr).toMatch(
-      /^streambus: cannot list topics: no Kafka broker answers: 127\.0\.0\.1:\d+ cannot be reached \(.*\); start one with "streambus dev", or name another with --bootstrap\n$/,
+      /^streambus: cannot list topics: no Kafka broker responds: 127\.0\.0\.1:\d+ cannot be reached \(.*\); start one with "streambus dev", or name another with --bootstrap\n$/,
     );
   });
 });

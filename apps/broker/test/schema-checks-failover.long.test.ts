@@ -67,7 +67,7 @@ it('a topic has only records that fit, also when its leader and that of the sche
   isOver = true;
   await writing;
   expect(refused).toHaveLength(next);
-  for (const reason of refused) expect(reason).toMatch(/record 0: the value does not fit schema \d+: id/);
+  for (const reason of refused) expect(reason).toMatch(/record 0: the value does not match schema \d+: id/);
   const found: unknown[] = [];
   for await (const { value } of client.read('orders', { from: 'beginning', until: 'end' }))
     found.push((schema.decode((value as Buffer).subarray(5)) as { id: number }).id);

@@ -56,11 +56,11 @@ it.each<[label: string, record: unknown, message: string]>([
   [
     'an object as value',
     { value: { id: 1 } },
-    'value of send is {"id":1}; allowed: text, bytes or null; JSON.stringify',
+    'value of send is {"id":1}; allowed: a string, bytes or null; JSON.stringify',
   ],
-  ['a number in a header', { headers: { trace: 7 } }, 'headers of send is {"trace":7}; allowed: an object with text'],
-  ['a list', ['a', 'b'], 'send was given ["a","b"]; allowed: text, or { key, value, headers }'],
-  ['a number', 7, 'send was given 7; allowed: text, or { key, value, headers }'],
+  ['a number in a header', { headers: { trace: 7 } }, 'headers of send is {"trace":7}; allowed: an object of strings'],
+  ['a list', ['a', 'b'], 'send was given ["a","b"]; allowed: a string, or { key, value, headers }'],
+  ['a number', 7, 'send was given 7; allowed: a string, or { key, value, headers }'],
 ])('writes nothing for %s, and says what is allowed', async (_, record, message) => {
   await using topic = await broker.topic();
   await expect(topic.send('good', record as string)).rejects.toThrow(message);

@@ -33,7 +33,7 @@ export function requireLogin(check: CheckAdminLogin): MiddlewareHandler<AdminEnv
   return async (context, next) => {
     const credentials = readBasic(context.req.header('authorization'));
     if (credentials === undefined) {
-      if (!openPaths.includes(context.req.path)) return refuse(context, 'a login is required');
+      if (!openPaths.includes(context.req.path)) return refuse(context, 'authentication is required');
       context.set('isBrief', true);
       return next();
     }
@@ -42,7 +42,7 @@ export function requireLogin(check: CheckAdminLogin): MiddlewareHandler<AdminEnv
     if (decision === 'allowed') return next();
     if (decision === 'refused') return refuse(context, 'wrong user or password');
     if (decision === 'unavailable') return answer(context, 503, { error: 'the broker is starting' });
-    const error = `${credentials.user} lacks the right Describe on the cluster`;
+    const error = `${credentials.user} has no Describe permission on the cluster`;
     return answer(context, 403, { error });
   };
 }

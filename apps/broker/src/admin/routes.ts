@@ -58,7 +58,7 @@ export function buildRoutes(content: AdminContent, clock: Clock, logger: Logger)
   app.get('/metrics', metricsHandler(content.families, clock, logger));
   app.notFound((context) => answerWithoutRoute(app, context));
   app.onError((err, context) => {
-    logger.error({ err, path: context.req.path }, 'cannot answer an HTTP request');
+    logger.error({ err, path: context.req.path }, 'cannot handle an HTTP request');
     return answer(context, 500, { error: 'internal error: the log of the broker has the reason' });
   });
   return app;

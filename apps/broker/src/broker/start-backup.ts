@@ -78,6 +78,6 @@ export async function startBackup(parts: BackupParts, closers: Closers): Promise
   closers.add(() => service.stop());
   service.start();
   parts.onStarted(service);
-  logger.info({ location: target.location }, 'saves the cluster continuously');
+  logger.info({ location: target.location }, 'continuous backup started');
   return { source: () => ({ ...service.status, location: target.location }), prepareStop: () => service.prepareStop() };
 }

@@ -170,8 +170,8 @@ export class CertificateFolder {
       }
       const advice =
         path === authorityKey
-          ? 'put the key of the authority there to create certificates'
-          : '"streambus certs create" creates it, and --dir names another folder';
+          ? 'put the CA key there to create certificates'
+          : '"streambus certs create" creates it, and --dir names another directory';
       throw new CliError('CLI_FAILED', `${this.path}/${path} does not exist; ${advice}`);
     }
   }

@@ -20,12 +20,12 @@ export const brokerCommands: readonly CommandEntry[] = [
   },
   {
     name: 'backup',
-    summary: 'show what a backup has, and check it',
+    summary: 'inspect, verify and move a backup',
     load: () => import('./commands/backup.ts'),
   },
   {
     name: 'restore',
-    summary: 'make a new cluster from a backup',
+    summary: 'create a cluster from a backup',
     load: () => import('./commands/restore.ts'),
   },
   {

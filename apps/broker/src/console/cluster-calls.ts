@@ -83,7 +83,7 @@ export class ClusterCalls {
         const { withinMs = defaultWithinMs, maxVersion = Number.POSITIVE_INFINITY } = options;
         const late = new AbortController();
         const timer = clock.setTimer(withinMs, () => {
-          const message = `broker ${brokerId} has not answered ${api.name} within ${withinMs} ms`;
+          const message = `broker ${brokerId} has not responded to ${api.name} within ${withinMs} ms`;
           late.abort(new BrokerError('BROKER_PEER_UNREACHABLE', message, { retriable: true }));
         });
         const call: ClientCall = {
@@ -188,7 +188,7 @@ export class ClusterCalls {
 }
 
 function silence(to: number): BrokerError {
-  const message = `broker ${idForOutside(to)} does not answer the console: it is down, or has an earlier version and must be upgraded`;
+  const message = `broker ${idForOutside(to)} does not respond to the console: it is down, or has an earlier version and must be upgraded`;
   return new BrokerError('BROKER_PEER_UNREACHABLE', message, { retriable: true });
 }
 

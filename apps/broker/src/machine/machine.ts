@@ -74,11 +74,14 @@ export class Machine {
       await disk.rename(plan.dataDir, target);
       logger.warn(
         { broker: plan.id, folder: target },
-        'a broker process of this machine was removed from the cluster; its folder can be deleted. Set "processes" to the number that remains',
+        'a broker process of this machine was removed from the cluster; its directory can be deleted. Set "processes" to the number that remains',
       );
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      logger.error({ err: toError(thrown), broker: plan.id }, 'cannot rename the folder of a removed broker process');
+      logger.error(
+        { err: toError(thrown), broker: plan.id },
+        'cannot rename the directory of a removed broker process',
+      );
     }
   }
 }

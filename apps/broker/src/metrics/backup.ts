@@ -44,7 +44,7 @@ export function backupMetrics({ backup }: BackupSources): readonly MetricFamily[
     declareMetric({
       type: 'counter',
       name: 'streambus_backup_saved_objects_total',
-      help: 'Objects that this broker has written to the backup. Stores bill each.',
+      help: 'Objects that this broker has written to the backup. Object stores charge for each.',
       source: () => backup()?.savedObjects,
     }),
   ];

@@ -69,7 +69,7 @@ export function createBrokerMetrics(): BrokerMetrics {
       declareMetric({
         type: 'counter',
         name: 'streambus_programming_errors_total',
-        help: 'Bugs of StreamBus that the broker has met: failed assertions, and errors such as TypeError. The log has their stacks.',
+        help: 'Programming errors in the broker: failed assertions, and errors such as TypeError. The log has their stack traces.',
         source: programmingErrors,
       }),
       ...replication.families,

@@ -16,7 +16,7 @@ export function createCertificateMeters(): CertificateMeters {
       declareMetric({
         type: 'gauge',
         name: 'streambus_certificate_expiry_timestamp_seconds',
-        help: 'When the certificate of a listener expires, in seconds since 1970.',
+        help: 'When the certificate of a listener expires, as Unix time in seconds.',
         labels: ['listener'],
         source: () => Array.from(expiries, ([listener, ms]) => ({ labels: [listener], value: ms * secondsPerMs })),
       }),

@@ -85,7 +85,7 @@ export function groupMetrics({ groups, groupStatistics, lags }: GroupSources): r
     declareMetric({
       type: 'gauge',
       name: 'streambus_group_lag_unknown_partitions',
-      help: 'Partitions with committed offsets whose lag is unknown: they have no leader, or it did not answer.',
+      help: 'Partitions with committed offsets whose lag is unknown: they have no leader, or it did not respond.',
       source: async () => (await lags()).unknownCount,
     }),
   ];

@@ -23,7 +23,7 @@ export function mirrorMetrics({ mirrors }: MirrorSources): readonly MetricFamily
     declareMetric({
       type: 'gauge',
       name: 'streambus_mirror_lag_records',
-      help: 'Records of the other cluster that this broker has to copy for a mirror.',
+      help: 'Records of the source cluster that this broker has to copy for a mirror.',
       labels,
       source: each(({ lagRecords }) => lagRecords),
     }),

@@ -23,14 +23,14 @@ export function quotaMetrics(sources: QuotaSources): readonly MetricFamily[] {
     declareMetric({
       type: 'counter',
       name: 'streambus_quota_used_total',
-      help: 'What clients used of a quota, in its unit: bytes, percent of a processor times seconds, partitions or connections.',
+      help: 'What clients used of a quota, in its unit: bytes, percent of a CPU times seconds, partitions or connections.',
       labels,
       source: read(({ used }) => used),
     }),
     declareMetric({
       type: 'counter',
       name: 'streambus_quota_throttled_seconds_total',
-      help: 'Time that clients beyond a quota were told to wait, in seconds.',
+      help: 'Throttle time of clients that exceeded a quota, in seconds.',
       labels,
       source: read(({ throttledMs }) => throttledMs * secondsPerMs),
     }),

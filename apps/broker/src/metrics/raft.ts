@@ -37,7 +37,7 @@ export function raftMetrics(raft: () => RaftSample): readonly MetricFamily[] {
     declareMetric({
       type: 'gauge',
       name: 'streambus_raft_queued_proposals',
-      help: 'Metadata changes proposed by this broker that are not answered yet.',
+      help: 'Metadata changes proposed by this broker that are still pending.',
       source: () => raft().queuedProposals,
     }),
     declareMetric({

@@ -40,7 +40,7 @@ export function remoteStorageMetrics({ remoteStorage }: RemoteStorageSources): r
     declareMetric({
       type: 'gauge',
       name: 'streambus_remote_cache_bytes',
-      help: 'Size of the records from the remote storage that are kept in the data folder.',
+      help: 'Size of the records from the remote storage that are kept in the data directory.',
       source: () => remoteStorage()?.cachedBytes,
     }),
     declareMetric({

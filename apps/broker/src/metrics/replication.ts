@@ -97,7 +97,7 @@ function trafficMetrics({ replicatedFrom, replicatedTo, fetchSessions }: Replica
     declareMetric({
       type: 'counter',
       name: 'streambus_replication_failed_fetches_total',
-      help: 'Fetch requests that the leader refused or did not answer.',
+      help: 'Fetch requests that the leader refused or did not respond.',
       labels: ['leader'],
       source: () => Array.from(replicatedFrom(), ({ broker, failedRequests }) => ofBroker(broker, failedRequests)),
     }),

@@ -39,13 +39,13 @@ export function resourceMetrics(sources: ResourceSources): readonly MetricFamily
     declareMetric({
       type: 'gauge',
       name: 'streambus_data_disk_free_bytes',
-      help: 'Bytes available to the broker on the disk of the data folder.',
+      help: 'Bytes available to the broker on the disk of the data directory.',
       source: async () => (await disk())?.freeBytes,
     }),
     declareMetric({
       type: 'gauge',
       name: 'streambus_data_disk_total_bytes',
-      help: 'Size of the disk of the data folder, in bytes.',
+      help: 'Size of the disk of the data directory, in bytes.',
       source: async () => (await disk())?.totalBytes,
     }),
     ...queueMetrics(sources),

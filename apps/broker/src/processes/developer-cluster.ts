@@ -45,9 +45,9 @@ type OwnSettings = Pick<
  */
 export function layOutCluster(config: BrokerConfig, brokers: number): readonly DeveloperBroker[] {
   if (config.peers !== undefined)
-    throw new RangeError('peers is set; allowed: none, as --brokers begins a cluster of its own');
+    throw new RangeError('peers is set; allowed: none, as --brokers starts its own cluster');
   if (config.join !== undefined)
-    throw new RangeError('join is set; allowed: none, as --brokers begins a cluster of its own');
+    throw new RangeError('join is set; allowed: none, as --brokers starts its own cluster');
   const all = Array.from({ length: brokers }, (_, index) => ownSettings(config, index, brokers));
   refuseCollisions(all);
   const peers = all.map(({ nodeId, peerListen, peerAdvertise }) => ({

@@ -84,7 +84,7 @@ export class RegistryHttp {
       if (!closed.signal.aborted) {
         this.#parts.logger.error(
           { err: toError(thrown), path: request.url },
-          'cannot answer a request to the schema registry',
+          'cannot handle a request to the schema registry',
         );
       }
       response.destroy();

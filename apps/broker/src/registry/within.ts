@@ -7,7 +7,7 @@ export async function within<Result>(
   run: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
   const late = new AbortController();
-  const timer = clock.setTimer(ms, () => late.abort(new Error(`there was no answer within ${ms} ms`)));
+  const timer = clock.setTimer(ms, () => late.abort(new Error(`there was no response within ${ms} ms`)));
   try {
     return await run(signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]));
   } finally {

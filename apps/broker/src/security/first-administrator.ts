@@ -36,7 +36,10 @@ export async function createFirstAdministrator(
   const { adminUser: user, adminPasswordFile: path } = config;
   if ((user === undefined && !needsUsers(config)) || hasUsers(await store.read({ barrier: true, signal }))) return;
   if (user === undefined) {
-    logger.warn({}, 'no client can log in, because the cluster has no users: set admin.user and admin.password.file');
+    logger.warn(
+      {},
+      'no client can authenticate, because the cluster has no users: set admin.user and admin.password.file',
+    );
     return;
   }
   if (path === undefined) {

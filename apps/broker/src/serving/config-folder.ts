@@ -34,7 +34,7 @@ export async function configFilesIn(
   const found = await Promise.all(candidates.map((file) => disk.stat(file).catch(fallbackTo(undefined))));
   const files = candidates.filter((_, index) => found[index] !== undefined);
   if (files.length > 0) return files;
-  throw new CliError('CLI_USAGE', `--config is the folder ${path}, in which there is no ${fileName}`);
+  throw new CliError('CLI_USAGE', `--config is the directory ${path}, in which there is no ${fileName}`);
 }
 
 /** The brokers that several configuration files describe. Each gets a folder in the data folder, unless its file names another one. */

@@ -16,6 +16,6 @@ export async function refuseKafkaFolder(
     (await disk.stat(`${dataDir}/${name}`).catch(fallbackTo(undefined))) !== undefined;
   // A broker that has used the folder before continues.
   if (!(await has('meta.properties')) || (await has('broker.json'))) return;
-  const message = `data.dir is ${dataDir}, which has data of Apache Kafka that StreamBus cannot read; allowed: another folder, such as --data-dir ./streambus-data. MirrorMaker moves topics`;
+  const message = `data.dir is ${dataDir}, which has data of Apache Kafka that StreamBus cannot read; allowed: another directory, such as --data-dir ./streambus-data. MirrorMaker moves topics`;
   throw new ConfigError({ code: 'CONFIG_CONFLICT', message });
 }

@@ -154,7 +154,7 @@ async function closeInTime(broker: RunningBroker, config: BrokerConfig, context:
 function untilTooLate({ shutdownTimeoutMs }: BrokerConfig, { clock }: CliContext): Promise<never> {
   return new Promise((_, reject) => {
     clock.setTimer(shutdownTimeoutMs, () => {
-      const message = `the broker did not stop within shutdown.timeout.ms=${shutdownTimeoutMs}; it ends as it is, and will recover at the next start`;
+      const message = `the broker did not stop within shutdown.timeout.ms=${shutdownTimeoutMs}; it exits now, and will recover at the next start`;
       reject(new CliError('CLI_FAILED', message));
     });
   });

@@ -11,10 +11,10 @@ const explain = (error: Error): Promise<string> => explainStartFailure(error, co
 it('names the data folder and what to do when the disk refuses, wherever that was noticed', async () => {
   const cause = new DiskError('DISK_FULL', 'write /data/raft/log: ENOSPC');
   const message =
-    'data.dir is /data, and the disk is full; make room, or move the folder to a larger disk (write /data/raft/log: ENOSPC)';
+    'data.dir is /data, and the disk is full; free space, or move the directory to a larger disk (write /data/raft/log: ENOSPC)';
   expect(await explain(cause)).toBe(message);
   expect(await explain(new BrokerError('BROKER_STOPPING', cause.message, { cause }))).toBe(message);
-  expect(await explain(new DiskError('DISK_DENIED', 'EACCES'))).toContain('change the owner of the folder');
+  expect(await explain(new DiskError('DISK_DENIED', 'EACCES'))).toContain('change the owner of the directory');
 });
 
 it('leaves other errors as they are', async () => {

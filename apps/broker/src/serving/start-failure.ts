@@ -4,8 +4,8 @@ import { explainPortInUse } from './port-in-use.ts';
 
 /** What an operator has to do about the disk of the data folder. */
 const diskAdvice: Readonly<Partial<Record<DiskErrorCode, string>>> = {
-  DISK_FULL: 'the disk is full; make room, or move the folder to a larger disk',
-  DISK_DENIED: 'this user cannot write there; change the owner of the folder, or mount it writable',
+  DISK_FULL: 'the disk is full; free space, or move the directory to a larger disk',
+  DISK_DENIED: 'this user cannot write there; change the owner of the directory, or mount it writable',
   DISK_TOO_MANY_FILES:
     'the process has too many open files; raise its limit (LimitNOFILE in systemd, ulimit -n in a shell)',
 };

@@ -49,7 +49,7 @@ export async function watchCertificate(
         logger.info({ subject: facts.subject, validUntil }, 'new connections get the new certificate');
       },
       onBroken: ({ message }) =>
-        logger.warn({ reason: message }, 'the new certificate cannot be used; the one before stays in use'),
+        logger.warn({ reason: message }, 'the new certificate cannot be used; the previous one stays in use'),
     },
   );
   let facts = note(watch.current);

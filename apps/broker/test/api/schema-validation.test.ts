@@ -89,7 +89,7 @@ it.each([
   expect(await write(topic, value)).toMatchObject({ error: 'NONE' });
   const answer = await write(topic, value, framed(id, bad, path));
   expect(answer).toMatchObject({ error: 'INVALID_RECORD', records: [1] });
-  expect(answer.errorMessage).toMatch(new RegExp(`^record 1: the value does not fit schema ${id}: .+`));
+  expect(answer.errorMessage).toMatch(new RegExp(`^record 1: the value does not match schema ${id}: .+`));
 });
 
 it('compares compressed records with the subject that the strategy names', async () => {

@@ -129,11 +129,11 @@ describe('a user of the console', () => {
     ]) {
       await expect(refused()).rejects.toMatchObject({
         status: 403,
-        message: expect.stringContaining('User:alice lacks the right'),
+        message: expect.stringContaining('User:alice lacks the permission'),
       });
     }
     const search = callApi(mixed.broker, records.search, { names: { topic: other }, body: {}, headers });
-    await expect(search).rejects.toThrow(`topic ${other}: User:alice lacks the right Read`);
+    await expect(search).rejects.toThrow(`topic ${other}: User:alice lacks the permission Read`);
   });
 
   it('has a session of its own at each console of a host, as cookies know no ports', async () => {

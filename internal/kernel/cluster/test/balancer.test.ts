@@ -77,7 +77,7 @@ it('moves ten partitions at a time, and the next controller continues', async ()
   await clock.advance(60_000);
   // It does not know who has started them.
   expect((await second.describe()).waitsFor).toMatch(
-    /^10 reassignments that somebody else has started, such as that of orders-/,
+    /^10 reassignments that the balancer did not start, such as that of orders-/,
   );
   expect(moving(cluster)).toBe(10);
   await settle(cluster, clock);

@@ -50,7 +50,10 @@ describe('a broker that joins', () => {
       const targetReplicas = replicas.map((id) => (id === 4 ? other : id));
       cluster.apply({ kind: 'beginReassignment', name: 'orders', partition, targetReplicas });
     }
-    expect(cluster.decide()).toMatchObject({ moves: [], waitsFor: expect.stringContaining('somebody else') });
+    expect(cluster.decide()).toMatchObject({
+      moves: [],
+      waitsFor: expect.stringContaining('the balancer did not start'),
+    });
     cluster.catchUp();
     expect(cluster.balance()).toEqual([]);
     expect(cluster.loadOf(4)).toBe(0);
@@ -67,7 +70,7 @@ describe('a broker that is away', () => {
     cluster.balance();
     expect(cluster.loadOf(2)).toBe(3);
     cluster.leave(2);
-    expect(new Set(cluster.balance().map(({ reason }) => reason))).toEqual(new Set(['broker 2 is away']));
+    expect(new Set(cluster.balance().map(({ reason }) => reason))).toEqual(new Set(['broker 2 is down']));
     expect([1, 2, 3, 4].map((id) => cluster.loadOf(id))).toEqual([4, 0, 4, 4]);
     cluster.join({ brokerId: 2 });
     cluster.balance();
@@ -204,7 +207,7 @@ describe('whatever the cluster looks like', () => {
         const left = new Set<string>();
         for (const { name, partition, from, to, reason } of cluster.balance()) {
           // Who gave a replica up may be the only one left to replace a broker.
-          for (const id of reason.endsWith('is away') ? [] : to.filter((each) => !from.includes(each)))
+          for (const id of reason.endsWith('is down') ? [] : to.filter((each) => !from.includes(each)))
             expect(left.has(`${name}-${partition} on ${id}`)).toBe(false);
           for (const id of from.filter((each) => !to.includes(each))) left.add(`${name}-${partition} on ${id}`);
         }

@@ -96,19 +96,19 @@ const clientCommands: readonly CommandEntry[] = [
   {
     name: 'users',
     section: 'cluster',
-    summary: 'add, list and remove users that log in',
+    summary: 'add, list and remove SASL users',
     load: () => import('./commands/users.ts'),
   },
   {
     name: 'acls',
     section: 'cluster',
-    summary: 'add, list and remove access rules',
+    summary: 'add, list and remove ACLs (permissions)',
     load: () => import('./commands/acls.ts'),
   },
   {
     name: 'quotas',
     section: 'cluster',
-    summary: 'add, list and remove quotas of clients',
+    summary: 'add, list and remove client quotas',
     load: () => import('./commands/quotas.ts'),
   },
   {

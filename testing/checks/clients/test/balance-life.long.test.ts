@@ -26,7 +26,7 @@ interface Move {
 /** @param logs - one for each broker, which can be the controller at another time */
 function readMoves(logs: ReadonlyMap<number, string>): readonly Move[] {
   const lines = [...logs.values()].flatMap((log) => log.split('\n').slice(0, -1));
-  const moves: Move[] = lines.filter((line) => line.includes('moves a partition: ')).map((line) => JSON.parse(line));
+  const moves: Move[] = lines.filter((line) => line.includes('moving a partition: ')).map((line) => JSON.parse(line));
   return moves.sort((one, other) => one.time - other.time);
 }
 
@@ -75,7 +75,9 @@ it.skipIf(!mayMount)(
     expect(await run('cluster', 'balance', '--off')).toContain('balancing is off');
     await expect.poll(underWay, patience).toBe(0);
     const stoppedAt = readMoves(logs).length;
-    await expect.poll(async () => (await run('cluster', 'reassign')).trim(), patience).toBe('nothing is on its way');
+    await expect
+      .poll(async () => (await run('cluster', 'reassign')).trim(), patience)
+      .toBe('no reassignment is in progress');
     expect(readMoves(logs)).toHaveLength(stoppedAt);
     await run('cluster', 'balance', '--on');
     await expect
@@ -92,13 +94,13 @@ it.skipIf(!mayMount)(
     const left = new Set<string>();
     for (const { partition, from, to, msg } of readMoves(logs)) {
       // Who gave a replica up may be the only one left to replace a broker.
-      const added = msg.includes('is away') ? [] : to.filter((id) => !from.includes(id));
+      const added = msg.includes('is down') ? [] : to.filter((id) => !from.includes(id));
       expect(
         added.filter((id) => left.has(`${partition} on ${id}`)),
         msg,
       ).toEqual([]);
       // A broker that was away gets back what it had.
-      if (!msg.includes('is away')) for (const id of from) if (!to.includes(id)) left.add(`${partition} on ${id}`);
+      if (!msg.includes('is down')) for (const id of from) if (!to.includes(id)) left.add(`${partition} on ${id}`);
     }
   },
   600_000,

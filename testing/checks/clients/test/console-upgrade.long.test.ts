@@ -18,7 +18,7 @@ it.skipIf(previousBuild === undefined)(
       onStderr: (id, text) =>
         complaints.set(
           id,
-          (complaints.get(id) ?? 0) + text.split('cannot answer a request of another broker').length - 1,
+          (complaints.get(id) ?? 0) + text.split(/cannot (?:answer|handle) a request of another broker/).length - 1,
         ),
     });
     const get = async (path: string): Promise<Record<string, unknown>> =>

@@ -61,7 +61,7 @@ async function expectDone(user: string, ...args: readonly string[]): Promise<str
 async function expectRefused(user: string, ...args: readonly string[]): Promise<void> {
   expect(await run(user, ...args)).toMatchObject({
     code: 1,
-    text: expect.stringMatching(/may not|right|AUTHORIZATION/),
+    text: expect.stringMatching(/may not|permission|AUTHORIZATION/),
   });
 }
 

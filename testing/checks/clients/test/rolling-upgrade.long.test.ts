@@ -125,7 +125,7 @@ it.skipIf(previousBuild === undefined)(
     const location = `file:${folder.path}/bucket`;
     const remote = 'remote.log.storage.system.enable=true';
     const { stderr } = await run(previous.binary, 'config', '--set', remote);
-    skip(stderr.includes('is no configuration key'), 'that version has no remote storage');
+    skip(/is (no|not a) configuration key/.test(stderr), 'that version has no remote storage');
     await mkdir(`${folder.path}/bucket`);
     const upgraded = new Set<number>();
     await using cluster = await startBrokerProcesses({

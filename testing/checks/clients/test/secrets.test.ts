@@ -169,7 +169,7 @@ it('secrets appear in no log, answer, metric, process list and configuration', a
     expect(shown.configuration).toContain('ssl.key.password');
     expect(shown.pages).toContain('streambus_');
     expect(shown.users).toContain('alice');
-    expect(shown.refusal).toContain('refused the login of alice');
+    expect(shown.refusal).toContain('refused authentication as alice');
     const found = Object.entries({ ...shown, log }).map(([where, text]) => [where, secrets.in(text)]);
     expect(Object.fromEntries(found)).toEqual(Object.fromEntries(found.map(([where]) => [where, []])));
   } finally {

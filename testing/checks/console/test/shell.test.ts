@@ -25,10 +25,10 @@ testInBrowser('a broker that hangs is named, with links to the others', phone, a
 
   await page.route('**/api/v1/groups?*', () => {});
   await page.getByRole('link', { name: 'Groups' }).click();
-  await page.getByRole('status').getByText('Reading …').waitFor();
+  await page.getByRole('status').getByText('Loading …').waitFor();
   await page.clock.fastForward(15_000);
   const alert = page.getByRole('alert');
-  await alert.getByText(`Broker 1 at ${new URL(url).host} does not answer.`).waitFor();
+  await alert.getByText(`Broker 1 at ${new URL(url).host} does not respond.`).waitFor();
   expect(await alert.getByRole('link', { name: 'broker 2' }).getAttribute('href')).toBe(
     'http://broker-2.example:9644/#/groups',
   );

@@ -62,5 +62,5 @@ it('a data folder of Apache Kafka stays as it is', async () => {
   const command = ['streambus', 'start', '--config', 'server.properties', '--kafka-listen', '127.0.0.1:0'];
   const { code, output } = await containers.start({ host: 'kafka', command, mounts: {} }).ended;
   expect(code).toBe(2);
-  expect(output).toContain('which has data of Apache Kafka that StreamBus cannot read; allowed: another folder');
+  expect(output).toContain('which has data of Apache Kafka that StreamBus cannot read; allowed: another directory');
 });

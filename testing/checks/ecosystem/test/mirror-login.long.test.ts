@@ -81,7 +81,7 @@ it('a mirror logs in over TLS, gets another password, and copies rights, schemas
   await there('topics alter orders --config retention.ms=7200000');
   await there('acls remove cook');
   await expect.poll(() => here('topics', 'describe', 'orders'), patience).toContain('retention.ms=7200000');
-  await expect.poll(() => here('acls', 'list', 'cook'), patience).toContain('no such access rules');
+  await expect.poll(() => here('acls', 'list', 'cook'), patience).toContain('no such ACLs');
   expect(await here('mirror', 'stop', 'old')).toContain('all records were copied');
   const consumed = await here('consume', 'orders', '--from-beginning', '--exit-on-end');
   expect(consumed.trim().split('\n').sort()).toEqual([...'abcdef']);

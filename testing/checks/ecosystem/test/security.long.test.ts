@@ -105,7 +105,7 @@ ssl.truststore.location=${broker.authority}\r
       ...words('--allow-principal User:erin --consumer --topic invoices --group books'),
     );
     await run('ConfigCommand', '--alter', ...erin, '--delete-config', 'SCRAM-SHA-256');
-    expect(await broker.administrate(['acls', 'list', 'erin'])).toBe('there are no such access rules\n');
+    expect(await broker.administrate(['acls', 'list', 'erin'])).toBe('there are no such ACLs\n');
     expect(await broker.administrate(['users', 'list'])).not.toContain('erin');
   });
 });

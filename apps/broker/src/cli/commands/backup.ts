@@ -23,8 +23,8 @@ interface StatusOptions extends SavingOptions {
 }
 
 const help = `
-Without --from it asks the brokers of a running cluster how far they have saved
-it, what is wrong, and since when. The exit code is 1 if a broker fails or has
+Without --from it asks the brokers of a running cluster how far they have backed
+it up, what fails, and since when. The exit code is 1 if a broker fails or has
 no backup, or a partition has no leader. With --from it lists what a location
 has.
 
@@ -47,8 +47,8 @@ Examples:
 export function define(command: Command, context: CliContext): void {
   const status = command
     .command('status')
-    .description('show how a cluster is saved, or what a location has')
-    .option('--from <LOCATION>', 'a backup: s3://BUCKET/PREFIX or file:/FOLDER; default: ask the brokers')
+    .description('show the backup status of a cluster, or the contents of a location')
+    .option('--from <LOCATION>', 'a backup: s3://BUCKET/PREFIX or file:/DIRECTORY; default: ask the brokers')
     .option('--json', 'print JSON')
     .addHelpText('after', help);
   addConnectionOptions(status);
@@ -59,7 +59,7 @@ export function define(command: Command, context: CliContext): void {
   defineMove(command.command('move'), context);
   const reset = command
     .command('reset')
-    .description("begin a new backup in the brokers' present backup.location")
+    .description("begin a new backup in the brokers' current backup.location")
     .option('--json', 'print JSON')
     .addHelpText('after', resetHelp);
   addConnectionOptions(reset);

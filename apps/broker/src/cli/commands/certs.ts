@@ -23,8 +23,8 @@ import { authorityDays, daysUntil, endOf, validFor } from '../../certificates/va
 import { maxLocalBrokers } from '../../processes/max-local-brokers.ts';
 
 const examples = `
-The folder has the certificate authority of a cluster, and a folder for each
-broker and client with its key, its certificate and the authority's certificate.
+The directory has the cluster's certificate authority (CA), and a subdirectory
+for each broker and client with its key, its certificate and the CA certificate.
 Copy these to their machines, and authority.key to none of them: with it anyone
 can create certificates that the cluster accepts.
 
@@ -89,7 +89,7 @@ function localBroker(id: number): BrokerHolder {
 }
 
 function defineAdd(command: Command, context: CliContext): void {
-  command.description('create certificates for further brokers and clients');
+  command.description('create certificates for additional brokers and clients');
   addHolderOptions(command);
   command.option('--replace', 'replace the certificates that these brokers and clients have');
   addFolderOptions(command);
@@ -125,7 +125,7 @@ function defineRenew(command: Command, context: CliContext): void {
   command
     .description('replace certificates by new ones with the same names')
     .argument('[NAME...]', 'such as broker-1 or billing (default: all)')
-    .option('--authority', "renew the authority's certificate too; its key stays the same");
+    .option('--authority', 'renew the CA certificate too; its key stays the same');
   addDaysOption(command);
   addFolderOptions(command);
   command.action(async (names: readonly string[], options: RenewOptions) => {
@@ -162,7 +162,9 @@ function addDaysOption(command: Command): void {
 }
 
 function addFolderOptions(command: Command): void {
-  command.option('--dir <DIR>', 'the folder of the certificates', './streambus-certs').option('--json', 'print JSON');
+  command
+    .option('--dir <DIR>', 'the directory of the certificates', './streambus-certs')
+    .option('--json', 'print JSON');
 }
 
 function holdersOf(brokers: readonly BrokerHolder[], clients: readonly string[]): readonly Holder[] {

@@ -32,8 +32,8 @@ import { readMachineFacts } from '../doctor/machine-facts.ts';
 
 const help = `
 Run it with the options of "streambus start", before the first start or beside a
-running broker, which it does not disturb. It writes 8 MB to the data folder's
-disk and removes them. The exit code is 1 if there is a problem; warnings do not
+running broker, which it does not disturb. It writes 8 MB to the data
+directory and removes them. The exit code is 1 for a problem; warnings do not
 change it.
 
 Examples:

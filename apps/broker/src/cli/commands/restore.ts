@@ -18,12 +18,12 @@ import { describeCopy, describeLosses, describeRestore } from '../restoring/desc
 import { restoreFolder } from '../restoring/restore-folder.ts';
 
 const help = `
-With --data-dir it makes the data folder of a new cluster with one broker, which
+With --data-dir it creates the data directory of a new one-broker cluster, which
 has the records, offsets, groups, settings and users of the cluster that was
 saved. Start it with "streambus start --data-dir DIR", then add further brokers.
 
 With --bootstrap it copies topics into a running cluster, with their settings
-and the positions of their groups. Records are numbered anew there.
+and the positions of their groups. Records get new offsets there.
 
 If the backup lacks something, the command names it and exits with 1, unless
 --accept-loss is given. A data directory is usable even then; topics are copied
@@ -52,16 +52,18 @@ interface RestoreOptions extends ResultOptions, ConnectionOptions {
 /** `streambus restore`: a cluster or topics from a backup. */
 export function define(command: Command, context: CliContext): void {
   command
-    .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/FOLDER')
-    .option('--data-dir <DIR>', 'the new data folder')
+    .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/DIRECTORY')
+    .option('--data-dir <DIR>', 'the new data directory')
     .option('--node-id <N>', 'the id of the new broker', Number, 1)
-    .option('--until <TIME>', 'the state at a time: 15m (ago), 2026-03-31T08:00Z, or milliseconds since 1970', (text) =>
-      readTime(text, context.clock.wallTimeMs()),
+    .option(
+      '--until <TIME>',
+      'the state at a time: 15m (ago), 2026-03-31T08:00Z, or Unix time in milliseconds',
+      (text) => readTime(text, context.clock.wallTimeMs()),
     )
     .option('--cluster <ID>', 'which cluster, if the location has several')
     .option('--topic <NAME>', 'with --bootstrap: only this topic')
     .option('--as <NAME>', 'with --topic: the name of the new topic')
-    .option('--accept-loss', 'succeed although the backup is incomplete')
+    .option('--accept-loss', 'succeed even if the backup is incomplete')
     .option('--json', 'print JSON')
     .addHelpText('after', help);
   addConnectionOptions(command);

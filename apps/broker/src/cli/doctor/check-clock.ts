@@ -42,7 +42,7 @@ export async function checkClock(
     // The controller gives its own time to each replica that has caught up.
     const times = quorum?.currentVoters.map(({ lastCaughtUpTimestamp }) => lastCaughtUpTimestamp) ?? [];
     const theirs = Math.max(-1, ...times);
-    if (theirs < 0) return { check, status: 'skipped', message: `${time}; the controller does not tell its time` };
+    if (theirs < 0) return { check, status: 'skipped', message: `${time}; the controller does not report its time` };
     return judge(halfwayMs - theirs, quorum?.leaderId ?? -1);
   } catch (thrown) {
     return { check, status: 'skipped', message: `${time}; ${toError(thrown).message}` };

@@ -21,7 +21,7 @@ export async function checkDisk(
 ): Promise<readonly Finding[]> {
   const folder = await existingFolder(disk, dataDir);
   if ((await disk.stat(folder).catch(() => undefined))?.kind !== 'directory') {
-    return [problem('data folder', `${folder} is no folder`, 'name another one with data.dir')];
+    return [problem('data folder', `${folder} is not a directory`, 'name another one with data.dir')];
   }
   const isNew = folder !== dataDir;
   const where = isNew ? `${dataDir} will be created in ${folder}` : dataDir;
@@ -56,7 +56,7 @@ function describeFailure(thrown: unknown, folder: string, where: string): Findin
     return problem('data folder', `${where}, but a test failed: ${toError(thrown).message}`, 'check the disk');
   }
   const advice =
-    'run this as the user of the broker, change the owner of the folder, or name another one with data.dir';
+    'run this as the user of the broker, change the owner of the directory, or name another one with data.dir';
   return problem('data folder', `${where}, and this user cannot write there`, advice);
 }
 
@@ -68,7 +68,7 @@ const fileSystems: readonly { readonly names: RegExp; readonly finding: (name: s
       problem(
         'file system',
         `${name} is in memory: a restart of the machine loses all records`,
-        'use a folder on a disk',
+        'use a directory on a disk',
       ),
   },
   {

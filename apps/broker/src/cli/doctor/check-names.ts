@@ -55,5 +55,5 @@ async function checkName({ key, host, effect }: NamedHost, clock: Clock, resolve
   } finally {
     late.abort();
   }
-  return problem('names', `${host} of ${key} has no address, so that ${effect}`, 'add it to DNS or /etc/hosts');
+  return problem('names', `${host} of ${key} does not resolve, so ${effect}`, 'add it to DNS or /etc/hosts');
 }

@@ -53,7 +53,7 @@ export async function checkPorts(config: BrokerConfig, ports: Ports): Promise<Ch
       isRunning ??= await isFolderInUse(config.dataDir, ports.disk);
       if (isRunning) {
         holder ??= await findPortHolder(address.port, ports.clock);
-        findings.push(ok('ports', `${text} is used by ${holder ?? 'a broker'}, which runs with this data folder`));
+        findings.push(ok('ports', `${text} is used by ${holder ?? 'a broker'}, which runs with this data directory`));
       } else findings.push(await explainTaken(key, address, ports.clock));
     }
   }

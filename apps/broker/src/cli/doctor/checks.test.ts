@@ -71,7 +71,7 @@ it('resolves the names that clients and other brokers are given', async () => {
   };
   const findings = await checkNames(config, nodeClock, resolve);
   expect(findings.filter(({ status }) => status !== 'ok').map(({ message }) => message)).toEqual([
-    'two.example of peers has no address, so that the brokers cannot find each other',
+    'two.example of peers does not resolve, so the brokers cannot find each other',
     'kafka.advertise is localhost, which other machines cannot reach',
   ]);
 });

@@ -56,7 +56,10 @@ async function makeRoom(disk: Disk, dataDir: string, unfinished: string): Promis
   const hasUnfinished = others.length < names.length;
   // Without its identity, which comes last, the rest was moved by an attempt that did not end.
   if (others.length > 0 && (!hasUnfinished || others.includes(identityName))) {
-    throw new CliError('CLI_FAILED', `${dataDir} is not empty; restore into a new folder, or remove its files first`);
+    throw new CliError(
+      'CLI_FAILED',
+      `${dataDir} is not empty; restore into a new directory, or remove its files first`,
+    );
   }
   if (hasUnfinished) await requireUnused(disk, dataDir, unfinished);
   for (const name of [...others, unfinishedRestoreName]) await disk.remove(`${dataDir}/${name}`);

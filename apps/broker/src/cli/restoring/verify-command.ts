@@ -12,9 +12,9 @@ interface VerifyOptions extends ResultOptions {
 /** Defines `streambus backup verify`. */
 export function defineVerify(command: Command, context: CliContext): void {
   command
-    .description('check that all objects are intact and every partition is saved')
+    .description('check that all objects are intact and every partition is backed up')
     .option('--cluster <ID>', 'which cluster, if the location has several')
-    .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/FOLDER')
+    .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/DIRECTORY')
     .option('--json', 'print JSON')
     .action((options: VerifyOptions) => run(options, context));
 }

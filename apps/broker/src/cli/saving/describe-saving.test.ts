@@ -13,7 +13,7 @@ it.each([
   ['the backup fails on broker 1', [works, other({ location: null, problem: 'no response' })], []],
   ['backup.location is not set on broker 1', [works, other({ location: null })], []],
   ['its brokers have no backup.location', [other({ location: null })], []],
-  ['there is no leader to save orders-3', [works], ['orders-3']],
+  ['there is no leader to back up orders-3', [works], ['orders-3']],
   ['no broker is active', [], []],
 ])('it is not if %s', (why, brokers, leaderless) => {
   expect(whyNotSaved({ brokers, leaderless })).toContain(why);

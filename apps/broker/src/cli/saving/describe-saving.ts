@@ -67,16 +67,16 @@ export function whyNotSaved({ brokers, leaderless }: ClusterSaving): string | un
     brokers.filter(isMeant).map(({ broker }) => broker);
   const failing = idsOf(({ problem }) => problem !== null);
   const without = idsOf(({ location, problem }) => location === null && problem === null);
-  if (brokers.length === 0) return 'the cluster is not saved: no broker is active';
-  if (without.length === brokers.length) return 'the cluster is not saved: its brokers have no backup.location';
+  if (brokers.length === 0) return 'the cluster is not backed up: no broker is active';
+  if (without.length === brokers.length) return 'the cluster is not backed up: its brokers have no backup.location';
   const named = (ids: readonly number[]): string => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
   const rest = leaderless.length > maxNamed ? ` and ${leaderless.length - maxNamed} more` : '';
   const reasons = [
     failing.length > 0 && `the backup fails on ${named(failing)}`,
     without.length > 0 && `backup.location is not set on ${named(without)}`,
-    leaderless.length > 0 && `there is no leader to save ${leaderless.slice(0, maxNamed).join(', ')}${rest}`,
+    leaderless.length > 0 && `there is no leader to back up ${leaderless.slice(0, maxNamed).join(', ')}${rest}`,
   ].filter((reason) => reason !== false);
-  return reasons.length === 0 ? undefined : `the cluster is not saved completely: ${reasons.join('; ')}`;
+  return reasons.length === 0 ? undefined : `the cluster is not backed up completely: ${reasons.join('; ')}`;
 }
 
 /** A table with a row for each broker, and the problems below it. */

@@ -6,9 +6,13 @@ const valid = { brokers: ['localhost:9092'], groupId: 'mailers', topics: ['mails
 
 it.for<[string, object, string]>([
   ['a mistyped option', { ...valid, topic: 'mails' }, 'ShareConsumer has no option topic; did you mean topics?'],
-  ['no brokers', { groupId: 'g', topics: ['t'] }, 'brokers of ShareConsumer is missing; allowed: a list of addresses'],
+  [
+    'no brokers',
+    { groupId: 'g', topics: ['t'] },
+    'brokers of ShareConsumer is missing; allowed: an array of HOST:PORT addresses',
+  ],
   ['an address without a port', { ...valid, brokers: ['localhost'] }, 'brokers of ShareConsumer is ["localhost"]'],
-  ['a topic that is no list', { ...valid, topics: 'mails' }, 'topics of ShareConsumer is "mails"; allowed: a list'],
+  ['a topic that is no list', { ...valid, topics: 'mails' }, 'topics of ShareConsumer is "mails"; allowed: an array'],
   ['a delay that is negative', { ...valid, retryDelayMs: -1 }, 'retryDelayMs of ShareConsumer is -1; allowed: '],
 ])('refuses %s', ([, options, message]) => {
   expect(() => new ShareConsumer(options as ShareConsumerOptions)).toThrow(message);

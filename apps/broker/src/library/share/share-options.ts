@@ -19,17 +19,17 @@ function isLogin(value: unknown): boolean {
 
 const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
   brokers: {
-    allowed: "a list of addresses HOST:PORT, such as ['localhost:9092']",
+    allowed: "an array of HOST:PORT addresses, such as ['localhost:9092']",
     isAllowed: (value) => isTextList(value) && value.every((address) => (parseSocketAddress(address)?.port ?? 0) > 0),
   },
-  groupId: { allowed: 'a text that is not empty', isAllowed: isText },
+  groupId: { allowed: 'a non-empty string', isAllowed: isText },
   topics: {
-    allowed: "a list of names such as ['orders'], of letters, digits, dots, hyphens and underscores",
+    allowed: "an array of names such as ['orders'], of letters, digits, dots, hyphens and underscores",
     isAllowed: (value) => isTextList(value) && value.every((name) => /^[\w.-]{1,249}$/.test(name)),
   },
   fromBeginning: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
   checkCrcs: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  clientId: { allowed: 'a text that is not empty', isAllowed: isText },
+  clientId: { allowed: 'a non-empty string', isAllowed: isText },
   tls: {
     allowed: 'true, false, or an object such as { ca }',
     isAllowed: (value) => typeof value === 'boolean' || isObject(value),

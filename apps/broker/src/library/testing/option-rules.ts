@@ -19,7 +19,7 @@ const countRule: OptionRule = {
 };
 
 const contentRule: OptionRule = {
-  allowed: 'text, bytes or null; JSON.stringify makes text of other values',
+  allowed: 'a string, bytes or null; use JSON.stringify for other values',
   isAllowed: isContent,
 };
 
@@ -27,18 +27,18 @@ const recordRules = {
   key: contentRule,
   value: contentRule,
   headers: {
-    allowed: "an object with text, such as { source: 'web' }",
+    allowed: "an object of strings, such as { source: 'web' }",
     isAllowed: (value: unknown) => isObject(value) && Object.values(value).every(isContent),
   },
   partition: countRule,
-  timestamp: { allowed: 'an integer of milliseconds since 1970', isAllowed: Number.isInteger },
+  timestamp: { allowed: 'an integer, Unix time in milliseconds', isAllowed: Number.isInteger },
 };
 
 /** Refuses what is no record: it would be written as one without a value. @throws ConfigError */
 export function checkRecord(record: unknown): void {
   if (typeof record === 'string') return;
   if (!isObject(record)) {
-    const message = `send was given ${JSON.stringify(record)}; allowed: text, or { key, value, headers }`;
+    const message = `send was given ${JSON.stringify(record)}; allowed: a string, or { key, value, headers }`;
     throw new ConfigError({ code: 'CONFIG_BAD_VALUE', message });
   }
   refuseProblems(checkValues('send', record, recordRules));

@@ -182,7 +182,7 @@ export class PeerRpc {
       reportIfProgrammingError(thrown);
       // The caller has given up, such as a browser that left the page; this is why the request failed.
       if (controller.signal.aborted) return;
-      this.#logger.warn({ peer: from, err: toError(thrown) }, 'cannot answer a request of another broker');
+      this.#logger.warn({ peer: from, err: toError(thrown) }, 'cannot handle a request of another broker');
       this.#transport?.send(from, this.channel, { kind: 'failure', id });
     } finally {
       open.delete(id);

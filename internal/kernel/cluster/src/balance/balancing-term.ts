@@ -220,7 +220,7 @@ export class BalancingTerm {
     for (const { key } of cancelled) this.#started.delete(key);
     const refusals = await submitEach(this.#dependencies, commands, { signal: this.#ending.signal });
     for (const { name: topic, partition, from, to, reason } of moves)
-      logger.info({ topic, partition, from, to }, `moves a partition: ${reason}`);
+      logger.info({ topic, partition, from, to }, `moving a partition: ${reason}`);
     const refused = refusals.find((refusal) => refusal !== undefined);
     if (refused !== undefined) logger.info({ reason: refused.message }, 'a partition stays where it is');
   }

@@ -21,7 +21,7 @@ export function decideBalance(view: BalanceView): BalanceDecision {
     // An operator may be about to empty a broker that has just joined.
     const emptied = new Set(others.flatMap(({ removing }) => removing).filter((id) => !board.isServed(id)));
     const [{ name, partition } = { name: '', partition: 0 }] = others;
-    const waitsFor = `${others.length === 1 ? 'a reassignment' : `${others.length} reassignments`} that somebody else has started, such as that of ${name}-${partition}`;
+    const waitsFor = `${others.length === 1 ? 'a reassignment' : `${others.length} reassignments`} that the balancer did not start, such as that of ${name}-${partition}`;
     return { moves: [], cancelled, served: [...emptied], unserved, waitsFor };
   }
   replaceAbsent(board);

@@ -56,7 +56,7 @@ export class LoadReports {
   /** Undefined where it does not answer, or runs a version that does not know the question. */
   async #askInTime(id: number, endsMeasurement: boolean): Promise<ResponseOf<typeof describeLoad> | undefined> {
     const late = new AbortController();
-    const timer = this.#clock.setTimer(timeoutMs, () => late.abort(new Error(`no answer within ${timeoutMs} ms`)));
+    const timer = this.#clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
     try {
       return await this.#ask(id, endsMeasurement, late.signal);
     } catch (thrown) {

@@ -19,7 +19,7 @@ export function replaceAbsent(board: BalanceBoard): void {
       const moved = { topic, partition, replicas };
       const to = emptiestFor(board, counts, moved, absent);
       if (to === undefined) continue;
-      board.move(moved, absent, to, `broker ${absent} is away`);
+      board.move(moved, absent, to, `broker ${absent} is down`);
       counts.set(to, (counts.get(to) ?? 0) + 1);
     }
   }

@@ -78,7 +78,7 @@ describe('a request for the controller', () => {
       const refused = pair({ 1: 2, 2: 2 }, refusing);
       expect(await refused.ask(1, 4)).toMatchObject({
         errorCode: 41,
-        errorMessage: 'this user lacks the operation alter on the cluster',
+        errorMessage: 'this user has no alter permission on the cluster',
       });
       expect(refused.handled).toEqual([]);
     }

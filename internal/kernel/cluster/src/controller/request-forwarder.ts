@@ -106,7 +106,7 @@ export class RequestForwarder {
     const operation = handler.operation(request);
     const { authorizer } = this.#dependencies;
     if (client === undefined || authorizer.allows(client, operation, 'cluster', clusterResource)) return;
-    throw new BrokerError('BROKER_NOT_AUTHORIZED', `this user lacks the operation ${operation} on the cluster`);
+    throw new BrokerError('BROKER_NOT_AUTHORIZED', `this user has no ${operation} permission on the cluster`);
   }
 }
 

@@ -176,7 +176,7 @@ async function identify(disk: Disk, path: string, wanted: WantedIdentity, random
 function mismatch(path: string, key: string, found: string | number, wanted: string | number): BrokerError {
   return new BrokerError(
     'BROKER_IDENTITY_MISMATCH',
-    `the data folder ${path} belongs to ${key} ${found}, not ${wanted}; start with ${key}=${found}, or with another data.dir`,
+    `the data directory ${path} belongs to ${key} ${found}, not ${wanted}; start with ${key}=${found}, or with another data.dir`,
   );
 }
 

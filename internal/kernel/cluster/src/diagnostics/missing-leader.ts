@@ -46,7 +46,7 @@ export function explainMissingLeader({ nodeId, voters, peers }: QuorumView): Wai
 
 function missingPeer({ id, lastFailure }: Pick<PeerMetrics, 'id' | 'lastFailure'>, nodeId: number): WaitCause {
   if (lastFailure === undefined) {
-    return { text: `broker ${id} has not answered yet` };
+    return { text: `broker ${id} has not responded yet` };
   }
   const { failure, detail } = lastFailure;
   const address = formatSocketAddress(lastFailure.address);
@@ -69,7 +69,7 @@ function explain(failure: ConnectFailure, detail: string, nodeId: number): reado
     case 'lost':
       return [`closes the connection without a response (${detail})`, listener];
     case 'timeout':
-      return ['accepts the connection and does not answer', listener];
+      return ['accepts the connection and does not respond', listener];
     case 'malformed':
       return [`does not speak the protocol of brokers: ${detail}`, listener];
     case 'wrong-cluster':
@@ -89,7 +89,7 @@ function explain(failure: ConnectFailure, detail: string, nodeId: number): reado
       ];
     case 'other-direction':
       return [
-        'answers, but has not connected to this broker',
+        'responds, but has not connected to this broker',
         `see its log: it must reach broker ${nodeId} at the address in its own peers`,
       ];
     case 'version':

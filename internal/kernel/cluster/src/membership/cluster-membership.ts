@@ -93,7 +93,7 @@ export class ClusterMembership {
     try {
       const answer = await this.#send(join, { type: 'members', nodeId }, signal);
       if (answer.type !== 'members' || answer.clusterId === clusterId) return;
-      const message = `the data folder ${folder.path} belongs to cluster ${clusterId}, and ${formatSocketAddress(join)} to cluster ${answer.clusterId}; to join that cluster, start with another data.dir`;
+      const message = `the data directory ${folder.path} belongs to cluster ${clusterId}, and ${formatSocketAddress(join)} to cluster ${answer.clusterId}; to join that cluster, start with another data.dir`;
       throw new BrokerError('BROKER_IDENTITY_MISMATCH', message);
     } catch (thrown) {
       // A broker that has joined already can start without that address.
@@ -163,7 +163,7 @@ function assertOwnPeers(
   if (peers.some((peer) => others.includes(formatPeerAddress(peer)))) return;
   throw new BrokerError(
     'BROKER_IDENTITY_MISMATCH',
-    `the data folder belongs to cluster ${identity.clusterId} with ${others.join(',')}, and none of these brokers is in peers; ` +
+    `the data directory belongs to cluster ${identity.clusterId} with ${others.join(',')}, and none of these brokers is in peers; ` +
       `start with the peers of that cluster, with another data.dir, or, if all its brokers have new addresses, with cluster.id=${identity.clusterId}`,
   );
 }

@@ -140,7 +140,7 @@ describe('the join server', () => {
     const { ask, store } = await setUp();
     expect(await ask({ ...join, clusterId: 'invoices' })).toEqual({
       type: 'refused',
-      reason: 'its data folder belongs to cluster invoices, and this is cluster orders',
+      reason: 'its data directory belongs to cluster invoices, and this is cluster orders',
     });
     expect(store.state.brokers.has(4)).toBe(false);
   });

@@ -107,7 +107,7 @@ export class JoinServer {
     const { clusterId, store, logger } = this.#dependencies;
     const { nodeId: brokerId, incarnations, endpoints, supportedFeatures = [], machine } = question;
     if (question.clusterId !== clusterId) {
-      return refused(`its data folder belongs to cluster ${question.clusterId}, and this is cluster ${clusterId}`);
+      return refused(`its data directory belongs to cluster ${question.clusterId}, and this is cluster ${clusterId}`);
     }
     const registered = state.brokers.get(brokerId);
     if (await this.#isRegistered(registered, question)) return { type: 'admitted' };
@@ -142,8 +142,8 @@ function idInUse(broker: Broker): string {
   const { brokerId } = broker;
   const { host, port } = peerAddressOf(broker) ?? { host: 'an unknown address', port: 0 };
   return (
-    `node.id ${brokerId} is used by the broker at ${host}:${port}, which has another data folder. Choose another node.id; ` +
-    `or, if that data folder is lost, first run: streambus cluster add ${brokerId}`
+    `node.id ${brokerId} is used by the broker at ${host}:${port}, which has another data directory. Choose another node.id; ` +
+    `or, if that data directory is lost, first run: streambus cluster add ${brokerId}`
   );
 }
 

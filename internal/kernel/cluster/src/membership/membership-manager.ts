@@ -128,7 +128,7 @@ export class MembershipManager {
       const broker = (await store.read({ barrier: true })).brokers.get(id);
       // An initial voter may have lost its folder before it was registered.
       const isAlive = broker === undefined ? this.#hasResponded(id) : broker.status !== 'fenced';
-      if (isAlive) throw notRemoved(id, 'it is running, so its data folder is not lost');
+      if (isAlive) throw notRemoved(id, 'it is running, so its data directory is not lost');
       await this.#change(this.#planRemovalOf(id));
       if (broker === undefined) return;
       const { brokerId, endpoints, rack, machine } = broker;
@@ -143,7 +143,7 @@ export class MembershipManager {
         supportedFeatures,
         previousIncarnation: null,
       });
-      logger.warn({ broker: id }, 'gave up the data of a broker: it can join again with an empty data folder');
+      logger.warn({ broker: id }, 'discarded the data of a broker: it can join again with an empty data directory');
     });
   }
 

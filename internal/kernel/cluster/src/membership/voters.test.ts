@@ -70,7 +70,7 @@ describe('voters of the metadata quorum', () => {
       'a majority of the remaining voters is fenced',
       ['V', 'V', 'V-'],
       1,
-      'only 1 of the 2 remaining voters would be running, which is no majority; first start broker 3',
+      'only 1 of the 2 remaining voters would be running, which is not a majority; first start broker 3',
     ],
     ['no other member can vote', ['V', 'l'], 1, 'no broker that can vote would remain'],
     ['it is the only one', ['V'], 1, 'no broker that can vote would remain'],

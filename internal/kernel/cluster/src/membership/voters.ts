@@ -76,5 +76,5 @@ export function planRemoval(members: readonly MemberStatus[], id: number): reado
   if (live.length * 2 > voters.length) return [{ type: 'remove', id }, ...promotions];
   if (voters.length === 0) return 'no broker that can vote would remain';
   const dead = voters.filter(({ isLive }) => !isLive).map((member) => member.id);
-  return `only ${live.length} of the ${voters.length} remaining voters would be running, which is no majority; first start broker ${dead.join(', ')}`;
+  return `only ${live.length} of the ${voters.length} remaining voters would be running, which is not a majority; first start broker ${dead.join(', ')}`;
 }

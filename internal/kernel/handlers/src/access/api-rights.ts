@@ -129,5 +129,5 @@ export const apiRights: ReadonlyMap<Api, RightsOfApi> = new Map<Api, RightsOfApi
 
 /** Fails for an API without a line above, so that a broker with such a handler does not start. */
 export function requireRights({ api }: Pick<Handler, 'api'>): void {
-  assert(apiRights.has(api), () => `access/api-rights.ts has the rights that clients need for ${api.name}`);
+  assert(apiRights.has(api), () => `access/api-rights.ts has the permissions that clients need for ${api.name}`);
 }

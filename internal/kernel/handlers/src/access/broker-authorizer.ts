@@ -36,6 +36,6 @@ export function warnWithoutRights({
   if (superUsersOf(config).size > 0 || store.state.accessRules.size > 0) return;
   logger.warn(
     {},
-    'no client may do anything, as there are no access rules and no super users: set admin.user or super.users',
+    'all requests are denied, because there are no ACLs and no super users: set admin.user or super.users',
   );
 }

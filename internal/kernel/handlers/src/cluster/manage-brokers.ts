@@ -39,7 +39,7 @@ async function act(dependencies: ManageBrokersDependencies, action: BrokerAction
     }
     case 'resume': {
       const { incarnation, status } = requireBroker(state.brokers.get(brokerId), brokerId);
-      if (status === 'fenced') throw refused(`broker ${brokerId} is not there; it comes back by itself`);
+      if (status === 'fenced') throw refused(`broker ${brokerId} is down; it rejoins automatically when it restarts`);
       await store.unfenceBroker({ brokerId, incarnation });
       return;
     }

@@ -62,9 +62,9 @@ function updateProblem(
     return `the upgrade type of ${name} is ${upgradeType}; it must be 1 (upgrade), 2 (safe downgrade) or 3 (unsafe downgrade)`;
   }
   if (wanted < minLevel || wanted > maxLevel) {
-    return `the level of ${name} is to be ${wanted}; the brokers support ${minLevel} to ${maxLevel}`;
+    return `the level of ${name} cannot be ${wanted}; the brokers support ${minLevel} to ${maxLevel}`;
   }
   if (wanted === level) return undefined;
   if (wanted < level) return `the level of ${name} is ${level}; it is never lowered`;
-  return `the level of ${name} is ${level}; it rises by itself as soon as every broker runs a version that supports the next one`;
+  return `the level of ${name} is ${level}; it rises automatically as soon as every broker runs a version that supports the next one`;
 }

@@ -80,7 +80,7 @@ function requireClearChanges(
   if (twice !== undefined) throw new MetadataError('INVALID_REQUEST', `${twice} is named twice`);
   for (const { name, value, configOperation = 0 } of configs) {
     if (value !== null || operations[configOperation] === 'delete') continue;
-    throw new MetadataError('INVALID_REQUEST', `${name} is to be changed without a value`);
+    throw new MetadataError('INVALID_REQUEST', `${name} has no value`);
   }
 }
 
@@ -126,7 +126,7 @@ async function alter(
     if (alterResource === undefined) {
       throw new MetadataError(
         'INVALID_REQUEST',
-        `resource type ${resource.resourceType} has no settings; allowed are ${resourceTypes}`,
+        `resource type ${resource.resourceType} has no settings; it must be one of ${resourceTypes}`,
       );
     }
     const changes = changesOf();

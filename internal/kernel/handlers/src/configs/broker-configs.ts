@@ -29,7 +29,7 @@ import { requireRemoteDefaults } from './remote-storage.ts';
 export const describeBrokerConfigs: DescribeResource = ({ config, brokerConfigs: own, store }, resource, request) => {
   const { resourceName: name } = resource;
   if (name !== '' && brokerIdOf(name) !== config.nodeId)
-    return refused(resource, 'INVALID_REQUEST', `broker ${name} must be asked itself; this is ${config.nodeId}`);
+    return refused(resource, 'INVALID_REQUEST', `broker ${name} must be queried directly; this is ${config.nodeId}`);
   // Tools that reconcile settings would delete one that they do not know.
   const configs = own.effective(store.state, name === '').filter((each) => each.name !== backupIdentitySetting);
   return described(
@@ -101,7 +101,7 @@ function requireAllowed({ brokerConfigs: own }: ConfigServices, change: ConfigCh
   }
   if (operation !== 'set') {
     if (isKnownToMetadata) return;
-    throw invalidConfig(`setting ${key} is no list; ${operation} is allowed for lists only`);
+    throw invalidConfig(`setting ${key} is not a list; ${operation} applies only to lists`);
   }
   const { value } = change;
   const problem = isKnownToMetadata ? problemOf(key, value) : ownProblemOf(key, value);
@@ -123,7 +123,7 @@ function requireRoom(
   const present = replace ? [] : configs.keys();
   const set = changes.filter(({ operation }) => operation !== 'delete').map(({ key }) => key);
   if (set.length > 0 && new Set([...present, ...set]).size > maxSettings)
-    throw invalidRequest(`more than ${maxSettings} settings would be set; delete those that nobody needs first`);
+    throw invalidRequest(`more than ${maxSettings} settings would be set; delete unused ones first`);
 }
 
 function problemOf(key: string, value: string): string | undefined {
@@ -140,13 +140,13 @@ function ownProblemOf(key: string, value: string): string | undefined {
   const shown = JSON.stringify(value.slice(0, 100));
   if (isConfigKey(key))
     return parseSetting(key, value) === undefined
-      ? `setting ${key} is to be ${shown}; allowed: ${factsOfKey(key).allowed}`
+      ? `setting ${key} cannot be ${shown}; allowed: ${factsOfKey(key).allowed}`
       : undefined;
   if (key.length + value.length > maxUnknownLength)
     return `setting ${key.slice(0, 100)} has ${key.length + value.length} characters; at most ${maxUnknownLength} are kept`;
   const type = typeWithoutEffect(key);
   if (type === undefined || (isOfType(type, value) && !(countsThreads(key) && Number(value) < 1))) return undefined;
-  return `setting ${key} is to be ${shown}; allowed: ${type}${countsThreads(key) ? ' from 1 on' : ''}`;
+  return `setting ${key} cannot be ${shown}; allowed: ${type}${countsThreads(key) ? ' from 1 on' : ''}`;
 }
 
 function countsThreads(key: string): boolean {

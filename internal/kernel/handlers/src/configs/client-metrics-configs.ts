@@ -34,14 +34,14 @@ const settings: readonly Setting[] = [
     type: 'list',
     defaultValue: '',
     check: checkMatch,
-    documentation: `Which clients push: PROPERTY=PATTERN, divided by commas, all of which match; empty for all clients. Properties are ${clientFactNames.join(', ')}.`,
+    documentation: `Which clients push: PROPERTY=PATTERN, separated by commas, all of which match; empty for all clients. Properties are ${clientFactNames.join(', ')}.`,
   },
   {
     name: 'metrics',
     type: 'list',
     defaultValue: '',
     check() {},
-    documentation: 'Which metrics they push: the beginnings of their names, divided by commas; * for all.',
+    documentation: 'Which metrics they push: prefixes of their names, separated by commas; * for all.',
   },
 ];
 
@@ -74,7 +74,8 @@ export const alterClientMetrics: AlterResource = (services, { resourceName: name
     if (change.operation === 'delete') continue;
     const { key, operation } = change;
     const setting = settings.find((each) => each.name === key);
-    if (operation !== 'set') throw invalidConfig(`${operation} is not allowed for ${key}; allowed are set and delete`);
+    if (operation !== 'set')
+      throw invalidConfig(`${operation} is not allowed for ${key}; the operation must be set or delete`);
     if (setting === undefined)
       throw invalidRequest(`there is no setting ${key}; there are interval.ms, match and metrics`);
     setting.check(change.value);
@@ -89,11 +90,11 @@ export const alterClientMetrics: AlterResource = (services, { resourceName: name
 function checkInterval(value: string): void {
   const allowed = `an integer from ${leastIntervalMs} to ${mostIntervalMs}`;
   const shown = JSON.stringify(value.slice(0, 100));
-  if (!/^[+-]?\d{1,10}$/.test(value.trim())) throw invalidConfig(`interval.ms is to be ${shown}; allowed: ${allowed}`);
+  if (!/^[+-]?\d{1,10}$/.test(value.trim())) throw invalidConfig(`interval.ms cannot be ${shown}; allowed: ${allowed}`);
   const interval = Number(value);
   // Kafka reports a value that is not a number and one that is out of range with different errors.
   if (interval < leastIntervalMs || interval > mostIntervalMs)
-    throw invalidRequest(`interval.ms is to be ${shown}; allowed: ${allowed}`);
+    throw invalidRequest(`interval.ms cannot be ${shown}; allowed: ${allowed}`);
 }
 
 function checkMatch(value: string): void {

@@ -20,7 +20,7 @@ export function configRefusal(
   operation: 'describeConfigs' | 'alterConfigs',
 ): ConfigRefusal | undefined {
   const refuse = (isAllowed: boolean, error: ErrorName, what: string): ConfigRefusal | undefined =>
-    isAllowed ? undefined : { error, message: `this user lacks the operation ${operation} on the ${what}` };
+    isAllowed ? undefined : { error, message: `this user has no ${operation} permission on the ${what}` };
   switch (type) {
     case resourceType.topic:
       return refuse(authorizer.allows(client, operation, 'topic', name), 'TOPIC_AUTHORIZATION_FAILED', 'topic');

@@ -38,7 +38,7 @@ export function describeConfigsHandler(services: ConfigServices): Handler<typeof
         if (refusal !== undefined) return refused(resource, refusal.error, refusal.message);
         const describe = describers.get(resource.resourceType);
         if (describe !== undefined) return describe(services, resource, request);
-        const message = `resource type ${resource.resourceType} has no settings; allowed are ${resourceTypes}`;
+        const message = `resource type ${resource.resourceType} has no settings; it must be one of ${resourceTypes}`;
         return refused(resource, 'INVALID_REQUEST', message);
       });
       return { throttleTimeMs: 0, results };

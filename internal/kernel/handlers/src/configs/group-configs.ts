@@ -76,7 +76,8 @@ export const alterGroupConfigs: AlterResource = async (services, { resourceName:
       const names = settings.map((each) => each.name).join(', ');
       throw invalidConfig(`there is no setting ${key} of groups; there are ${names}`);
     }
-    if (operation !== 'set') throw invalidConfig(`${operation} is not allowed for ${key}; allowed are set and delete`);
+    if (operation !== 'set')
+      throw invalidConfig(`${operation} is not allowed for ${key}; the operation must be set or delete`);
     requireAllowed(setting, change.value);
   }
   requireHeartbeatsWithinSession(settings, valuesAfter(services.store.state.resourceConfigs.group.get(name), request));
@@ -85,7 +86,7 @@ export const alterGroupConfigs: AlterResource = async (services, { resourceName:
 
 function requireAllowed({ name, allowed, isAllowed }: GroupSetting, value: string): void {
   if (!isAllowed(value))
-    throw invalidConfig(`${name} is to be ${JSON.stringify(value.slice(0, 100))}; allowed: ${allowed}`);
+    throw invalidConfig(`${name} cannot be ${JSON.stringify(value.slice(0, 100))}; allowed: ${allowed}`);
 }
 
 function valuesAfter(own: ConfigValues | undefined, { replace, changes }: ConfigChanges): ConfigValues {
@@ -108,7 +109,7 @@ function requireHeartbeatsWithinSession(settings: readonly GroupSetting[], own: 
     const timeout = `${protocol}.session.timeout.ms`;
     if (inForce(interval) < inForce(timeout)) continue;
     throw invalidConfig(
-      `${interval} is to be ${inForce(interval)} and ${timeout} ${inForce(timeout)}; the session timeout has to be longer`,
+      `${interval} would be ${inForce(interval)} and ${timeout} ${inForce(timeout)}; the session timeout has to be longer`,
     );
   }
 }

@@ -41,7 +41,7 @@ export const alterLoggerConfigs: AlterResource = async (services, { resourceName
   const loggers = [...logLevels.all.keys()];
   const changes = request.changes.map((change): readonly [LoggerName, KafkaLogLevel | undefined] => {
     const { operation, key } = change;
-    if (operation === 'append' || operation === 'subtract') throw invalidRequest(`the level of ${key} is no list`);
+    if (operation === 'append' || operation === 'subtract') throw invalidRequest(`the level of ${key} is not a list`);
     const target = loggers.find((each) => each === key);
     if (target === undefined) throw invalidConfig(`there is no logger ${key}; there are ${loggers.join(', ')}`);
     if (operation === 'set') return [target, levelOf(key, change.value)];
@@ -59,7 +59,7 @@ export const alterLoggerConfigs: AlterResource = async (services, { resourceName
 function levelOf(logger: string, value: string): KafkaLogLevel {
   const level = kafkaLogLevels.find((each) => each === value);
   if (level !== undefined) return level;
-  throw invalidConfig(`the level of ${logger} is to be ${value}; allowed are ${kafkaLogLevels.join(', ')}`);
+  throw invalidConfig(`the level of ${logger} cannot be ${value}; it must be one of ${kafkaLogLevels.join(', ')}`);
 }
 
 function isBroker(name: string, nodeId: number): boolean {

@@ -59,7 +59,7 @@ export function requireRemoteSettings(services: Services, configs: ConfigValues,
   if (!wasEnabled) requireStorage(services);
   const policy = values.get('cleanup.policy') ?? '';
   if (policy !== '' && policy !== 'delete') {
-    throw refused(`cleanup.policy is ${policy}; with remote.storage.enable=true, allowed is delete`);
+    throw refused(`cleanup.policy is ${policy}; with remote.storage.enable=true, it must be delete`);
   }
   for (const what of ['ms', 'bytes']) requireWithin(values, what);
 }
@@ -67,7 +67,7 @@ export function requireRemoteSettings(services: Services, configs: ConfigValues,
 function requireStorage({ config, store }: Services): void {
   if (!config.remoteLogStorageSystemEnable) {
     throw refused(
-      'remote.storage.enable is true; allowed is false, because the brokers run without remote.log.storage.system.enable=true',
+      'remote.storage.enable is true; it must be false, because the brokers run without remote.log.storage.system.enable=true',
     );
   }
   if (metadataLevel(store.state) >= remoteStorageFromLevel) return;
@@ -82,11 +82,11 @@ function requireWithin(values: ReadonlyMap<string, string>, what: string): void 
   if (local === -2) return;
   if (values.get('remote.log.copy.disable') === 'true' && local !== whole) {
     throw refused(
-      `local.retention.${what} is ${local}; with remote.log.copy.disable=true, allowed is -2 or ${whole}, as in retention.${what}`,
+      `local.retention.${what} is ${local}; with remote.log.copy.disable=true, it must be -2 or ${whole}, as in retention.${what}`,
     );
   }
   if (whole < 0 || (local >= 0 && local <= whole)) return;
-  throw refused(`local.retention.${what} is ${local}; allowed is at most retention.${what}, which is ${whole}, or -2`);
+  throw refused(`local.retention.${what} is ${local}; it must be at most retention.${what}, which is ${whole}, or -2`);
 }
 
 function valuesOf({ store, topicConfigs }: Services, configs: ConfigValues): ReadonlyMap<string, string> {

@@ -23,7 +23,7 @@ export async function checkScheduledRecord(
   { name, topic: topicName, key, value }: RequestOf<typeof manageSchedules>,
 ): Promise<ScheduleRefusal | undefined> {
   if (isInternalTopic(topicName))
-    return { error: 'INVALID_TOPIC_EXCEPTION', message: `${topicName} is the broker's own` };
+    return { error: 'INVALID_TOPIC_EXCEPTION', message: `${topicName} is an internal topic` };
   const topic = store.state.topics.get(topicName);
   // The service of the schedules says so.
   if (topic === undefined) return undefined;

@@ -27,7 +27,7 @@ export function describeGroupsHandler({
         return {
           ...group,
           errorCode: errorCode(isMissing ? 'GROUP_ID_NOT_FOUND' : error),
-          ...(isMissing && { errorMessage: `group ${JSON.stringify(groupId)} is not there` }),
+          ...(isMissing && { errorMessage: `group ${JSON.stringify(groupId)} does not exist` }),
           ...(request.includeAuthorizedOperations && {
             authorizedOperations: authorizedOperations(authorizer, context, 'group', groupId),
           }),

@@ -37,5 +37,5 @@ export function fieldOf(entityType: string): keyof QuotaEntity | undefined {
 /** The message for a type that does not exist. */
 export function unknownType(entityType: string): string {
   const allowed = Object.keys(entityTypes).join(', ');
-  return `entity type is ${JSON.stringify(entityType.slice(0, 100))}; allowed are ${allowed}`;
+  return `entity type is ${JSON.stringify(entityType.slice(0, 100))}; it must be one of ${allowed}`;
 }

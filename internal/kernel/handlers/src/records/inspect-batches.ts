@@ -90,7 +90,7 @@ function inspect(services: Services, part: Part, apiVersion: number): Inspection
   if (!mayCarry(apiVersion, records)) {
     return failed('UNSUPPORTED_COMPRESSION_TYPE', 'zstd needs version 7 of Produce');
   }
-  if (isInternalTopic(topic)) return failed('INVALID_TOPIC_EXCEPTION', `${topic} is the broker's own`);
+  if (isInternalTopic(topic)) return failed('INVALID_TOPIC_EXCEPTION', `${topic} is an internal topic`);
   const lookup = services.partitions.lookup(topic, index);
   if (lookup.kind !== 'leading') return failed(lookupError(services, lookup, topic, index), null);
   if (records === null || records.length === 0) return failed('INVALID_RECORD', 'there are no records');

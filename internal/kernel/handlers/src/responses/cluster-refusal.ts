@@ -15,6 +15,6 @@ export function clusterRefusal(
   operation: Operation,
 ): ClusterRefusal | undefined {
   if (authorizer.allows(client, operation, 'cluster', clusterResource)) return undefined;
-  const errorMessage = `this user lacks the operation ${operation} on the cluster`;
+  const errorMessage = `this user has no ${operation} permission on the cluster`;
   return { errorCode: errorCode('CLUSTER_AUTHORIZATION_FAILED'), errorMessage };
 }

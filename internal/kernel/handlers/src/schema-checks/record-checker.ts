@@ -62,6 +62,6 @@ function checkPart(
     return undefined;
   } catch (thrown) {
     if (!(thrown instanceof SchemaError)) throw thrown;
-    return `does not fit schema ${id}: ${thrown.message}`;
+    return `does not match schema ${id}: ${thrown.message}`;
   }
 }

@@ -94,7 +94,7 @@ function refusalOf(
   }
   return authorizer.allows(client, operation, 'cluster', clusterResource)
     ? undefined
-    : failure('CLUSTER_AUTHORIZATION_FAILED', `access rules need the operation ${operation} on the cluster`);
+    : failure('CLUSTER_AUTHORIZATION_FAILED', `managing ACLs needs the ${operation} permission on the cluster`);
 }
 
 function isFailure<Value extends object>(value: Value | Failure): value is Failure {
@@ -158,17 +158,15 @@ function ruleOf(creation: CreateAclsRequest['creations'][number]): AccessRule | 
   const operation = operationCodes.nameOf(creation.operation);
   const permission = permissionCodes.nameOf(creation.permissionType);
   const invalid = (problem: string): Failure => failure('INVALID_REQUEST', problem);
-  if (resourceType === undefined) return invalid(`there is no resource type ${creation.resourceType} of access rules`);
+  if (resourceType === undefined) return invalid(`there is no resource type ${creation.resourceType} for ACLs`);
   if (pattern === undefined || pattern === 'match') {
     return invalid(
-      `the pattern type of an access rule is ${creation.resourcePatternType}; it must be 3 (literal) or 4 (prefixed)`,
+      `the pattern type of an ACL is ${creation.resourcePatternType}; it must be 3 (literal) or 4 (prefixed)`,
     );
   }
-  if (operation === undefined) return invalid(`there is no operation ${creation.operation} of access rules`);
+  if (operation === undefined) return invalid(`there is no operation ${creation.operation} for ACLs`);
   if (permission === undefined) {
-    return invalid(
-      `the permission type of an access rule is ${creation.permissionType}; it must be 2 (deny) or 3 (allow)`,
-    );
+    return invalid(`the permission type of an ACL is ${creation.permissionType}; it must be 2 (deny) or 3 (allow)`);
   }
   if (resourceType === 'cluster' && resourceName !== clusterResource) {
     return invalid(

@@ -99,7 +99,7 @@ export function alterUserScramCredentialsHandler(
       if (!services.authorizer.allows(context, 'alter', 'cluster', clusterResource)) {
         const refusal = failure(
           'CLUSTER_AUTHORIZATION_FAILED',
-          'SCRAM credentials need the operation alter on the cluster',
+          'changing SCRAM credentials needs the alter permission on the cluster',
         );
         return { ...unthrottled, results: Array.from(counts.keys(), (user) => ({ user, ...refusal })) };
       }

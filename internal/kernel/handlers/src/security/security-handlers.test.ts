@@ -71,9 +71,9 @@ describe('access rules', () => {
     const rule = { ...readTopics, resourceName: 'orders', principal: 'User:alice' };
     const wrong = [
       [{ resourceType: 1 }, 'there is no resource type 1'],
-      [{ resourcePatternType: 2 }, 'pattern type of an access rule is 2'],
+      [{ resourcePatternType: 2 }, 'pattern type of an ACL is 2'],
       [{ operation: 1 }, 'there is no operation 1'],
-      [{ permissionType: 1 }, 'permission type of an access rule is 1'],
+      [{ permissionType: 1 }, 'permission type of an ACL is 1'],
       [{ resourceName: '' }, 'has 0 characters'],
       [{ principal: 'alice' }, 'the principal "alice" has no type'],
       [{ host: 'h'.repeat(1_001) }, 'the host of an access rule has 1001 characters'],

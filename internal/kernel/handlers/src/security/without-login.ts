@@ -1,7 +1,7 @@
 import { apis, errorCode } from '@streambus/kafka';
 import type { Handler } from '@streambus/server';
 
-const noLogins = 'this listener has no logins: connect without SASL';
+const noLogins = 'this listener does not use authentication: connect without SASL';
 
 /** Answers on listeners without SASL. On others the server answers these requests itself. */
 export const saslHandshakeHandler: Handler<typeof apis.saslHandshake> = {

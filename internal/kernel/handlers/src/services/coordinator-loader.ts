@@ -116,7 +116,10 @@ export class CoordinatorLoader {
       if (again || this.#led.get(partition) !== led) return;
       if (thrown instanceof BrokerError && thrown.code === 'BROKER_STOPPING') return;
       if (thrown instanceof CoordinatorError && thrown.code === 'COORDINATOR_NOT_LEADER') {
-        logger.info({ topic, partition }, 'a replica that is to be coordinated here does not lead yet, or gives it up');
+        logger.info(
+          { topic, partition },
+          'cannot load a coordinator partition: its replica on this broker is not the leader yet, or is resigning',
+        );
         return;
       }
       logger.error(

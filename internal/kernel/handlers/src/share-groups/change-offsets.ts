@@ -110,7 +110,7 @@ function refusalOfPartition(
   if (startOffset >= -1) return undefined;
   return {
     error: 'INVALID_REQUEST',
-    errorMessage: `the start offset is ${startOffset}; allowed are offsets, and -1 for share.auto.offset.reset`,
+    errorMessage: `the start offset is ${startOffset}; it must be an offset, or -1 for share.auto.offset.reset`,
   };
 }
 

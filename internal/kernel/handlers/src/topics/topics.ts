@@ -99,7 +99,7 @@ export async function createTopic(
   const { name } = topic;
   if (isInternalTopic(name)) {
     const error = services.store.state.topics.has(name) ? 'TOPIC_ALREADY_EXISTS' : 'TOPIC_AUTHORIZATION_FAILED';
-    return refusedTopic(name, error, `${name} is the broker's own`);
+    return refusedTopic(name, error, `${name} is an internal topic`);
   }
   if (name === metadataTopicName)
     return refusedTopic(name, 'INVALID_REQUEST', `${name} is the name of the metadata's log`);
@@ -309,7 +309,7 @@ async function deleteTopic(
   if (byId === (wanted.topicId === noTopicId))
     return answer('INVALID_REQUEST', 'a topic is deleted by its name or by its id');
   if (name === undefined) return answer('UNKNOWN_TOPIC_ID', `there is no topic with the id ${wanted.topicId}`);
-  if (isInternalTopic(name)) return answer('TOPIC_AUTHORIZATION_FAILED', `${name} is the broker's own`);
+  if (isInternalTopic(name)) return answer('TOPIC_AUTHORIZATION_FAILED', `${name} is an internal topic`);
   const partitions = state.topics.get(name)?.partitions.length;
   if (partitions !== undefined && exceedsMutationQuota(context, partitions, refusableSince.deleteTopics))
     return answer(mutationRefusal.error, mutationRefusal.message);
@@ -339,7 +339,7 @@ export function createPartitionsHandler(services: Services): Handler<typeof apis
           if (!mayAlter({ name })) return grown(name, 'TOPIC_AUTHORIZATION_FAILED', notAllowed('alter'));
           if (refusal !== undefined) return grown(name, 'POLICY_VIOLATION', refusal);
           // A group's partition depends on their number.
-          if (isInternalTopic(name)) return grown(name, 'TOPIC_AUTHORIZATION_FAILED', `${name} is the broker's own`);
+          if (isInternalTopic(name)) return grown(name, 'TOPIC_AUTHORIZATION_FAILED', `${name} is an internal topic`);
           const replicas = assignments?.map(({ brokerIds }) => brokerIds);
           const fields = { name, totalCount: count, ...(replicas !== undefined && { replicas }) };
           try {

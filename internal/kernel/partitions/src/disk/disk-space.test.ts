@@ -26,11 +26,11 @@ it('warns once when the disk is almost full, and again only after there was free
   expect(await after(50)).toEqual([]);
   expect(await after(9)).toEqual([
     expect.stringMatching(
-      /^warn the disk of the data folder has 9\.0 % free space, less than disk\.free\.warning\.percent=10/,
+      /^warn the disk of the data directory has 9\.0 % free space, less than disk\.free\.warning\.percent=10/,
     ),
   ]);
   expect([...(await after(1)), ...(await after(11)), ...(await after(5))]).toEqual([]);
-  expect(await after(12)).toEqual(['info the disk of the data folder has enough free space again: 12.0 %']);
+  expect(await after(12)).toEqual(['info the disk of the data directory has enough free space again: 12.0 %']);
   expect(await after(3)).toHaveLength(1);
   stop();
   expect(clock.pendingTimers).toBe(0);

@@ -39,18 +39,18 @@ export function watchDiskSpace(
       isLow = true;
       logger.warn(
         fields,
-        `the disk of the data folder has ${percent.toFixed(1)} % free space, less than disk.free.warning.percent=${warnBelowPercent}; free space or shorten retention (log.retention.ms, log.retention.bytes): a broker with a full disk rejects records`,
+        `the disk of the data directory has ${percent.toFixed(1)} % free space, less than disk.free.warning.percent=${warnBelowPercent}; free space or shorten retention (log.retention.ms, log.retention.bytes): a broker with a full disk rejects records`,
       );
     } else if (isLow && percent >= Math.min(warnBelowPercent + recoveryPercent, 100)) {
       isLow = false;
-      logger.info(fields, `the disk of the data folder has enough free space again: ${percent.toFixed(1)} %`);
+      logger.info(fields, `the disk of the data directory has enough free space again: ${percent.toFixed(1)} %`);
     }
   };
   const run = (): void => {
     check()
       .catch((thrown: unknown) => {
         reportIfProgrammingError(thrown);
-        logger.debug({ err: toError(thrown) }, 'cannot read the free space of the data folder');
+        logger.debug({ err: toError(thrown) }, 'cannot read the free space of the data directory');
       })
       .finally(() => {
         if (!stopped) timer = clock.setTimer(checkEveryMs, run);

@@ -37,7 +37,7 @@ export class UnknownFiles {
   logSkippedFolder(folder: string, thrown: unknown): void {
     this.#logger.warn(
       { folder, err: toError(thrown) },
-      'ignoring a folder that cannot be read or moved; check its owner and permissions',
+      'ignoring a directory that cannot be read or moved; check its owner and permissions',
     );
   }
 }

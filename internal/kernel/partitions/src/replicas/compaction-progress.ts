@@ -41,7 +41,7 @@ export function createCompactionProgress({ nodeId, store, peers, clock }: Compac
     const others = replicas.filter((id) => id !== nodeId);
     if (others.length === 0) return undefined;
     const late = new AbortController();
-    const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no answer within ${timeoutMs} ms`)));
+    const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
     try {
       const until = AbortSignal.any([signal, late.signal]);
       // An unavailable replica may still have records that a tombstone deletes, so the tombstone must stay.

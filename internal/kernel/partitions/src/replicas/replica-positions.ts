@@ -52,7 +52,7 @@ export function createReplicaPositions(dependencies: ReplicaPositionsDependencie
   ): Promise<readonly ReplicaDescription[]> => {
     if (brokerId === nodeId) return ownReplicas(dependencies, topics);
     const late = new AbortController();
-    const timer = clock.setTimer(withinMs, () => late.abort(new Error(`no answer within ${withinMs} ms`)));
+    const timer = clock.setTimer(withinMs, () => late.abort(new Error(`no response within ${withinMs} ms`)));
     try {
       const answer = await callPeer(peers, brokerId, { api: describeReplicas, version: 0 }, { topics }, late.signal);
       return answer.replicas;

@@ -161,7 +161,7 @@ export class ReplicaRebuilds {
   ): Promise<Surviving> {
     const { peers, clock } = this.#dependencies;
     const late = new AbortController();
-    const timer = clock.setTimer(answerWithinMs, () => late.abort(new Error(`broker ${brokerId} does not answer`)));
+    const timer = clock.setTimer(answerWithinMs, () => late.abort(new Error(`broker ${brokerId} does not respond`)));
     try {
       const request = { topic, topicId, partition, fromOffset, wantedBytes };
       const signal = AbortSignal.any([late.signal, this.#stopping.signal]);

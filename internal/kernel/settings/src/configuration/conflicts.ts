@@ -66,7 +66,7 @@ function findNumberConflicts(config: BrokerConfig): readonly string[] {
 function findStorageConflicts({ backupLocation, remoteLogStorageSystemEnable }: BrokerConfig): readonly string[] {
   if (!remoteLogStorageSystemEnable || backupLocation !== undefined) return [];
   return [
-    'remote.log.storage.system.enable=true needs a place for old records; allowed: backup.location=s3://BUCKET/PREFIX or file:/FOLDER beside it',
+    'remote.log.storage.system.enable=true needs a place for old records; allowed: backup.location=s3://BUCKET/PREFIX or file:/DIRECTORY beside it',
   ];
 }
 

@@ -90,7 +90,7 @@ function findInnerTlsConflicts(config: BrokerConfig): readonly string[] {
     ...(peer === undefined ? [] : findMissingStores('peer', { ...peer, clientAuth: 'none' })),
     ...(trustsNone
       ? [
-          `peer.tls=${config.peerTls}, and no authority of other brokers is trusted; allowed: ssl.truststore.location=FILE with the authority, or ssl.truststore.certificates`,
+          `peer.tls=${config.peerTls}, and no CA is trusted for other brokers; allowed: ssl.truststore.location=FILE with the CA certificate, or ssl.truststore.certificates`,
         ]
       : []),
     ...(admin === undefined ? [] : findMissingStores('admin', { ...admin, clientAuth: 'none' })),
@@ -113,7 +113,7 @@ function findMissingStores(name: string, tls: ListenerTls): readonly string[] {
   }
   if (clientAuth !== 'none' && trustStore === undefined) {
     conflicts.push(
-      `${keyOf('ssl.client.auth')}=${clientAuth} for the listener ${name}, and no authority of client certificates is trusted; allowed: ssl.truststore.location=FILE with the authorities, or ssl.truststore.certificates`,
+      `${keyOf('ssl.client.auth')}=${clientAuth} for the listener ${name}, and no CA is trusted for client certificates; allowed: ssl.truststore.location=FILE with the CA certificates, or ssl.truststore.certificates`,
     );
   }
   return conflicts;

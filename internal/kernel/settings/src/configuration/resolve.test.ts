@@ -181,18 +181,18 @@ describe('where each value comes from', () => {
 describe('unknown keys', () => {
   it('are refused with the key that was probably meant', () => {
     expect(problemsOf([assignmentsLayer(['log.segments.byte=1'])])).toEqual([
-      'log.segments.byte (in --set) is no configuration key; did you mean log.segment.bytes?',
+      'log.segments.byte (in --set) is not a configuration key; did you mean log.segment.bytes?',
     ]);
     expect(problemsOf([environmentLayer({ STREAMBUS_NODEID: '1' })])).toEqual([
-      'STREAMBUS_NODEID (in the environment) is no configuration key; did you mean STREAMBUS_NODE_ID?',
+      'STREAMBUS_NODEID (in the environment) is not a configuration key; did you mean STREAMBUS_NODE_ID?',
     ]);
     expect(problemsOf([fileLayer('f.json', '{"log.dirs": "/data", "log.retention.hours": 24}')])).toEqual([
-      'log.dirs (in the file f.json) is no configuration key; it is a setting of Apache Kafka, which StreamBus calls data.dir',
-      'log.retention.hours (in the file f.json) is no configuration key; it is a setting of Apache Kafka, which StreamBus calls log.retention.ms',
+      'log.dirs (in the file f.json) is not a configuration key; it is a setting of Apache Kafka, which StreamBus calls data.dir',
+      'log.retention.hours (in the file f.json) is not a configuration key; it is a setting of Apache Kafka, which StreamBus calls log.retention.ms',
     ]);
     expect(problemsOf([fileLayer('f.json', '{"quite.another.thing": 1, "toString": 2}')])).toEqual([
-      'quite.another.thing (in the file f.json) is no configuration key; all keys: https://github.com/streambus/streambus/blob/main/docs/broker-settings.md',
-      'toString (in the file f.json) is no configuration key; all keys: https://github.com/streambus/streambus/blob/main/docs/broker-settings.md',
+      'quite.another.thing (in the file f.json) is not a configuration key; all keys: https://github.com/streambus/streambus/blob/main/docs/broker-settings.md',
+      'toString (in the file f.json) is not a configuration key; all keys: https://github.com/streambus/streambus/blob/main/docs/broker-settings.md',
     ]);
   });
 

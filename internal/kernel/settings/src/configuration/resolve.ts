@@ -210,7 +210,7 @@ function unknownKey(layer: ConfigLayer, name: string): ConfigProblem {
   const names = layer.kind === 'environment' ? configKeys.map(variableOf) : configKeys;
   return {
     code: 'CONFIG_UNKNOWN_KEY',
-    message: `${name} (in ${where}) is no configuration key${unknownKeyHint(name, names)}`,
+    message: `${name} (in ${where}) is not a configuration key${unknownKeyHint(name, names)}`,
   };
 }
 

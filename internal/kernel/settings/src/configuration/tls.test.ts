@@ -52,7 +52,7 @@ describe('TLS of listeners', () => {
     ],
     [
       ['listener.name.outside.num.partitions=1'],
-      /^listener\.name\.outside\.num\.partitions .* is no configuration key/,
+      /^listener\.name\.outside\.num\.partitions .* is not a configuration key/,
     ],
     [['ssl.principal.mapping.rules=^CN=(.*)$'], /allowed: a comma-separated list of RULE:PATTERN/],
   ])('refuses %s', (assignments, message) => {

@@ -51,7 +51,7 @@ export function kafkaFacts(config: BrokerConfig, listener: SocketAddress): reado
       name: 'log.dirs',
       type: 'list',
       value: dataDir,
-      documentation: 'The folder of everything that the broker keeps: data.dir.',
+      documentation: 'The data directory of the broker: data.dir.',
     },
     {
       name: 'process.roles',
@@ -77,7 +77,7 @@ export function kafkaFacts(config: BrokerConfig, listener: SocketAddress): reado
       name: 'controlled.shutdown.enable',
       type: 'boolean',
       defaultValue: 'true',
-      documentation: 'A broker that is stopped gives its leaderships away first.',
+      documentation: 'A broker transfers its partition leaderships before it shuts down.',
     },
     {
       name: 'log.cleaner.enable',

@@ -36,7 +36,7 @@ describe('a configuration file', () => {
     ['[]', 1, 'expected {, found ['],
     ['# broker\nnode.id=1\n', 1, 'this is a properties file'],
     ['{\n  "node.id": 1\n  "storage": "disk"\n}', 3, 'expected a comma or }, found "storage"'],
-    ['{\r\n\r\n"node.id": 1,\r\n"storage": disk}', 4, 'expected a value, found disk; texts are in double quotes'],
+    ['{\r\n\r\n"node.id": 1,\r\n"storage": disk}', 4, 'expected a value, found disk; strings need double quotes'],
     ["{'node.id': 1}", 1, "expected a key in quotes, found '"],
     ['{"node.id" 1}', 1, 'expected : after "node.id", found 1'],
     ['{"node.id": 1', 1, 'expected a comma or }, found the end of the file'],

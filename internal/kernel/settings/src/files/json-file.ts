@@ -94,7 +94,7 @@ class ConfigFileParser {
     try {
       return JSON.parse(text ?? '') as JsonValue;
     } catch {
-      throw this.#error(`expected a value, found ${shown(text)}; texts are in double quotes`);
+      throw this.#error(`expected a value, found ${shown(text)}; strings need double quotes`);
     }
   }
 

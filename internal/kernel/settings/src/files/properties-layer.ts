@@ -65,7 +65,7 @@ function translateFolders(file: KafkaFile): void {
   const folders = name === undefined ? [] : file.takeList(name);
   for (const each of ['log.dir', 'metadata.log.dir']) file.take(each);
   if (name === undefined || folders[0] === undefined) return;
-  const problem = `names ${folders.length} folders, and a broker has one; allowed: data.dir=DIR on a volume that joins the disks, such as one of LVM or RAID`;
+  const problem = `names ${folders.length} directories, and a broker has one; allowed: data.dir=DIR on a volume that joins the disks, such as one of LVM or RAID`;
   if (folders.length > 1) file.refuse('data.dir', name, problem);
   else file.set('data.dir', name, folders[0]);
 }

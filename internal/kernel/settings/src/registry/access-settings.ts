@@ -6,7 +6,7 @@ export const accessSettings = {
     minPort: 0,
     default: '127.0.0.1:9092',
     documentation:
-      'The address on which Kafka clients connect, without TLS and logins. Port 0 selects a free port. "listeners" replaces it.',
+      'The address on which Kafka clients connect, without TLS or authentication. Port 0 selects a free port. "listeners" replaces it.',
   },
   'kafka.advertise': {
     section: 'Listeners',
@@ -41,7 +41,8 @@ export const accessSettings = {
     type: 'protocolMap',
     none: { word: 'auto', meaning: 'each listener is named after its protocol' },
     default: 'auto',
-    documentation: 'The protocols of listeners by name. SSL is TLS, and SASL stands for logins. PLAINTEXT has neither.',
+    documentation:
+      'The protocols of listeners by name. SSL is TLS, and SASL means authentication. PLAINTEXT has neither.',
   },
   'admin.listen': {
     section: 'Listeners',
@@ -62,7 +63,7 @@ export const accessSettings = {
     type: 'boolean',
     default: 'true',
     documentation:
-      'Whether the listeners for Kafka clients also serve the schema registry, over HTTP. Its address is that of the listener, its logins are those of Kafka clients.',
+      'Whether the listeners for Kafka clients also serve the schema registry, over HTTP. It has the address of the listener, and authenticates users as it does Kafka clients.',
   },
   'schema.registry.allowed.hosts': {
     section: 'Listeners',
@@ -71,7 +72,7 @@ export const accessSettings = {
     none: { word: 'none', meaning: 'no further names' },
     default: 'none',
     documentation:
-      'Further host names under which the schema registry is served on PLAINTEXT listeners, such as that of a load balancer. Advertised names, IP addresses and names without a public domain always work. Other names are refused, as a protection against DNS rebinding.',
+      'Additional host names under which the schema registry is served on PLAINTEXT listeners, such as that of a load balancer. Advertised names, IP addresses and names without a public domain always work. Other names are refused, as a protection against DNS rebinding.',
   },
   'admin.login': {
     section: 'Listeners',
@@ -79,7 +80,7 @@ export const accessSettings = {
     values: ['all', 'console', 'remote', 'none'],
     default: 'console',
     documentation:
-      'Which requests to the admin listener need the name and password of a user. "all": also those for metrics, as with admin.tls. "console": those of the console and its HTTP API. "remote": the same, but none from this machine if Kafka clients need none either; never set it where a reverse proxy runs on this machine. "none": no request, so whoever reaches the address uses the console as User:ANONYMOUS.',
+      'Which requests to the admin listener need the name and password of a user. "all": also those for metrics, as with admin.tls. "console": those of the console and its HTTP API. "remote": the same, but none from this machine if Kafka clients need none either; never set it where a reverse proxy runs on this machine. "none": no request, so anyone who can reach the address uses the console as User:ANONYMOUS.',
   },
   'listen.insecure': {
     section: 'Listeners',
@@ -112,11 +113,11 @@ export const accessSettings = {
     values: ['StandardAuthorizer', 'org.apache.kafka.metadata.authorizer.StandardAuthorizer', 'none'],
     none: {
       word: 'auto',
-      meaning: 'StandardAuthorizer on a broker with a listener that requires a login or a client certificate',
+      meaning: 'StandardAuthorizer on a broker with a listener that requires SASL or a client certificate',
     },
     default: 'auto',
     documentation:
-      'Whether clients need rights. Access rules give them; without any rule, only super users may do something. "none" lets every client do everything.',
+      'Whether requests are authorized. ACLs grant permissions; without an ACL, only super users have access. "none" lets every client do everything.',
   },
   'super.users': {
     section: 'Security',
@@ -125,13 +126,13 @@ export const accessSettings = {
     none: { word: 'none', meaning: 'only admin.user' },
     default: 'none',
     documentation:
-      'Users that may do everything, whatever the access rules say. User:ANONYMOUS is every client of a listener without logins. Set it alike on all brokers.',
+      'Users that may do everything, regardless of ACLs. User:ANONYMOUS is every client of a listener without authentication. Use the same value on all brokers.',
   },
   'allow.everyone.if.no.acl.found': {
     section: 'Security',
     type: 'boolean',
     default: 'false',
-    documentation: 'Whether every client may use a resource that no access rule is for.',
+    documentation: 'Whether every client may use a resource that has no ACL.',
   },
   'connections.max.reauth.ms': {
     section: 'Security',
@@ -141,7 +142,7 @@ export const accessSettings = {
     unit: 'ms',
     default: '0',
     documentation:
-      'Time after which a client has to log in again, which current clients do by themselves on the same connection. 0: only when its token expires.',
+      'Time after which a client has to re-authenticate, which current clients do automatically on the same connection. 0: only when its token expires.',
     atLimit: 'the next request closes the connection',
   },
   'audit.log.file': {
@@ -160,7 +161,7 @@ export const accessSettings = {
     max: 10_000,
     unit: 'ms',
     default: '100',
-    documentation: 'Time after which a client is told that its login has failed.',
+    documentation: 'Delay before a client is told that its authentication failed.',
   },
   'login.timeout.ms': {
     section: 'Security',
@@ -170,7 +171,7 @@ export const accessSettings = {
     unit: 'ms',
     default: '10000',
     documentation:
-      'Time that a client can take for its TLS handshake and its login. The time in which it waits for the broker does not count.',
+      'Timeout for the TLS handshake and authentication of a client. Time spent waiting for the broker does not count.',
     atLimit: 'the connection is closed',
   },
   'login.max.connections': {
@@ -181,7 +182,7 @@ export const accessSettings = {
     unit: 'connections',
     default: '1000',
     documentation:
-      'The largest number of connections whose clients have not completed their TLS handshake or login. They are part of max.connections.',
+      'The maximum number of connections whose clients have not completed their TLS handshake or authentication. They are part of max.connections.',
     atLimit: 'a new connection replaces the oldest one of the address that has most of them',
   },
   'sasl.server.max.receive.size': {
@@ -192,7 +193,7 @@ export const accessSettings = {
     unit: 'bytes',
     default: '65536',
     kafkaDefault: '524288',
-    documentation: 'Maximum size of a request before the client has logged in.',
+    documentation: 'Maximum size of a request before the client has authenticated.',
     atLimit: 'the connection is closed',
   },
 } as const;

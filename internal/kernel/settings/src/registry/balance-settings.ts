@@ -6,7 +6,7 @@ export const balanceSettings = {
     default: 'false',
     isDynamic: true,
     documentation:
-      'Whether the controller moves partitions by itself: when a broker joins, when one is away, when a disk is almost full, and when one broker has clearly more traffic than the others. Clusters that "streambus certs create" sets up have it on.',
+      'Whether the controller moves partitions automatically: when a broker joins, when one is down, when a disk is almost full, and when one broker has clearly more traffic than the others. Clusters that "streambus certs create" sets up have it on.',
   },
   'balance.check.interval.seconds': {
     section: 'Cluster',
@@ -25,7 +25,7 @@ export const balanceSettings = {
     max: 2_592_000,
     unit: 's',
     default: '900',
-    documentation: 'If a broker is away for longer, other brokers get its replicas, if balance.enable is on.',
+    documentation: 'If a broker is down for longer, other brokers get its replicas, if balance.enable is on.',
   },
   'balance.disk.percent': {
     section: 'Cluster',
@@ -34,8 +34,7 @@ export const balanceSettings = {
     max: 100,
     unit: 'percent',
     default: '80',
-    documentation:
-      'The part of a disk in use from which on partitions move to brokers with more space, if balance.enable is on.',
+    documentation: 'The disk usage at which partitions move to brokers with more space, if balance.enable is on.',
   },
   'balance.max.bytes.per.second': {
     section: 'Cluster',

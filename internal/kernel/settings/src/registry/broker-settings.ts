@@ -5,15 +5,15 @@ export const brokerSettings = {
     type: 'nodeId',
     default: '1',
     kafkaNames: ['broker.id'],
-    documentation: 'The id of this broker in its cluster. It cannot change once the data folder exists.',
+    documentation: 'The id of this broker in its cluster. It cannot change once the data directory exists.',
   },
   'cluster.id': {
     section: 'Broker',
     type: 'text',
     format: 'name',
-    none: { word: 'auto', meaning: 'the id in the data folder, generated at the first start' },
+    none: { word: 'auto', meaning: 'the id in the data directory, generated at the first start' },
     default: 'auto',
-    documentation: 'The id of the cluster. A broker refuses to start with the data folder of another cluster.',
+    documentation: 'The id of the cluster. A broker refuses to start with the data directory of another cluster.',
   },
   storage: {
     section: 'Broker',
@@ -29,8 +29,8 @@ export const brokerSettings = {
     format: 'path',
     default: './streambus-data',
     kafkaNames: ['log.dirs', 'log.dir', 'metadata.log.dir'],
-    kafkaNote: 'a single folder',
-    documentation: 'The data folder. A lock prevents a second process from using it.',
+    kafkaNote: 'a single directory',
+    documentation: 'The data directory. A lock prevents a second process from using it.',
   },
   'disk.free.warning.percent': {
     section: 'Broker',
@@ -40,7 +40,7 @@ export const brokerSettings = {
     unit: 'percent',
     default: '10',
     documentation:
-      "A warning is logged when less than this share of the data folder's disk is free; 0 disables the warning.",
+      "A warning is logged when less than this share of the data directory's disk is free; 0 disables the warning.",
   },
   'shutdown.timeout.ms': {
     section: 'Broker',
@@ -87,7 +87,7 @@ export const brokerSettings = {
     unit: 'members',
     default: '1000',
     kafkaDefault: '2147483647',
-    documentation: 'The largest number of members of a group.',
+    documentation: 'The maximum number of members of a group.',
     atLimit: 'a new member is refused: GROUP_MAX_SIZE_REACHED',
   },
   'offsets.topic.num.partitions': {
@@ -127,7 +127,7 @@ export const brokerSettings = {
     max: 2_147_483_647,
     unit: 'bytes',
     default: '4096',
-    documentation: 'The largest metadata text of a committed offset.',
+    documentation: 'The maximum size of the metadata string of a committed offset.',
     atLimit: 'the commit is refused: OFFSET_METADATA_TOO_LARGE',
   },
   'producer.id.expiration.ms': {

@@ -58,7 +58,7 @@ export const clusterSettings = {
     unit: 'processes',
     default: '1',
     documentation:
-      'The number of broker processes on this machine. Each uses one core for requests and replication, and is a broker of the cluster with an id, ports and a folder of its own; the replicas of a partition are on different machines.',
+      'The number of broker processes on this machine. Each uses one core for requests and replication, and is a broker of the cluster with an id, ports and a directory of its own; the replicas of a partition are on different machines.',
   },
   'broker.machine': {
     section: 'Cluster',
@@ -86,7 +86,7 @@ export const clusterSettings = {
     default: '3000',
     kafkaDefault: '9000',
     documentation:
-      'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders. A broker whose process has ended is fenced at once. A broker without an answer of the controller for this long refuses requests for groups and transactions, which others may coordinate by then.',
+      'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders. A broker whose process has ended is fenced at once. A broker without a response from the controller for this long refuses requests for groups and transactions, which others may coordinate by then.',
   },
   'replica.lag.time.max.ms': {
     section: 'Cluster',
@@ -128,7 +128,7 @@ export const clusterSettings = {
     unit: 's',
     default: '5',
     kafkaDefault: '300',
-    documentation: 'The interval at which partitions without their preferred leader are looked for.',
+    documentation: 'How often the controller checks for partitions that are not led by their preferred leader.',
   },
   'leader.imbalance.per.broker.percentage': {
     section: 'Cluster',

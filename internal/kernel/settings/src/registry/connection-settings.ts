@@ -9,7 +9,7 @@ export const connectionSettings = {
     default: '10000',
     kafkaDefault: '2147483647',
     isDynamic: true,
-    documentation: 'The largest number of client connections.',
+    documentation: 'The maximum number of client connections.',
     atLimit: 'a new connection is closed at once',
   },
   'max.connections.per.ip': {
@@ -21,7 +21,7 @@ export const connectionSettings = {
     default: '10000',
     kafkaDefault: '2147483647',
     isDynamic: true,
-    documentation: 'The largest number of client connections from one IP address.',
+    documentation: 'The maximum number of client connections from one IP address.',
     atLimit: 'a new connection from the address is closed at once',
   },
   'quota.window.num': {
@@ -32,7 +32,7 @@ export const connectionSettings = {
     unit: 'windows',
     default: '11',
     documentation:
-      'Together with quota.window.size.seconds: what a client may use at once after a pause. With 11 windows of one second that is what its quota allows in 10 seconds.',
+      'Together with quota.window.size.seconds: the burst that a client may use after being idle. With 11 windows of one second that is what its quota allows in 10 seconds.',
   },
   'quota.window.size.seconds': {
     section: 'Connections and requests',
@@ -41,8 +41,7 @@ export const connectionSettings = {
     max: 3_600,
     unit: 's',
     default: '1',
-    documentation:
-      'The length of a window, and the longest time that a client waits for a quota of processor time or connections.',
+    documentation: 'The length of a window, and the longest throttle time for a quota on CPU time or connections.',
   },
   'controller.quota.window.num': {
     section: 'Connections and requests',
@@ -52,7 +51,7 @@ export const connectionSettings = {
     unit: 'windows',
     default: '11',
     documentation:
-      'Together with controller.quota.window.size.seconds: the partitions that a client may create and delete at once after a pause, as the time in which its quota allows them.',
+      'Together with controller.quota.window.size.seconds: the partitions that a client may create and delete in a burst after being idle, as the time in which its quota allows them.',
   },
   'controller.quota.window.size.seconds': {
     section: 'Connections and requests',
@@ -79,7 +78,7 @@ export const connectionSettings = {
     max: 100_000,
     unit: 'requests',
     default: '100',
-    documentation: 'The largest number of requests of one connection that are read and not yet answered.',
+    documentation: 'The maximum number of requests of one connection that are read and not yet answered.',
     atLimit: 'the connection is not read until a response is sent',
   },
   'socket.request.max.bytes': {
@@ -89,7 +88,7 @@ export const connectionSettings = {
     max: 2_147_483_647,
     unit: 'bytes',
     default: '104857600',
-    documentation: 'The largest request.',
+    documentation: 'The maximum size of a request.',
     atLimit: 'a larger request is refused before it is read, and its connection is closed',
   },
   'memory.max.inflight.bytes': {
@@ -120,7 +119,7 @@ export const connectionSettings = {
     max: 2_147_483_647,
     unit: 'bytes',
     default: '57671680',
-    documentation: 'The largest amount of records in a fetch response, whatever the client requests.',
+    documentation: 'The maximum size of the records in a fetch response, whatever the client requests.',
     atLimit: 'the response ends with a whole batch; the first batch is always complete',
   },
   'client.telemetry.announce': {

@@ -64,7 +64,7 @@ export const groupProtocolSettings: GroupProtocolSettings = {
   'group.share.delivery.count.limit': countOfShare(
     [5, 2, 10],
     'deliveries',
-    'The most times that a record is delivered. A record that is not accepted by then is given up.',
+    'The maximum number of delivery attempts for a record. A record that is not accepted by then is archived.',
   ),
   'group.share.min.delivery.count.limit': countOfShare([2, 2, 5], 'deliveries', lowest('share.delivery.count.limit')),
   'group.share.max.delivery.count.limit': countOfShare(
@@ -91,7 +91,7 @@ export const groupProtocolSettings: GroupProtocolSettings = {
     ...countOfShare(
       [2000, 100, 10_000],
       'records',
-      'The most records of a partition that the members of a group can have at a time.',
+      'The maximum number of records of a partition that the members of a group can have at a time.',
     ),
     atLimit: 'members get no more records of the partition until they have acknowledged some',
   },
@@ -106,7 +106,11 @@ export const groupProtocolSettings: GroupProtocolSettings = {
     highest('share.partition.max.record.locks'),
   ),
   'group.share.max.share.sessions': {
-    ...countOfShare([2000, 1, largestInteger], 'sessions', 'The most members that fetch from this broker at a time.'),
+    ...countOfShare(
+      [2000, 1, largestInteger],
+      'sessions',
+      'The maximum number of members that fetch from this broker at a time.',
+    ),
     atLimit: 'a further member is refused: SHARE_SESSION_LIMIT_REACHED',
   },
   'errors.deadletterqueue.auto.create.topics.enable': {
@@ -120,7 +124,7 @@ export const groupProtocolSettings: GroupProtocolSettings = {
     type: 'text',
     format: 'topicPrefix',
     default: 'dlq.',
-    documentation: 'The beginning of the names of all dead-letter queues.',
+    documentation: 'The required prefix of the names of dead-letter queues.',
   },
   ...timings('share', { size: 200, mostSize: 1000 }),
 
@@ -209,7 +213,7 @@ function timings<Protocol extends GroupProtocol>(protocol: Protocol, sizes: Size
       unit: 'members',
       default: String(size),
       ...(kafkaSize !== undefined && { kafkaDefault: kafkaSize }),
-      documentation: 'The largest number of members of a group.',
+      documentation: 'The maximum number of members of a group.',
       atLimit: 'a new member is refused: GROUP_MAX_SIZE_REACHED',
     },
   };

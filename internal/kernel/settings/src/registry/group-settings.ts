@@ -50,7 +50,7 @@ const unsorted: readonly Declaration[] = [
     name: 'errors.deadletterqueue.topic.name',
     type: 'string',
     defaultValue: '',
-    allowed: 'any text',
+    allowed: 'any string',
     isAllowed: () => true,
     documentation:
       'The dead-letter queue of a share group: the topic for records that a member rejects or that were delivered too often. Empty: none.',
@@ -68,7 +68,7 @@ const unsorted: readonly Declaration[] = [
   integer(
     'share.delivery.count.limit',
     ['group.share.min.delivery.count.limit', 'group.share.max.delivery.count.limit'],
-    'The most times that a share group delivers a record.',
+    'The maximum number of delivery attempts for a record in a share group.',
   ),
   {
     name: 'share.isolation.level',
@@ -80,7 +80,7 @@ const unsorted: readonly Declaration[] = [
   integer(
     'share.partition.max.record.locks',
     ['group.share.min.partition.max.record.locks', 'group.share.max.partition.max.record.locks'],
-    'The most records of a partition that the members of a share group can lock at once.',
+    'The maximum number of records of a partition that the members of a share group can lock at once.',
   ),
   integer(
     'share.record.lock.duration.ms',
@@ -94,7 +94,7 @@ const unsorted: readonly Declaration[] = [
   {
     ...hiddenInteger(releaseDelaySetting, longestReleaseDelayMs, [0n, BigInt(longestReleaseDelayMs)]),
     documentation:
-      'The longest time for which the broker keeps a record back that a member of a share group releases with a delay, in milliseconds.',
+      'The longest time for which the broker holds back a record that a member of a share group releases with a delay, in milliseconds.',
   },
   ...timings('streams', 'a streams group'),
   {

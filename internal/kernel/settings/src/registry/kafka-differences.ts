@@ -59,7 +59,7 @@ export const settingsWithoutCounterpart: readonly { readonly names: readonly str
       'early.start.listeners',
       'listener.name.*.sasl.*',
     ],
-    reason: 'not supported yet: further ways to log in',
+    reason: 'not supported yet: other authentication mechanisms',
   },
   {
     names: [

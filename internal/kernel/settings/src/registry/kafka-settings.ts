@@ -75,7 +75,7 @@ export function whyFixed(name: string, isForAll: boolean): string | undefined {
   if (/^(?:ssl|sasl)\./.test(base) && secretName.test(base))
     return 'is a secret, which brokers read from their configuration only';
   if (!isOfListener && listenerStores.test(name))
-    return `can be changed for a listener only, as listener.name.NAME.${name}; brokers read new files by themselves`;
+    return `can be changed for a listener only, as listener.name.NAME.${name}; brokers reload changed files automatically`;
   if (typeWithoutEffect(name) === undefined)
     return 'cannot be changed while brokers run; docs/from-kafka.md says what StreamBus has instead';
   const isForOne = !settingsWithoutEffect.has(name) && !countsOfListener.test(base);

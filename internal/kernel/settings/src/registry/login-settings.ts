@@ -7,13 +7,13 @@ export const loginSettings = {
     default: 'SCRAM-SHA-256,SCRAM-SHA-512',
     kafkaDefault: 'GSSAPI',
     documentation:
-      'The SASL mechanisms with which clients can log in on listeners with SASL. With PLAIN and OAUTHBEARER a client sends its password or token, so use them with TLS alone.',
+      'The SASL mechanisms with which clients can authenticate on listeners with SASL. With PLAIN and OAUTHBEARER a client sends its password or token, so use them only with TLS.',
   },
   'sasl.oauthbearer.jwks.endpoint.url': {
     section: 'Security',
     type: 'text',
     format: 'url',
-    none: { word: 'none', meaning: 'no logins with OAUTHBEARER' },
+    none: { word: 'none', meaning: 'OAUTHBEARER is not used' },
     default: 'none',
     documentation: 'The public keys (JWKS) of the identity provider whose tokens clients use with OAUTHBEARER.',
   },
@@ -30,7 +30,7 @@ export const loginSettings = {
     section: 'Security',
     type: 'text',
     format: 'claim',
-    none: { word: 'none', meaning: 'no logins with OAUTHBEARER' },
+    none: { word: 'none', meaning: 'OAUTHBEARER is not used' },
     default: 'none',
     documentation: 'The issuer of the tokens (claim iss). OAUTHBEARER requires it.',
   },
@@ -38,7 +38,7 @@ export const loginSettings = {
     section: 'Security',
     type: 'text',
     format: 'claim',
-    none: { word: 'none', meaning: 'no logins with OAUTHBEARER' },
+    none: { word: 'none', meaning: 'OAUTHBEARER is not used' },
     default: 'none',
     kafkaDefault: '',
     documentation:
@@ -68,7 +68,7 @@ export const loginSettings = {
     default: 'none',
     kafkaNames: ['delegation.token.secret.key'],
     documentation:
-      'A file with the key from which the secrets of delegation tokens are computed: any text that cannot be guessed, the same on all brokers. A new key ends all tokens.',
+      'A file with the key from which the secrets of delegation tokens are computed: any string that cannot be guessed, the same on all brokers. A new key invalidates all tokens.',
   },
   'delegation.token.max.lifetime.ms': {
     section: 'Security',

@@ -111,7 +111,7 @@ export const storageSettings = {
     none: { word: 'none', meaning: 'no backup' },
     default: 'none',
     documentation:
-      'Where the cluster is saved continuously: s3://BUCKET/PREFIX or file:/FOLDER, the same for all brokers. See [Backup](backup.md).',
+      'The location of the continuous backup: s3://BUCKET/PREFIX or file:/DIRECTORY, the same for all brokers. See [Backup](backup.md).',
   },
   'backup.max.delay.ms': {
     section: 'Backup',
@@ -121,7 +121,7 @@ export const storageSettings = {
     unit: 'ms',
     default: '30000',
     documentation:
-      'After this time an acknowledged record is in the backup, if the store answers. Each broker with new records sends two requests in it.',
+      'After this time an acknowledged record is in the backup, if the object store is available. Each broker with new records sends two requests per interval.',
   },
   'backup.retention.ms': {
     section: 'Backup',
@@ -157,7 +157,7 @@ export const storageSettings = {
     unit: 'bytes',
     default: '1073741824',
     documentation:
-      'Room in the data folder for old records that consumers read from the remote storage. The last two files, of up to 36 MB each, are kept in any case.',
+      'Space in the data directory for caching old records that consumers read from the remote storage. The last two files, of up to 36 MB each, are kept in any case.',
     atLimit: 'the records that were read longest ago are removed, and fetched again when they are needed',
   },
   'remote.fetch.max.wait.ms': {
@@ -169,6 +169,6 @@ export const storageSettings = {
     default: '500',
     isDynamic: true,
     documentation:
-      'How long a fetch waits for the remote storage. Then it is answered without these records, and the next one gets them.',
+      'How long a fetch waits for the remote storage. Then it returns without these records, and the next one gets them.',
   },
 } as const;

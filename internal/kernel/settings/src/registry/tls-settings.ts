@@ -9,14 +9,14 @@ export const tlsSettings = {
     values: ['none', 'preferred', 'required'],
     default: 'none',
     documentation:
-      'Whether brokers connect to each other with TLS, and show each other the certificate in ssl.keystore.location. "preferred" also accepts brokers without TLS, while a running cluster changes to it.',
+      'Whether brokers connect to each other with TLS, and authenticate with the certificate in ssl.keystore.location. "preferred" also accepts brokers without TLS, while a running cluster changes to it.',
   },
   'admin.tls': {
     section: 'TLS',
     type: 'boolean',
     default: 'false',
     documentation:
-      'Whether the admin listener uses HTTPS, with the certificate in ssl.keystore.location, and asks for a user and password. Health checks need no login.',
+      'Whether the admin listener uses HTTPS, with the certificate in ssl.keystore.location, and asks for a user and password. Health checks need no authentication.',
   },
   'ssl.keystore.location': {
     section: 'TLS',
@@ -69,7 +69,7 @@ export const tlsSettings = {
     none: { word: 'none', meaning: 'ssl.keystore.location' },
     default: 'none',
     isForListeners: true,
-    documentation: 'The certificate for ssl.keystore.key in PEM form, with those of intermediate authorities.',
+    documentation: 'The certificate for ssl.keystore.key in PEM form, with those of intermediate CAs.',
   },
   'ssl.truststore.location': {
     section: 'TLS',
@@ -79,7 +79,7 @@ export const tlsSettings = {
     default: 'none',
     isForListeners: true,
     documentation:
-      'The file with the authorities that issue the certificates of clients: a PEM or PKCS#12 file. Required if clients present certificates.',
+      'The file with the certificate authorities (CAs) that issue client certificates: a PEM or PKCS#12 file. Required if clients present certificates.',
   },
   'ssl.truststore.type': {
     section: 'TLS',
@@ -106,7 +106,7 @@ export const tlsSettings = {
     none: { word: 'none', meaning: 'ssl.truststore.location' },
     default: 'none',
     isForListeners: true,
-    documentation: 'The authorities in PEM form, in place of a file.',
+    documentation: 'The CA certificates in PEM form, in place of a file.',
   },
   'ssl.client.auth': {
     section: 'TLS',
@@ -115,7 +115,7 @@ export const tlsSettings = {
     default: 'none',
     isForListeners: true,
     documentation:
-      'Whether clients present a certificate, whose subject is the user for the access rules. With "requested", clients without one are anonymous.',
+      'Whether clients present a certificate, whose subject is the principal for ACLs. With "requested", clients without one are anonymous.',
   },
   'ssl.principal.mapping.rules': {
     section: 'TLS',

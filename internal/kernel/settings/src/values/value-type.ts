@@ -141,7 +141,7 @@ const textFormats = {
   location: {
     // Credentials in it would be logged, and shown by DescribeConfigs.
     pattern: /^(?!s3:\/\/(?:[^/]*|[^/]*:.*|.*\?.*)(?:@|%40))(?:file:[^\0]*\/|s3:\/\/[^/?\s]+)[^\s\0]*$/,
-    allowed: 's3://BUCKET/PREFIX or file:/FOLDER, without credentials',
+    allowed: 's3://BUCKET/PREFIX or file:/DIRECTORY, without credentials',
     placeholder: 'LOCATION',
   },
   hosts: {
@@ -149,7 +149,7 @@ const textFormats = {
     allowed: 'a comma-separated list of host names, or * for all',
     placeholder: 'HOST,...',
   },
-  claim: { pattern: /^(?!none$)[\x21-\x7e]{1,1000}$/, allowed: 'a text without spaces', placeholder: 'TEXT' },
+  claim: { pattern: /^(?!none$)[\x21-\x7e]{1,1000}$/, allowed: 'a string without spaces', placeholder: 'TEXT' },
   user: { pattern: /^(?!none$)[^\p{Cc}]{1,249}$/u, allowed: '1 to 249 characters', placeholder: 'NAME' },
 } as const;
 
@@ -238,7 +238,7 @@ function presentType(rule: ValueRule): ValueType {
 
 const secretType: ValueType = {
   type: 'string',
-  allowed: 'a text that is not empty',
+  allowed: 'a non-empty string',
   placeholder: 'TEXT',
   format: (value) => (value instanceof Secret ? value.reveal() : String(value)),
   parse: (input) => (typeof input === 'string' && input !== '' ? { value: new Secret(input) } : undefined),

@@ -75,7 +75,7 @@ export async function createRules(call: CallBroker, rules: readonly AccessRule[]
     permissionType: permissions[rule.permission],
   }));
   const { results } = await call(apis.createAcls, { creations }, version);
-  throwRefusal('cannot add access rules', results);
+  throwRefusal('cannot add ACLs', results);
 }
 
 /** Lists the rules that a filter selects. */
@@ -87,7 +87,7 @@ export async function listRules(call: CallBroker, filter: RuleFilter): Promise<r
 /** Deletes the rules that any of the filters selects, and returns them. @throws CliError for the first error */
 export async function deleteRules(call: CallBroker, filters: readonly RuleFilter[]): Promise<readonly AccessRule[]> {
   const { filterResults } = await call(apis.deleteAcls, { filters: filters.map(toRequest) }, version);
-  throwRefusal('cannot remove access rules', [...filterResults, ...filterResults.flatMap((each) => each.matchingAcls)]);
+  throwRefusal('cannot remove ACLs', [...filterResults, ...filterResults.flatMap((each) => each.matchingAcls)]);
   const deleted = filterResults.flatMap(({ matchingAcls }) => matchingAcls.map(fromAnswer));
   // A rule may match several filters.
   return inOrder([...new Map(deleted.map((rule) => [JSON.stringify(rule), rule])).values()]);

@@ -24,7 +24,7 @@ export function describeBalancing({ isEnabled, moves, waitsFor }: Balance): stri
   const underWay = moves.filter((move) => move.isUnderWay).length;
   const next = moves.length - underWay;
   const facts = [
-    ...(underWay > 0 ? [`${countedPartitions(underWay)} on the way`] : []),
+    ...(underWay > 0 ? [`${countedPartitions(underWay)} moving`] : []),
     ...(next > 0 ? [`${countedPartitions(next)} ${isEnabled ? 'will follow' : 'would move'}`] : []),
     ...(waitsFor === '' ? [] : [`it waits for ${waitsFor}`]),
   ];

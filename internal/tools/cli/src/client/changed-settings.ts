@@ -11,6 +11,6 @@ export async function readChangedSettings(
   const { createBrokerCalls } = await import('./protocol-call.ts');
   const { readDynamicSettings } = await import('./dynamic-settings.ts');
   const { readConnection } = await import('./connection.ts');
-  const call = createBrokerCalls(await readConnection(options, context), 'cannot read the settings in force');
+  const call = createBrokerCalls(await readConnection(options, context), 'cannot read the effective settings');
   return readDynamicSettings(call, nodeId);
 }

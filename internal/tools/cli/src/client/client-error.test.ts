@@ -30,7 +30,7 @@ describe('what a Kafka client throws, in one line', () => {
   it('nobody there: where it was looked for, and how to start one', () => {
     const refused = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' });
     expect(say(new Error('outer', { cause: refused }))).toBe(
-      'cannot do it: no Kafka broker answers at a:1,b:2 (connect ECONNREFUSED); start one with "streambus dev", or name another with --bootstrap',
+      'cannot do it: no Kafka broker responds at a:1,b:2 (connect ECONNREFUSED); start one with "streambus dev", or name another with --bootstrap',
     );
   });
 
@@ -41,7 +41,7 @@ describe('what a Kafka client throws, in one line', () => {
 
   it('errors without a text: the code, or the kind', () => {
     const refused = Object.assign(new AggregateError([], ''), { code: 'ECONNREFUSED' });
-    expect(say(refused)).toContain('no Kafka broker answers at a:1,b:2 (ECONNREFUSED)');
+    expect(say(refused)).toContain('no Kafka broker responds at a:1,b:2 (ECONNREFUSED)');
     expect(say(new AggregateError([new Error('')], ''))).toBe('cannot do it: Error');
     expect(say(new Error('outer', { cause: new Error('') }))).toBe('cannot do it: outer');
   });

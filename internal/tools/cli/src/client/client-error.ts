@@ -18,7 +18,7 @@ const advice: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ['TOPIC', 'GROUP', 'TRANSACTIONAL_ID', 'CLUSTER', 'DELEGATION_TOKEN'].map((resource) => [
       `${resource}_AUTHORIZATION_FAILED`,
-      'the user lacks a right; "streambus acls list USER" shows those that it has',
+      'the user lacks a permission; "streambus acls list USER" shows its ACLs',
     ]),
   ),
   NOT_ENOUGH_REPLICAS: 'fewer replicas are in sync than min.insync.replicas requires',
@@ -37,7 +37,7 @@ export function toCliError(
     return new CliError('CLI_FAILED', `${what}: ${describeAnswer(answered)}`, { cause: thrown });
   const reason = reasonOf(errors);
   const message = isOfNetwork(errors)
-    ? `${what}: no Kafka broker answers at ${connection.bootstrapBrokers.join(',')} (${reason}); ${otherBroker}`
+    ? `${what}: no Kafka broker responds at ${connection.bootstrapBrokers.join(',')} (${reason}); ${otherBroker}`
     : `${what}: ${reason}`;
   return new CliError('CLI_FAILED', message, { cause: thrown });
 }
@@ -54,7 +54,7 @@ export function isOfMissingBroker(thrown: unknown): boolean {
 export function silentLeader(thrown: unknown): string | undefined {
   const errors = flatten(toError(thrown));
   if (errors.some((error) => answerOf(error) !== undefined) || !isOfNetwork(errors)) return undefined;
-  return `the leader of a partition does not answer (${reasonOf(errors)})`;
+  return `the leader of a partition does not respond (${reasonOf(errors)})`;
 }
 
 function isOfNetwork(errors: readonly Error[]): boolean {

@@ -7,9 +7,9 @@ import type { CallBroker } from './protocol-call.ts';
 export const quotaKeys = {
   producer_byte_rate: 'bytes per second that clients produce, for each broker',
   consumer_byte_rate: 'bytes per second that clients fetch, for each broker',
-  request_percentage: 'processor time of requests, for each broker; 100 is all of it',
+  request_percentage: 'CPU time for requests, in percent of each broker',
   controller_mutation_rate: 'partitions created or deleted per second',
-  connection_creation_rate: 'new connections of an address per second, for each broker',
+  connection_creation_rate: 'new connections per second from an IP address, for each broker',
 } as const;
 
 /** One of {@link quotaKeys}. */

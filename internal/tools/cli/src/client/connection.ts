@@ -39,7 +39,7 @@ export function addConnectionOptions(command: Command): void {
 
 /** Adds the options for TLS and a login. */
 export function addSecurityOptions(command: Command): void {
-  addOption(command, '--user <NAME>', 'log in as this user (environment: STREAMBUS_USER)');
+  addOption(command, '--user <NAME>', 'authenticate as this user (environment: STREAMBUS_USER)');
   addOption(
     command,
     '--password-file <FILE>',
@@ -48,7 +48,7 @@ export function addSecurityOptions(command: Command): void {
   addOption(
     command,
     '--tls-ca <FILE>',
-    'use TLS, and trust the authorities in this PEM file, or those of Node.js with "system" (environment: STREAMBUS_TLS_CA)',
+    'use TLS, and trust the CA certificates in this PEM file, or those of Node.js with "system" (environment: STREAMBUS_TLS_CA)',
   );
   addOption(
     command,

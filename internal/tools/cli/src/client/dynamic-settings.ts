@@ -50,7 +50,7 @@ export async function readSettings(
   const { results } = await call(apis.describeConfigs, { resources: [{ ...resource, configurationKeys: null }] });
   const [result] = results;
   if (result !== undefined && result.errorCode === 0) return result.configs;
-  throw new CliError('CLI_FAILED', `cannot read settings: ${result?.errorMessage ?? 'no answer'}`);
+  throw new CliError('CLI_FAILED', `cannot read settings: ${result?.errorMessage ?? 'no response'}`);
 }
 
 /**

@@ -28,7 +28,7 @@ export async function callsToEach(
     .map(({ brokerId, ...registered }) => {
       const { host, port } = reachable.find(({ nodeId }) => nodeId === brokerId) ?? registered;
       const bootstrapBrokers = [formatSocketAddress({ host, port })];
-      const what = `cannot ask broker ${brokerId}`;
+      const what = `cannot query broker ${brokerId}`;
       return { brokerId, call: createBrokerCalls({ ...connection, bootstrapBrokers }, what) };
     });
 }

@@ -29,7 +29,7 @@ export interface Exchange<A extends Api> {
   readonly request: RequestInputOf<A>;
 }
 
-const expectsTls = 'expects TLS: name its authority with --tls-ca FILE';
+const expectsTls = 'expects TLS: pass its CA certificate with --tls-ca FILE';
 /** The type of a TLS record with an error. */
 const tlsAlert = 0x15;
 
@@ -38,7 +38,7 @@ const protocolBytes = 16;
 
 /** Protocols that are mistaken for Kafka's, by the first bytes of a response. */
 const foreignProtocols: readonly { readonly begins: string; readonly is: string }[] = [
-  { begins: 'HTTP/', is: 'answers HTTP (admin.listen does; clients connect to kafka.listen)' },
+  { begins: 'HTTP/', is: 'speaks HTTP (admin.listen does; clients connect to kafka.listen)' },
   { begins: 'SBTP', is: 'is for other brokers (peer.listen; clients connect to kafka.listen)' },
 ];
 
@@ -129,7 +129,7 @@ function obstacleOf(thrown: unknown, received: Uint8Array | undefined, security:
   // Before a login, a broker only answers which APIs it has.
   if (!wasClosed(thrown)) return undefined;
   if (received !== undefined && security.credentials === undefined)
-    return 'requires a login: name a user with --user NAME';
+    return 'requires authentication: name a user with --user NAME';
   // With TLS 1.3 a server refuses a client only after the handshake.
   const isNameless = security.tls !== undefined && security.tls.cert === undefined;
   return received === undefined && isNameless
@@ -161,8 +161,8 @@ function problemOf(
     return foreignProtocols.find(({ begins }) => text.startsWith(begins))?.is ?? 'does not speak the Kafka protocol';
   }
   if (thrown instanceof NetworkError && thrown.code === 'NETWORK_TIMEOUT')
-    return `accepted the connection but did not answer within ${requestTimeout / 1000} s (a broker that is starting does so)`;
+    return `accepted the connection but did not respond within ${requestTimeout / 1000} s (a broker that is starting does so)`;
   return security?.tls === undefined
-    ? 'closed the connection without an answer (it may expect TLS, or be another kind of server)'
-    : 'closed the connection without an answer';
+    ? 'closed the connection without a response (it may expect TLS, or be another kind of server)'
+    : 'closed the connection without a response';
 }

@@ -36,14 +36,14 @@ const asBroker = (socket: Socket): void => {
 };
 
 it.each([
-  ['HTTP/1.1 400 Bad Request\r\n\r\n', 'answers HTTP (admin.listen does; clients connect to kafka.listen)'],
+  ['HTTP/1.1 400 Bad Request\r\n\r\n', 'speaks HTTP (admin.listen does; clients connect to kafka.listen)'],
   ['SBTP\u0002\u0000\u0000', 'is for other brokers (peer.listen; clients connect to kafka.listen)'],
   ['220 mail.example ESMTP\r\n', 'does not speak the Kafka protocol'],
-  ['', 'closed the connection without an answer (it may expect TLS, or be another kind of server)'],
+  ['', 'closed the connection without a response (it may expect TLS, or be another kind of server)'],
 ])('names what answers %j', async (answer, found) => {
   await using server = await serve((socket) => socket.end(Buffer.from(answer, 'latin1')));
   expect(await contact(server.address)).toBe(
-    `cannot do it: no Kafka broker answers: ${server.address} ${found}; start one with "streambus dev", or name another with --bootstrap`,
+    `cannot do it: no Kafka broker responds: ${server.address} ${found}; start one with "streambus dev", or name another with --bootstrap`,
   );
 });
 
@@ -61,10 +61,10 @@ it('is content with one broker among several addresses, and tells of each where 
 it.each([
   [
     'that expects TLS',
-    'expects TLS: name its authority with --tls-ca FILE',
+    'expects TLS: pass its CA certificate with --tls-ca FILE',
     '\u0015\u0003\u0001\u0000\u0002\u0002\u0046',
   ],
-  ['that requires a login', 'requires a login: name a user with --user NAME', apiVersions],
+  ['that requires a login', 'requires authentication: name a user with --user NAME', apiVersions],
 ])('does not advise to start a broker beside one %s', async (_case, found, answer) => {
   await using server = await serve((socket) => {
     socket.write(answer as Buffer, 'latin1');

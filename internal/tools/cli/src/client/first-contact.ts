@@ -36,7 +36,7 @@ export async function requireBroker(connection: ClientConnection, what: string):
     const found = failures.map((failure) => toError(failure).message).join('; ');
     // These brokers are there, and another one would say the same.
     const isAnswered = failures.every((failure) => failure instanceof AccessError);
-    const message = isAnswered ? `${what}: ${found}` : `${what}: no Kafka broker answers: ${found}; ${otherBroker}`;
+    const message = isAnswered ? `${what}: ${found}` : `${what}: no Kafka broker responds: ${found}; ${otherBroker}`;
     throw new CliError('CLI_FAILED', message, { cause: thrown });
   }
 }
@@ -89,9 +89,9 @@ function describeRefusal(
   refused: readonly SaslMechanism[],
   offered: readonly string[],
 ): string {
-  const user = credentials !== undefined && 'user' in credentials ? ` of ${credentials.user}` : '';
-  if (refused.length > 0) return `refused the login${user}: wrong user or password (${refused.join(', ')})`;
-  return `does not support ${mechanism ?? 'a safe login for this connection'}; it supports ${offered.join(', ')}`;
+  const user = credentials !== undefined && 'user' in credentials ? ` as ${credentials.user}` : '';
+  if (refused.length > 0) return `refused authentication${user}: wrong user or password (${refused.join(', ')})`;
+  return `does not support ${mechanism ?? 'a SASL mechanism that is safe on this connection'}; it supports ${offered.join(', ')}`;
 }
 
 /**

@@ -48,7 +48,7 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
     uncommitted: isolationLevel === 0,
     rebalanceTimeoutMs,
     onMissing: ({ partition, from, to }) =>
-      notice(`${topic}-${partition} continues behind offset ${to - 1}: records from offset ${from} on are gone`),
+      notice(`${topic}-${partition} continues after offset ${to - 1}: records from offset ${from} on are gone`),
   });
   const { clock } = cluster.ports;
   const startedMs = clock.monotonicMs();

@@ -36,14 +36,16 @@ export async function logIn(
     throw new MechanismError(`${address} does not support ${mechanism}; allowed: ${offered}`, handshake.mechanisms);
   }
   if (handshake.errorCode === errorCodes.ILLEGAL_SASL_STATE)
-    throw new AccessError(`${address} has no logins: leave --user out, or use the port of a listener with SASL`);
+    throw new AccessError(`${address} does not use SASL: omit --user, or use the port of a listener with SASL`);
   if (handshake.errorCode !== 0)
-    throw new AccessError(`${address} refused the login: ${errorNameOf(handshake.errorCode)}`);
+    throw new AccessError(`${address} refused authentication: ${errorNameOf(handshake.errorCode)}`);
   await exchangeClientMessages(mechanism, credentials, randomUuid(nodeRandom), async (message) => {
     const answer = await client.call(apis.saslAuthenticate, versions.authenticate, { authBytes: message });
     if (answer.errorCode === 0) return answer.authBytes;
     if (answer.errorCode !== errorCodes.SASL_AUTHENTICATION_FAILED || 'token' in credentials)
-      throw new AccessError(`${address} refused the login: ${answer.errorMessage ?? errorNameOf(answer.errorCode)}`);
-    throw new MechanismError(`${address} refused the login of ${credentials.user}`);
+      throw new AccessError(
+        `${address} refused authentication: ${answer.errorMessage ?? errorNameOf(answer.errorCode)}`,
+      );
+    throw new MechanismError(`${address} refused authentication as ${credentials.user}`);
   });
 }

@@ -40,7 +40,7 @@ it('access rules for a name that no certificate and no password has get a note',
 });
 
 it('a user whose password no listener takes gets a note', async () => {
-  expect(await noteOnNewUser(callOf(certificates), 'bob')).toContain('no listener for Kafka clients takes passwords');
+  expect(await noteOnNewUser(callOf(certificates), 'bob')).toContain('no listener for Kafka clients accepts passwords');
   expect(await noteOnNewUser(callOf(passwords), 'bob')).toBeUndefined();
 });
 

@@ -17,7 +17,7 @@ const keys = ['listeners', 'listener.security.protocol.map', 'ssl.client.auth', 
 export async function noteOnNewUser(call: CallBroker, user: string): Promise<string | undefined> {
   const logins = await readLogins(call);
   if (logins === undefined || logins.byPassword) return undefined;
-  return `no listener for Kafka clients takes passwords, so ${user} can log in at the console and the admin listener only; a listener with SASL_SSL takes them`;
+  return `no listener for Kafka clients accepts passwords, so ${user} can log in at the console and the admin listener only; a listener with SASL_SSL accepts them`;
 }
 
 /** Says that access rules may be for nobody: the user of a certificate has a longer name. */
@@ -27,7 +27,7 @@ export async function noteOnRules(call: CallBroker, principal: string): Promise<
   if ((await readLogins(call))?.bySubject !== true) return undefined;
   const hasPassword = await listUsers(call, [user]).then((users) => users.length > 0, fallbackTo(true));
   if (hasPassword) return undefined;
-  return `${user} has no password, and clients with a certificate are users by its whole subject: rules for the certificate ${user} need the name "CN=${user}"`;
+  return `${user} has no password, and the principal of a client certificate is its whole subject: ACLs for the certificate ${user} need the name "CN=${user}"`;
 }
 
 async function readLogins(call: CallBroker): Promise<Logins | undefined> {

@@ -5,13 +5,15 @@ import { describeMissingRight, userOf } from './missing-right.ts';
 it('names user, right and resource, and the command that grants it', () => {
   const right = { operation: 'write', type: 'topic', name: 'orders' } as const;
   expect(describeMissingRight('TOPIC_AUTHORIZATION_FAILED', 'bob', right)).toBe(
-    'TOPIC_AUTHORIZATION_FAILED: user bob lacks the right "write" on topic orders; "streambus acls add bob --allow write --topic orders" grants it',
+    'TOPIC_AUTHORIZATION_FAILED: user bob has no "write" permission on topic orders; "streambus acls add bob --allow write --topic orders" grants it',
   );
   const ofCluster = describeMissingRight('CLUSTER_AUTHORIZATION_FAILED', "O'Hara & co", {
     operation: 'alter',
     type: 'cluster',
   });
-  expect(ofCluster).toContain(`"alter" on the cluster; "streambus acls add 'O'\\''Hara & co' --allow alter --cluster"`);
+  expect(ofCluster).toContain(
+    `"alter" permission on the cluster; "streambus acls add 'O'\\''Hara & co' --allow alter --cluster"`,
+  );
 });
 
 it('knows the user of a login, of a certificate, and of neither', () => {

@@ -46,7 +46,7 @@ export function describeMissingRight(
   const subject = user === undefined ? 'this user' : `user ${user}`;
   const target = name === undefined ? flags[type] : `${flags[type]} ${quoted(name)}`;
   const command = `streambus acls add ${user === undefined ? 'USER' : quoted(user)} --allow ${operation} ${target}`;
-  const message = `${error}: ${subject} lacks the right "${operation}" on ${resource}; "${command}" grants it`;
+  const message = `${error}: ${subject} has no "${operation}" permission on ${resource}; "${command}" grants it`;
   const isDelays = operation === 'read' && type === 'topic' && name === delaysTopicName;
   return isDelays
     ? `${message} to users with ClusterAction on the cluster, as this topic holds records of all topics`

@@ -171,7 +171,7 @@ async function callAny<A extends Api>(
       return await exchange(network, address, connection, call);
     } catch (thrown) {
       rethrowProgrammingError(thrown);
-      if (thrown instanceof KafkaError) failures.push(`${address} answers as no StreamBus broker does`);
+      if (thrown instanceof KafkaError) failures.push(`${address} does not respond like a StreamBus broker`);
       else if (call.api.key >= firstOwnKey && (await answersOthers(network, address, connection)))
         failures.push(
           `${address} does not know this request; upgrade it first if it is an earlier version of StreamBus`,
@@ -181,7 +181,7 @@ async function callAny<A extends Api>(
   }
   throw new CliError(
     'CLI_FAILED',
-    `${what}: no StreamBus broker answers: ${failures.join('; ')}; name another with --bootstrap`,
+    `${what}: no StreamBus broker responds: ${failures.join('; ')}; name another with --bootstrap`,
   );
 }
 

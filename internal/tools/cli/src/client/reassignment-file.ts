@@ -13,11 +13,11 @@ export function parseReassignment(text: string, source: string): readonly Partit
   try {
     plan = JSON.parse(text);
   } catch (thrown) {
-    throw refuse(`is no JSON (${toError(thrown).message.replaceAll('\n', ' ')})`);
+    throw refuse(`is not valid JSON (${toError(thrown).message.replaceAll('\n', ' ')})`);
   }
   const { version = 1, partitions } = isRecord(plan) ? plan : {};
   if (version !== 1) throw refuse(`has version ${JSON.stringify(version)}`);
-  if (!Array.isArray(partitions)) throw refuse('has no list of partitions');
+  if (!Array.isArray(partitions)) throw refuse('has no array of partitions');
   const seen = new Set<string>();
   return partitions.map((each: unknown, index) => {
     const { topic, partition, replicas } = isRecord(each) ? each : {};

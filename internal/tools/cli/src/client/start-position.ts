@@ -29,7 +29,7 @@ export function readTime(text: string, nowMs: number): number {
   const ms = agoMs(text, nowMs) ?? dateMs(text) ?? epochMs(text);
   if (ms !== undefined) return Math.max(0, Math.round(ms));
   throw new InvalidArgumentError(
-    'Allowed: how long ago (90s, 15m, 2h, 7d), a date and time such as 2026-03-31T08:00Z (without a zone: local time), or milliseconds since 1970.',
+    'Allowed: how long ago (90s, 15m, 2h, 7d), a date and time such as 2026-03-31T08:00Z (without a zone: local time), or Unix time in milliseconds.',
   );
 }
 

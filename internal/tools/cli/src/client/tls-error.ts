@@ -14,9 +14,9 @@ export const requiresCertificate =
 
 /** Alerts of the server, and errors in its first bytes, in OpenSSL's words. */
 const handshakeErrors: readonly (readonly [RegExp, string])[] = [
-  [/wrong version number|packet length too long|before secure TLS connection/, 'does not use TLS: leave --tls-ca out'],
+  [/wrong version number|packet length too long|before secure TLS connection/, 'does not use TLS: omit --tls-ca'],
   [/alert (certificate required|bad certificate|handshake failure)/, requiresCertificate],
-  [/alert unknown ca/, "does not trust the authority of the client's certificate"],
+  [/alert unknown ca/, "does not trust the CA of the client's certificate"],
   [/alert certificate/, "does not accept the client's certificate"],
   [/protocol version|unsupported protocol|no protocols available/, 'supports other versions of TLS only'],
 ];
@@ -30,8 +30,8 @@ export function describeTlsError(thrown: unknown): string | undefined {
   for (let error: unknown = thrown; error instanceof Error; error = error.cause) {
     const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
     if (untrusted.has(code))
-      return 'has a certificate that no trusted authority has issued: name its authority with --tls-ca FILE';
-    if (code === 'CERT_HAS_EXPIRED') return 'has a certificate that has expired, or whose authority has';
+      return 'has a certificate that no trusted CA has issued: pass its CA certificate with --tls-ca FILE';
+    if (code === 'CERT_HAS_EXPIRED') return 'has a certificate that has expired, or whose CA certificate has';
     if (code === 'CERT_NOT_YET_VALID') return 'has a certificate that is not valid yet; compare the clocks';
     if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return `has a certificate for other hosts: ${hostsOf(error)}`;
     if (code === 'TLS_TIMEOUT') return 'did not complete the TLS handshake; it may not use TLS';

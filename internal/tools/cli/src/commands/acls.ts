@@ -25,8 +25,8 @@ import { printResult, type ResultOptions } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 
 const examples = `
-A rule allows or denies a user an operation on a resource. Without a rule, only
-super users may do it. A rule that denies wins over those that allow. Describe
+An ACL allows or denies a user an operation on a resource. Without an ACL, only
+super users are authorized. Deny takes precedence over allow. Describe
 is implied by read, write, delete and alter.
 
 Examples:
@@ -35,7 +35,7 @@ Examples:
   streambus acls add etl --allow read,write,create --topic etl- --prefixed
   streambus acls add billing --allow read --subject orders-value
   streambus acls add '*' --deny all --topic secret --host 10.0.0.7
-  streambus acls list --topic orders        every rule that applies to the topic
+  streambus acls list --topic orders        every ACL that applies to the topic
   streambus acls list alice
   streambus acls remove alice --topic orders`;
 
@@ -67,12 +67,12 @@ export function define(command: Command, context: CliContext): void {
 
 function defineAdd(command: Command, context: CliContext): void {
   command
-    .description('add access rules: one for each operation, resource and host')
+    .description('add ACLs: one for each operation, resource and host')
     .argument('<USER>', "name of the user; '*' stands for all");
   addRuleOptions(command);
   command.action(async (user: string, options: RuleOptions) => {
     const rules = readRules(principalOf(user), options);
-    const call = createBrokerCalls(await readConnection(options, context), 'cannot add access rules');
+    const call = createBrokerCalls(await readConnection(options, context), 'cannot add ACLs');
     await createRules(call, rules);
     printResult(context, options, rules, formatRules(rules));
     const note = await noteOnRules(call, principalOf(user));
@@ -82,34 +82,34 @@ function defineAdd(command: Command, context: CliContext): void {
 
 function defineList(command: Command, context: CliContext): void {
   command
-    .description('list access rules; for a resource, all that apply to it')
-    .argument('[USER]', 'name of the user; default: all rules');
+    .description('list ACLs; for a resource, all that apply to it')
+    .argument('[USER]', 'name of the user; default: all ACLs');
   addRuleOptions(command);
   command.action(async (user: string | undefined, options: RuleOptions) => {
     const filters = readFilters(user, options).map((filter) =>
       filter.pattern === 'literal' ? { ...filter, pattern: 'matching' as const } : filter,
     );
-    const call = createBrokerCalls(await readConnection(options, context), 'cannot list access rules');
+    const call = createBrokerCalls(await readConnection(options, context), 'cannot list ACLs');
     const found = new Map<string, AccessRule>();
     for (const filter of filters)
       for (const rule of await listRules(call, filter)) found.set(JSON.stringify(rule), rule);
     const rules = [...found.values()];
-    printResult(context, options, rules, rules.length === 0 ? 'there are no such access rules\n' : formatRules(rules));
+    printResult(context, options, rules, rules.length === 0 ? 'there are no such ACLs\n' : formatRules(rules));
   });
 }
 
 function defineRemove(command: Command, context: CliContext): void {
   command
-    .description('remove the access rules that have all of the given properties')
-    .argument('[USER]', 'name of the user; default: the rules of all users');
+    .description('remove the ACLs that have all of the given properties')
+    .argument('[USER]', 'name of the user; default: the ACLs of all users');
   addRuleOptions(command);
   command.action(async (user: string | undefined, options: RuleOptions) => {
     const filters = readFilters(user, options);
     if (filters.some((filter) => Object.values(filter).every((value) => value === undefined)))
-      throw new CliError('CLI_USAGE', 'this would remove every access rule; name a user or a resource');
-    const call = createBrokerCalls(await readConnection(options, context), 'cannot remove access rules');
+      throw new CliError('CLI_USAGE', 'this would remove every ACL; name a user or a resource');
+    const call = createBrokerCalls(await readConnection(options, context), 'cannot remove ACLs');
     const rules = await deleteRules(call, filters);
-    const text = rules.length === 0 ? 'there were no such access rules\n' : `removed:\n${formatRules(rules)}`;
+    const text = rules.length === 0 ? 'there were no such ACLs\n' : `removed:\n${formatRules(rules)}`;
     printResult(context, options, rules, text);
   });
 }
@@ -122,7 +122,7 @@ function addRuleOptions(command: Command): void {
       operationsOption,
     )
     .option('--deny <OPERATIONS>', 'the same operations', operationsOption)
-    .option('--topic <TOPIC>', 'for a topic; may be repeated, as all resources', textsOption)
+    .option('--topic <TOPIC>', 'for a topic; repeatable, like every resource option', textsOption)
     .option('--group <GROUP>', 'for a consumer group', textsOption)
     .option('--transactional-id <ID>', 'for a transactional id', textsOption)
     .option('--cluster', 'for the cluster itself')
@@ -179,7 +179,7 @@ function readRules(principal: string, options: RuleOptions): readonly AccessRule
   if (resources.length === 0) {
     const types =
       '--topic, --group, --transactional-id, --cluster, --delegation-token, --user-principal, --subject or --registry';
-    throw new CliError('CLI_USAGE', `the resource of the access rule is missing; allowed: ${types}`);
+    throw new CliError('CLI_USAGE', `the resource of the ACL is missing; allowed: ${types}`);
   }
   const pattern = options.prefixed === true ? 'prefixed' : 'literal';
   if (pattern === 'prefixed' && options.cluster === true)
@@ -188,7 +188,7 @@ function readRules(principal: string, options: RuleOptions): readonly AccessRule
     throw new CliError('CLI_USAGE', '--prefixed and --registry cannot be combined: there is one schema registry');
   const permitted = readOperations(options);
   if (permitted.length === 0)
-    throw new CliError('CLI_USAGE', 'the operations of the access rule are missing; allowed: --allow or --deny');
+    throw new CliError('CLI_USAGE', 'the operations of the ACL are missing; allowed: --allow or --deny');
   for (const { operation } of permitted) requireEffect(operation, resources);
   const rules = resources.flatMap((resource) => {
     const own = permitted.filter(({ operation }) => hasEffect(operation, resource));
@@ -219,7 +219,7 @@ function requireEffect(operation: Operation, resources: readonly Resource[]): vo
   if (resources.some((resource) => hasEffect(operation, resource))) return;
   const type = resources[0]?.resourceType ?? 'topic';
   const allowed = ['all', ...resourceTypes[type].operations].join(', ');
-  throw new CliError('CLI_USAGE', `${operation} is no operation on a ${type}; allowed: ${allowed}`);
+  throw new CliError('CLI_USAGE', `${operation} is not an operation on a ${type}; allowed: ${allowed}`);
 }
 
 function readFilters(user: string | undefined, options: RuleOptions): readonly RuleFilter[] {

@@ -27,7 +27,7 @@ Examples:
   streambus cluster status
   streambus cluster watch                a live view
   streambus cluster reassign --spread    after a broker was added
-  streambus cluster balance --on         lets the cluster do that by itself
+  streambus cluster balance --on         lets the cluster do that automatically
   streambus cluster upgrade status       whether an upgrade can be rolled back
   streambus cluster drain 4              before broker 4 is stopped
   streambus cluster remove 4 --move      after its replicas were moved
@@ -64,7 +64,7 @@ function defineStatus(command: Command, context: CliContext): void {
 
 function defineAdd(command: Command, context: CliContext): void {
   command
-    .description('allow a broker with an empty data folder to join under this id, such as one whose disk was lost')
+    .description('allow a broker with an empty data directory to join under this id, such as one whose disk was lost')
     .argument('<ID>', 'node.id of the broker', brokerIdOption);
   addCommonOptions(command);
   command.action(async (id: number, options: CommonOptions) => {
@@ -98,7 +98,7 @@ function defineDrain(command: Command, context: CliContext): void {
     const call = createBrokerCalls(await readConnection(options, context), `cannot drain broker ${id}`);
     const { leaders } = await manage(call, options.undo === true ? 'resume' : 'drain', id);
     const draining = options.undo !== true;
-    const text = draining ? `broker ${id} is drained; ${leadsStill(leaders)}\n` : `broker ${id} takes part again\n`;
+    const text = draining ? `broker ${id} is drained; ${leadsStill(leaders)}\n` : `broker ${id} is no longer drained\n`;
     printResult(context, options, { broker: id, draining, leaders }, text);
   });
 }
@@ -141,12 +141,12 @@ async function manage(
 
 function leadsStill(leaders: number): string {
   return leaders === 0
-    ? 'it leads nothing'
+    ? 'it leads no partitions'
     : `it still leads ${countedPartitions(leaders)}, of which no other broker has a replica in sync`;
 }
 
 function joinAdvice(id: number): string {
-  return `broker ${id} may join; start it on its machine, with a new data folder:
+  return `broker ${id} may join; start it on its machine, with a new data directory:
   streambus start --node-id ${id} --join HOST:PORT --data-dir DIR
 where HOST:PORT is where any broker of the cluster listens for the others (its peer.listen)\n`;
 }

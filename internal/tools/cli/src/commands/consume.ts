@@ -85,7 +85,7 @@ export function define(command: Command, context: CliContext): void {
   command
     .option('--from-beginning', 'start at the earliest record; with --group, where the group has no committed offset')
     .option('--offset <N>', 'start at this offset, or at earliest or latest', offsetOption)
-    .option('--since <TIME>', 'start at a time: 15m (ago), 2026-03-31T08:00Z, or milliseconds since 1970', (text) =>
+    .option('--since <TIME>', 'start at a time: 15m (ago), 2026-03-31T08:00Z, or Unix time in milliseconds', (text) =>
       timeOption(text, context.clock.wallTimeMs()),
     )
     .option('--last <N>', 'start N records before the end of each partition', countOption(0))

@@ -33,7 +33,7 @@ function defineList(command: Command, context: CliContext): void {
   command
     .description('list the delayed records of a topic that are due next')
     .argument('<TOPIC>', 'name of the topic')
-    .option('--limit <N>', 'the most records to list', countOption(1, 1000), 20);
+    .option('--limit <N>', 'the maximum number of records to list', countOption(1, 1000), 20);
   addCommonOptions(command);
   command.action(async (topic: string, options: CommonOptions & { readonly limit: number }) => {
     const what = `cannot list the delayed records of ${topic}`;
@@ -46,7 +46,7 @@ function defineList(command: Command, context: CliContext): void {
       cut(value),
     ]);
     const table = formatTable(['ID', 'DUE', 'PARTITION', 'KEY', 'VALUE'], rows);
-    printResult(context, options, records, rows.length === 0 ? 'no record waits\n' : table);
+    printResult(context, options, records, rows.length === 0 ? 'there are no delayed records\n' : table);
   });
 }
 
@@ -64,7 +64,7 @@ function defineAction(
   addCommonOptions(command);
   command.action(async (topic: string, id: string, options: CommonOptions) => {
     const [, queue, offset] = /^(\d{1,5})-(\d{1,15})$/.exec(id) ?? [];
-    if (queue === undefined) throw new CliError('CLI_USAGE', `the id is ${id}; allowed are ids such as 3-1042`);
+    if (queue === undefined) throw new CliError('CLI_USAGE', `the id is ${id}; it must have the form 3-1042`);
     const place = { topic, queue: Number(queue), offset: Number(offset) };
     await call(options, context, action, `cannot ${action} the record ${id}`, place);
     printResult(context, options, { id }, `${done} record ${id}\n`);

@@ -63,7 +63,7 @@ function defineCreate(command: Command, context: CliContext): void {
   command
     .description('copy topics from another cluster, and what is written to them from now on')
     .argument('<NAME>', 'name of the mirror')
-    .addOption(new Option('--from <HOST:PORT,…>', 'brokers of the other cluster').makeOptionMandatory())
+    .addOption(new Option('--from <HOST:PORT,…>', 'brokers of the source cluster').makeOptionMandatory())
     .addOption(
       new Option('--topics <PATTERN,…>', "topics to copy, such as 'orders*', also later ones").makeOptionMandatory(),
     )
@@ -72,7 +72,7 @@ function defineCreate(command: Command, context: CliContext): void {
     .option('--from-config <FILE>', fromConfigText)
     .option(
       '--truncate',
-      'let topics follow that the other cluster has copied from here, and remove their records that it does not have',
+      'also mirror topics that the source cluster has copied from here, and remove their records that it does not have',
     );
   addCommonOptions(command);
   command.action(async (name: string, options: CreateOptions) => {
@@ -91,9 +91,9 @@ function defineCreate(command: Command, context: CliContext): void {
 
 function defineAlter(command: Command, context: CliContext): void {
   command
-    .description('change the login for the other cluster, its address, or what is copied')
+    .description('change the address or credentials of the source cluster, or what is copied')
     .argument('<NAME>', 'name of the mirror')
-    .option('--from <HOST:PORT,…>', 'brokers of the other cluster')
+    .option('--from <HOST:PORT,…>', 'brokers of the source cluster')
     .option('--topics <PATTERN,…>', 'topics to copy; those that are copied already stay')
     .option('--groups <PATTERN,…>', 'consumer groups whose offsets are copied')
     .option('--also <PART,…>', alsoText)
@@ -113,7 +113,7 @@ function defineAlter(command: Command, context: CliContext): void {
 }
 
 const alsoText = 'what to copy as well: acls, schemas, settings (later changes of topic settings)';
-const fromConfigText = "properties file of Kafka's clients with TLS and the login for the other cluster";
+const fromConfigText = "properties file of Kafka's clients with TLS settings and credentials for the source cluster";
 /** The topic of a schema registry, which patterns do not name. */
 const schemasTopic = '_schemas';
 
@@ -144,7 +144,7 @@ async function readSource(context: CliContext, path: string): Promise<readonly (
   if (credentials !== undefined && 'token' in credentials)
     throw new CliError(
       'CLI_USAGE',
-      `--from-config ${path}: a mirror logs in with a user and a password, not with a token`,
+      `--from-config ${path}: a mirror authenticates with a user and a password, not with a token`,
     );
   if (tls?.checkServerIdentity !== undefined)
     throw new CliError('CLI_USAGE', `--from-config ${path}: a mirror always checks the host name of certificates`);
@@ -196,10 +196,10 @@ function defineAction(
 
 function defineStop(command: Command, context: CliContext): void {
   command
-    .description('end the copy when nothing is missing, so that the topics can be written here')
+    .description('stop mirroring when nothing is missing, so that the topics can be written here')
     .argument('<NAME>', 'name of the mirror')
     .option('--topics <PATTERN,…>', 'only these topics (default: all, and the mirror itself)')
-    .option('--accept-loss', 'stop although something is missing, or the source cluster cannot be reached');
+    .option('--accept-loss', 'stop even if something is missing, or the source cluster cannot be reached');
   addCommonOptions(command);
   command.action(async (name: string, options: StopOptions) => {
     const topics = options.topics?.split(',').map((topic) => topic.trim()) ?? [];

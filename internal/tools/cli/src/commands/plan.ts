@@ -7,7 +7,7 @@ import { formatTable } from '../output/table.ts';
 import { type ClusterSize, sizeOfCluster } from '../planning/cluster-size.ts';
 
 const examples = `
-The answer is for records of 1 KiB and brokers that each use one core for
+The estimate is for records of 1 KiB and brokers that each use one core for
 requests; the manual has the measurements behind it.
 
 Examples:

@@ -138,7 +138,7 @@ function part(
 function requireEntity(entity: QuotaEntity): QuotaEntity {
   if (Object.keys(entity).length > 0) return entity;
   const allowed = 'a USER, --client-id, --ip, --user-defaults, --client-defaults, --ip-defaults';
-  throw new CliError('CLI_USAGE', `the quota is for nobody; allowed: ${allowed}`);
+  throw new CliError('CLI_USAGE', `the quota names no user, client id or IP address; allowed: ${allowed}`);
 }
 
 /** @throws CliError where there are none, or some that the entity cannot have */

@@ -49,7 +49,7 @@ function defineDelete(command: Command, context: CliContext): void {
     .option('--before-offset <N>', 'delete the records before this offset', offsetOption)
     .option(
       '--before-time <TIME>',
-      'delete the records before a time: 7d (ago), 2026-03-31T08:00Z, or milliseconds since 1970',
+      'delete the records before a time: 7d (ago), 2026-03-31T08:00Z, or Unix time in milliseconds',
       (text) => timeOption(text, context.clock.wallTimeMs()),
     )
     .option('--all', 'delete all present records')
@@ -91,7 +91,7 @@ async function readTarget(options: DeleteOptions, context: CliContext): Promise<
   const [target, ...others] = targets;
   if (fromFile !== undefined && target === undefined) return readDeletionFile(context, fromFile);
   if (fromFile === undefined && target !== undefined && others.length === 0) return target;
-  const problem = target === undefined ? 'it is not said which records to delete' : 'these options cannot be combined';
+  const problem = target === undefined ? 'the records to delete are not specified' : 'these options cannot be combined';
   throw new CliError('CLI_USAGE', `${problem}; allowed: one of --before-offset, --before-time, --all, --from-file`);
 }
 

@@ -74,7 +74,7 @@ function defineCreate(command: Command, context: CliContext): void {
       key: key === null ? null : Buffer.from(key),
       value: value === null ? null : Buffer.from(value),
     });
-    if (schedule === undefined) throw new CliError('CLI_FAILED', 'the broker answers without the schedule');
+    if (schedule === undefined) throw new CliError('CLI_FAILED', 'the broker responded without the schedule');
     const times = schedule.nextTimes.map((ms) => formatTime(ms, timeZone));
     const text = options.dryRun ? `${times.join('\n')}\n` : `created schedule ${name}; next time: ${times.join()}\n`;
     printResult(context, options, toJson(schedule), text);

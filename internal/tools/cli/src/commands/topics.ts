@@ -116,7 +116,7 @@ function defineDescribe(command: Command, context: CliContext): void {
     if (silent.size === 0) return;
     const brokers = [...silent].sort((one, other) => one - other).join(', ');
     context.stderr.write(
-      `streambus: no answer from broker ${brokers}, which leads partitions without offsets here; "streambus cluster status" shows which brokers run\n`,
+      `streambus: no response from broker ${brokers}, which leads partitions without offsets here; "streambus cluster status" shows which brokers run\n`,
     );
   });
 }

@@ -175,7 +175,7 @@ function formatDescription(transaction: DescribedTransaction, nowMs: number): st
     ...(sinceMs > 0
       ? [[transactionalId === null ? 'last write' : 'started', `${formatDuration(nowMs - sinceMs)} ago`]]
       : []),
-    ...(timeoutMs === null ? [] : [['time-out', `${formatDuration(timeoutMs)} after its start`]]),
+    ...(timeoutMs === null ? [] : [['timeout', `${formatDuration(timeoutMs)} after its start`]]),
   ];
   const width = Math.max(...lines.map(([name = '']) => name.length)) + 2;
   const head = lines.map(([name = '', value]) => `${name.padEnd(width)}${value}\n`).join('');

@@ -22,8 +22,8 @@ import { formatTable } from '../output/table.ts';
 import { askPassword, readPasswordFile, readPasswordFromStdin } from '../security/passwords.ts';
 
 const examples = `
-Users log in with SASL: SCRAM-SHA-256, SCRAM-SHA-512, or PLAIN. What they may
-do is decided by access rules ("streambus acls").
+Users authenticate with SASL: SCRAM-SHA-256, SCRAM-SHA-512, or PLAIN. ACLs
+define their permissions ("streambus acls").
 
 Examples:
   streambus users add alice                              asks for the password
@@ -97,7 +97,7 @@ function defineList(command: Command, context: CliContext): void {
 
 function defineRemove(command: Command, context: CliContext): void {
   command
-    .description('remove users; those that are logged in stay connected until their connections close')
+    .description('remove users; their open connections are not closed')
     .argument('<USER...>', 'names of the users')
     .option('--if-exists', 'succeed if a user does not exist')
     .option('--yes', 'do not ask for confirmation on a terminal');

@@ -23,7 +23,7 @@ it.each([
 it.each([
   ['id,id\n1,2', 'has the column "id" twice'],
   ['id\n1,2', 'has "2" in column 2, which has no name in the header'],
-  ['id\n"1" 2', 'has text behind a quoted field: " 2"'],
+  ['id\n"1" 2', 'has text after a quoted field: " 2"'],
   ['id\n"1\n2', 'ends within quotes'],
   ['id,name\r1,Ann\r', 'ends in CR alone'],
 ])('refuses %j', (text, message) => expect(() => readAll(text)).toThrow(message));

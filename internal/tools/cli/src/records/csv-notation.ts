@@ -82,7 +82,7 @@ function splitRow(text: string, separator: string): readonly string[] | undefine
     while (end >= 0 && text[end + 1] === '"') end = text.indexOf('"', end + 2);
     if (end < 0) return undefined;
     if (end + 1 < text.length && text[end + 1] !== separator) {
-      throw new Error(`has text behind a quoted field: ${JSON.stringify(text.slice(end + 1, end + 21))}`);
+      throw new Error(`has text after a quoted field: ${JSON.stringify(text.slice(end + 1, end + 21))}`);
     }
     fields.push(text.slice(at + 1, end).replaceAll('""', '"'));
     at = end + 2;

@@ -22,7 +22,7 @@ export async function openInputs({ disk, stdin }: CliContext, files: readonly st
 
 async function requireFile(disk: Disk, path: string): Promise<void> {
   const found = await disk.stat(path).catch(() => undefined);
-  if (found?.kind === 'directory') throw new CliError('CLI_FAILED', `the file ${path} is a folder`);
+  if (found?.kind === 'directory') throw new CliError('CLI_FAILED', `the file ${path} is a directory`);
   try {
     await (await disk.open(path, 'read')).close();
   } catch (thrown) {

@@ -65,10 +65,10 @@ it.each([
   ],
   ['{"value":"v","partition":-1}', 'has -1 as its partition; allowed: an integer from 0'],
   ['{"value":"v","partition":99999999999999999999}', 'has 100000000000000000000 as its partition'],
-  ['{"value":"v","timestamp":"now"}', 'has "now" as its timestamp; allowed: milliseconds since 1970'],
+  ['{"value":"v","timestamp":"now"}', 'has "now" as its timestamp; allowed: Unix time in milliseconds'],
   ['{"value":"v","headers":["h"]}', 'has ["h"] as its headers; allowed: [{"key":"h","value":"1"}], or {"h":"1"}'],
-  ['["v"]', 'is no JSON object; allowed: {"key"'],
-  ['plain', 'is no JSON ('],
+  ['["v"]', 'is not a JSON object; allowed: {"key"'],
+  ['plain', 'is not valid JSON ('],
 ])('refuses %s', (line, message) => {
   expect(() => parseJsonLine(Buffer.from(line))).toThrow(message);
 });

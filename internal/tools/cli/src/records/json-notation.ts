@@ -82,10 +82,10 @@ function parseObject(line: Buffer): Readonly<Record<string, unknown>> {
   try {
     value = JSON.parse(decoder.decode(line), exactNumbers as (key: string, value: unknown) => unknown);
   } catch (thrown) {
-    throw new Error(`is no JSON (${toError(thrown).message}); allowed: ${example}`);
+    throw new Error(`is not valid JSON (${toError(thrown).message}); allowed: ${example}`);
   }
   if (isObject(value)) return value;
-  throw new Error(`is no JSON object; allowed: ${example}`);
+  throw new Error(`is not a JSON object; allowed: ${example}`);
 }
 
 const maxShown = 80;
@@ -127,5 +127,5 @@ function toPartition(value: unknown): number {
 function toTimestamp(value: unknown): bigint {
   if (typeof value === 'bigint') return value;
   if (Number.isInteger(value)) return BigInt(value as number);
-  throw new Error(`has ${show(value)} as its timestamp; allowed: milliseconds since 1970`);
+  throw new Error(`has ${show(value)} as its timestamp; allowed: Unix time in milliseconds`);
 }

@@ -18,7 +18,7 @@ function keyOf(value: Buffer | null, field: string): Buffer | null {
   try {
     parsed = JSON.parse(String(value), exactNumbers as (key: string, value: unknown) => unknown);
   } catch (thrown) {
-    throw new Error(`is no JSON with the key field ${field} (${toError(thrown).message})`);
+    throw new Error(`is not JSON with the key field ${field} (${toError(thrown).message})`);
   }
   if (typeof parsed !== 'object' || parsed === null || !Object.hasOwn(parsed, field)) {
     throw new Error(`has no field ${field} for the key`);

@@ -23,7 +23,9 @@ it('refuses what would become other letters', () => {
 });
 
 it('says why a file cannot be read', async () => {
-  await expect(readTextFile({ disk: createNodeDisk() }, tmpdir())).rejects.toThrow(/^cannot be read: it is a folder$/);
+  await expect(readTextFile({ disk: createNodeDisk() }, tmpdir())).rejects.toThrow(
+    /^cannot be read: it is a directory$/,
+  );
   const missing = join(tmpdir(), 'no-such-folder', 'broker.json');
   await expect(readTextFile({ disk: createNodeDisk() }, missing)).rejects.toThrow(
     /^cannot be read: it does not exist$/,

@@ -20,7 +20,7 @@ async function readFailure(disk: Disk, path: string, thrown: unknown): Promise<s
   if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return 'it does not exist';
   if (thrown instanceof DiskError && thrown.code === 'DISK_DENIED') return 'permission denied';
   const found = await disk.stat(path).catch(() => undefined);
-  return found?.kind === 'directory' ? 'it is a folder' : toError(thrown).message;
+  return found?.kind === 'directory' ? 'it is a directory' : toError(thrown).message;
 }
 
 /** Text whose encoding is marked, or UTF-8. @throws Error as {@link readTextFile} */

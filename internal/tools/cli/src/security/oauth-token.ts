@@ -24,7 +24,7 @@ export async function readToken(
       .toString()
       .trim();
   const isPrivate = url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopback(url.hostname));
-  if (url === undefined || !isPrivate) throw new Error(`${endpoint} is no safe address; allowed: file: and https:`);
+  if (url === undefined || !isPrivate) throw new Error(`${endpoint} is not a secure URL; allowed: file: and https:`);
   const [id = '', secret = ''] = [options.get('clientId'), options.get('clientSecret')];
   if (id === '' || secret === '') throw new Error('sasl.jaas.config lacks clientId or clientSecret');
   const body = new URLSearchParams({ grant_type: 'client_credentials' });
@@ -36,13 +36,13 @@ export async function readToken(
 
 async function postForToken(url: URL, request: RequestInit): Promise<string> {
   const controller = new AbortController();
-  const timer = nodeClock.setTimer(timeoutMs, () => controller.abort(new Error(`no answer within ${timeoutMs} ms`)));
+  const timer = nodeClock.setTimer(timeoutMs, () => controller.abort(new Error(`no response within ${timeoutMs} ms`)));
   try {
     const response = await fetch(url, { ...request, signal: controller.signal });
-    if (!response.ok) throw new Error(`it answered with status ${response.status}`);
+    if (!response.ok) throw new Error(`it responded with status ${response.status}`);
     const answer: unknown = await response.json();
     const token = typeof answer === 'object' && answer !== null && 'access_token' in answer && answer.access_token;
-    if (typeof token !== 'string' || token === '') throw new Error('its answer has no access_token');
+    if (typeof token !== 'string' || token === '') throw new Error('its response has no access_token');
     return token;
   } catch (thrown) {
     const error = toError(thrown);

@@ -75,7 +75,7 @@ it('says why partitions move, and always how to stop that', () => {
   const balance = { isEnabled: true, waitsFor: '', brokers: [], moves: [move] };
   const lineWith = (isEnabled: boolean, columns: number): string | undefined =>
     layOut({ ...report(3, 1, 1), balance: { ...balance, isEnabled } }, undefined, { columns, rows: 24 })[2];
-  expect(lineWith(true, 80)).toBe('balancing is on; 1 partition on the way: broker 4 has 0 repl…  s stops balancing');
+  expect(lineWith(true, 80)).toBe('balancing is on; 1 partition moving: broker 4 has 0 replicas…  s stops balancing');
   expect(lineWith(true, 30)).toBe('balancing is on; 1 partition …');
   expect(lineWith(false, 80)).not.toContain('s stops');
 });

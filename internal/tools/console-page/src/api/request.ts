@@ -76,7 +76,7 @@ async function request<Result>(
     throw errorOf(response.status, text);
   } catch (thrown) {
     if (thrown instanceof ApiError || signal?.aborted === true) throw thrown;
-    throw new ApiError(0, 'UNREACHABLE', `${brokerName} at ${window.location.host} does not answer.`);
+    throw new ApiError(0, 'UNREACHABLE', `${brokerName} at ${window.location.host} does not respond.`);
   } finally {
     window.clearTimeout(timer);
   }
@@ -89,7 +89,7 @@ function errorOf(status: number, text: string): ApiError {
   } catch {
     // A proxy may answer with a page of its own.
   }
-  const { code = 'UNKNOWN', message = `The broker answered ${status}.` } = failure.error ?? {};
+  const { code = 'UNKNOWN', message = `The broker responded with status ${status}.` } = failure.error ?? {};
   if (code === 'LOGIN_REQUIRED') requireLogin();
   return new ApiError(status, code, message);
 }

@@ -52,7 +52,7 @@ export function App() {
 function Reading() {
   return (
     <div class="float reading" role="status">
-      {unread.value > 0 && <span>Reading …</span>}
+      {unread.value > 0 && <span>Loading …</span>}
     </div>
   );
 }

@@ -32,26 +32,26 @@ export const accessRoutes = {
   removeUser: defineRoute({
     method: 'DELETE',
     path: '/users/:user',
-    summary: 'Removes a user. Its connections stay open until they close by themselves.',
+    summary: 'Removes a user. Its connections stay open until they are closed for another reason.',
   }),
   rules: defineRoute({
     method: 'GET',
     path: '/access-rules',
     query: accessRuleQuery,
     result: accessRuleList,
-    summary: 'Lists access rules, which Kafka calls ACLs.',
+    summary: 'Lists ACLs.',
   }),
   addRule: defineRoute({
     method: 'POST',
     path: '/access-rules',
     body: accessRule,
-    summary: 'Adds an access rule.',
+    summary: 'Adds an ACL.',
   }),
   removeRule: defineRoute({
     method: 'DELETE',
     path: '/access-rules',
     query: accessRule,
-    summary: 'Removes the access rule that has exactly these fields.',
+    summary: 'Removes the ACL that has exactly these fields.',
   }),
   quotas: defineRoute({
     method: 'GET',
@@ -80,7 +80,7 @@ export function addAccessRoutes(app: ConsoleApp, random: Pick<Random, 'bytes'>):
   serve(app, accessRoutes.addRule, ({ context, body }) => addRule(context.var.cluster, body));
   serve(app, accessRoutes.removeRule, async ({ context, query }) => {
     if (await removeRule(context.var.cluster, query)) return;
-    throw new ConsoleError(404, 'RESOURCE_NOT_FOUND', 'there is no access rule with these fields');
+    throw new ConsoleError(404, 'RESOURCE_NOT_FOUND', 'there is no ACL with these fields');
   });
   serve(app, accessRoutes.quotas, async ({ context }) => ({ quotas: await listQuotas(context.var.cluster) }));
   serve(app, accessRoutes.changeQuotas, ({ context, body }) => changeQuotas(context.var.cluster, body));

@@ -39,13 +39,13 @@ export const clusterRoutes = {
     method: 'GET',
     path: '/cluster/balance',
     result: balance,
-    summary: 'Lists the partitions that move by themselves, and those that would be next.',
+    summary: 'Lists the partitions that the balancer is moving, and those that would be next.',
   }),
   consoles: defineRoute({
     method: 'GET',
     path: '/consoles',
     result: consoleList,
-    summary: 'Lists the consoles of the other brokers. It takes the right DescribeConfigs on the cluster.',
+    summary: 'Lists the consoles of the other brokers. It needs the DescribeConfigs permission on the cluster.',
   }),
   settings: defineRoute({
     method: 'GET',
@@ -155,7 +155,7 @@ function targetOf(
   const hasLogin = protocol.startsWith('SASL_');
   const mechanism = loginMechanisms.find((each) => mechanisms.includes(each));
   if (hasLogin && mechanism === undefined) {
-    const message = `listener ${name} has logins by ${mechanisms.join(', ')} alone; "Clients" in the manual has programs for them`;
+    const message = `listener ${name} only supports ${mechanisms.join(', ')}; "Clients" in the manual has programs for them`;
     throw new ConsoleError(400, 'UNSUPPORTED_SASL_MECHANISM', message);
   }
   return {

@@ -71,7 +71,7 @@ function describe({
 async function takeOut(cluster: ClusterClient, name: DelayedRecordAction, topic: string, id: string): Promise<void> {
   const [, queue, offset] = /^(\d{1,5})-(\d{1,15})$/.exec(id) ?? [];
   if (queue === undefined)
-    throw new ConsoleError(400, 'INVALID_REQUEST', `the id is ${id}; allowed are ids such as 3-1042`);
+    throw new ConsoleError(400, 'INVALID_REQUEST', `the id is ${id}; it must have the form 3-1042`);
   const request = { action: delayedRecordActions.indexOf(name), topic, queue: Number(queue), offset: Number(offset) };
   const { errorCode, errorMessage } = await cluster.call(manageDelayedRecords, request, { withinMs });
   requireSuccess(errorCode, `record ${id}`, name === 'delete' ? 'Delete' : 'Write', errorMessage);

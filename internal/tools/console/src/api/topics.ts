@@ -194,7 +194,7 @@ function addChanges(app: ConsoleApp): void {
     for (const { partitionIndex, errorCode } of emptied)
       requireSuccess(errorCode, `${topic}-${partitionIndex}`, 'Delete');
     if (emptied.length === partitions.length) return;
-    const message = `${partitions.length - emptied.length} of ${partitions.length} partitions still have their records: their leaders do not answer`;
+    const message = `${partitions.length - emptied.length} of ${partitions.length} partitions still have their records: their leaders do not respond`;
     throw new ConsoleError(503, 'LEADER_NOT_AVAILABLE', message);
   });
   serve(app, topicRoutes.addPartitions, async ({ context, name, body: { partitions: count } }) => {

@@ -20,9 +20,9 @@ curl --fail "$api/cluster"
 curl --fail -X DELETE "$api/topics/orders"
 \`\`\`
 
-**Users.** On the machine of a broker that \`streambus dev\` started, no login is needed. Otherwise send the name and
+**Users.** On the machine of a broker that \`streambus dev\` started, no authentication is needed. Otherwise send the name and
 password of a [user](security.md#authentication) with each request: \`curl --user alice "$api/topics"\`. The user needs the same
-[rights](security.md#authorization-and-acls) as with a Kafka client.
+[permissions](security.md#authorization-and-acls) as with a Kafka client.
 
 **Lists** come in pages. Where \`next\` is not null, repeat the request with it as \`after\`.
 
@@ -37,17 +37,17 @@ password of a [user](security.md#authentication) with each request: \`curl --use
 }
 \`\`\`
 
-| status | meaning                                                        |
-| ------ | -------------------------------------------------------------- |
-| 400    | the request has an invalid value                               |
-| 401    | a login is required, or was refused                            |
-| 403    | the user lacks the right, or another web page sent the request |
-| 404    | there is no such topic, group, user or record                  |
-| 409    | the state does not allow it, such as a topic that exists       |
-| 503    | a broker does not answer; try again                            |
+| status | meaning                                                          |
+| ------ | ---------------------------------------------------------------- |
+| 400    | the request has an invalid value                                 |
+| 401    | authentication is required, or was refused                       |
+| 403    | the user has no permission, or another web page sent the request |
+| 404    | there is no such topic, group, user or record                    |
+| 409    | the state does not allow it, such as a topic that exists         |
+| 503    | a broker does not respond; try again                             |
 
 **Versions.** Fields and requests may be added to \`v1\`; what is here stays. During an upgrade, brokers of versions without the
-console do not answer the others: what only they know is null or missing.`;
+console do not respond to the others: what only they know is null or missing.`;
 
 const titles: Readonly<Record<keyof typeof apiRoutes, string>> = {
   topics: 'Topics',

@@ -107,7 +107,7 @@ async function identify(context: ConsoleContext, access: ConsoleAccess, sessions
   if (principal !== undefined) return principal;
   const reason = whyLoginIsRequired(context, access.login, addressOf(context, access).host);
   if (reason === undefined) return anonymous;
-  throw new ConsoleError(401, 'LOGIN_REQUIRED', `a login is required${reason}`);
+  throw new ConsoleError(401, 'LOGIN_REQUIRED', `authentication is required${reason}`);
 }
 
 function describeSession(

@@ -12,7 +12,7 @@ export function answerError(context: ConsoleContext, thrown: Error, logger: Logg
   // A page that is left gives up its requests, and that is what fails them.
   const isGivenUp = context.req.raw.signal.aborted;
   if (status === 500 && !isGivenUp)
-    logger.error({ err: thrown, path: context.req.path }, 'cannot answer a request of the console');
+    logger.error({ err: thrown, path: context.req.path }, 'cannot handle a request of the console');
   return context.json({ error: { code, message } } satisfies Failure, status);
 }
 

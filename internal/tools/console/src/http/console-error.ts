@@ -22,13 +22,13 @@ export class AccessDenied extends ConsoleError {
   readonly #right: string;
 
   constructor(code: string, subject: string, right: string) {
-    super(403, code, `${subject}: the user lacks the right ${right}`);
+    super(403, code, `${subject}: the user lacks the permission ${right}`);
     this.#subject = subject;
     this.#right = right;
   }
 
   describeFor(user: string): string {
-    return `${this.#subject}: ${user} lacks the right ${this.#right}`;
+    return `${this.#subject}: ${user} lacks the permission ${this.#right}`;
   }
 }
 

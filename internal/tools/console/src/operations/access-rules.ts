@@ -42,7 +42,7 @@ export async function listRules(
   filter: { readonly [Field in keyof AccessRule]?: AccessRule[Field] | undefined },
 ): Promise<readonly AccessRule[]> {
   const { errorCode, errorMessage, resources } = await cluster.call(apis.describeAcls, toFilter(filter));
-  requireSuccess(errorCode, 'access rules', 'Describe on the cluster', errorMessage);
+  requireSuccess(errorCode, 'ACLs', 'Describe on the cluster', errorMessage);
   const rules = resources.flatMap(({ resourceType, resourceName, patternType, acls }) =>
     acls.map(({ principal, host, operation, permissionType }) => ({
       principal,
@@ -71,16 +71,15 @@ export async function addRule(cluster: ClusterClient, rule: AccessRule): Promise
   };
   const { results } = await cluster.call(apis.createAcls, { creations: [creation] });
   for (const { errorCode, errorMessage } of results)
-    requireSuccess(errorCode, 'access rule', 'Alter on the cluster', errorMessage);
+    requireSuccess(errorCode, 'ACL', 'Alter on the cluster', errorMessage);
 }
 
 /** Removes one rule. @returns whether it existed @throws ConsoleError */
 export async function removeRule(cluster: ClusterClient, rule: AccessRule): Promise<boolean> {
   const { filterResults } = await cluster.call(apis.deleteAcls, { filters: [toFilter(rule)] });
   for (const { errorCode, errorMessage, matchingAcls } of filterResults) {
-    requireSuccess(errorCode, 'access rule', 'Alter on the cluster', errorMessage);
-    for (const each of matchingAcls)
-      requireSuccess(each.errorCode, 'access rule', 'Alter on the cluster', each.errorMessage);
+    requireSuccess(errorCode, 'ACL', 'Alter on the cluster', errorMessage);
+    for (const each of matchingAcls) requireSuccess(each.errorCode, 'ACL', 'Alter on the cluster', each.errorMessage);
   }
   return filterResults.some(({ matchingAcls }) => matchingAcls.length > 0);
 }

@@ -53,7 +53,7 @@ export async function findGroup(cluster: ClusterClient, name: string): Promise<D
   const [described] = listed === undefined ? [] : await describeAll(cluster, [listed]);
   if (described !== undefined) return described;
   if (unavailable.length > 0) {
-    const message = `cannot find group ${name}: no answer from broker ${unavailable.join(', ')}`;
+    const message = `cannot find group ${name}: no response from broker ${unavailable.join(', ')}`;
     throw new ConsoleError(503, 'COORDINATOR_NOT_AVAILABLE', message);
   }
   throw new ConsoleError(404, 'GROUP_ID_NOT_FOUND', `there is no group ${name}`);

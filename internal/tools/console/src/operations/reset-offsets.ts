@@ -29,7 +29,7 @@ export async function planReset(
       (onlyPartition === undefined || each.partition === onlyPartition) && (!isRelative || offsets.has(nameOf(each))),
   );
   if (partitions.length === 0) {
-    const message = `group ${group.group} has read none of these partitions; name the topics that it shall read`;
+    const message = `group ${group.group} has read none of these partitions; name the topics that it should read`;
     throw new ConsoleError(400, 'INVALID_REQUEST', message);
   }
   const [starts, ends, found] = await Promise.all([
@@ -50,7 +50,7 @@ export async function planReset(
     const key = nameOf(each);
     const [first, end] = [starts.get(key), ends.get(key)];
     if (first === undefined || end === undefined) {
-      throw new ConsoleError(503, 'LEADER_NOT_AVAILABLE', `the leader of ${key} does not answer`);
+      throw new ConsoleError(503, 'LEADER_NOT_AVAILABLE', `the leader of ${key} does not respond`);
     }
     return {
       topic,

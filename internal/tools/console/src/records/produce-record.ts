@@ -43,7 +43,8 @@ export async function produceRecord(
     withinMs: 2 * timeoutMs,
   });
   const answer = responses[0]?.partitionResponses[0];
-  if (answer === undefined) throw new ConsoleError(500, 'INTERNAL_ERROR', 'the leader has not answered for the record');
+  if (answer === undefined)
+    throw new ConsoleError(500, 'INTERNAL_ERROR', 'the response of the leader has no result for the record');
   requireSuccess(answer.errorCode, `partition ${chosen} of ${topic}`, 'Write', answer.errorMessage);
   return { partition: chosen, offset: answer.baseOffset };
 }

@@ -18,8 +18,8 @@ export const accessRule = z.strictObject({
   principal: z
     .string()
     .regex(/^[^:]+:/, 'allowed: TYPE:NAME, such as User:alice')
-    .describe('such as `User:alice`; `User:*` is everybody'),
-  permission: z.enum(['allow', 'deny']).default('allow').describe('a rule that denies overrides all that allow'),
+    .describe('such as `User:alice`; `User:*` is every user'),
+  permission: z.enum(['allow', 'deny']).default('allow').describe('deny takes precedence over allow'),
   operation: z.enum([
     ...(['all', 'read', 'write', 'create', 'delete', 'alter', 'describe', 'clusterAction', 'describeConfigs'] as const),
     ...(['alterConfigs', 'idempotentWrite', 'createTokens', 'describeTokens', 'twoPhaseCommit'] as const),
@@ -36,15 +36,15 @@ export const accessRule = z.strictObject({
   pattern: z
     .enum(['literal', 'prefixed'])
     .default('literal')
-    .describe('`prefixed`: every resource whose name begins so'),
+    .describe('`prefixed`: every resource whose name has this prefix'),
   host: z.string().min(1).default('*').describe('address of the client; `*`: any'),
 });
 export type AccessRule = z.infer<typeof accessRule>;
 
 export const accessRuleQuery = z.strictObject({
-  principal: z.string().optional().describe('only rules for this principal'),
-  resourceType: accessRule.shape.resourceType.optional().describe('only rules for resources of this type'),
-  resourceName: z.string().optional().describe('only rules that name this resource'),
+  principal: z.string().optional().describe('only ACLs for this principal'),
+  resourceType: accessRule.shape.resourceType.optional().describe('only ACLs for resources of this type'),
+  resourceName: z.string().optional().describe('only ACLs that name this resource'),
 });
 
 export const accessRuleList = z.object({ rules: z.array(accessRule) });

@@ -5,7 +5,7 @@ export const brokerDescription = z.object({
   status: z
     .string()
     .describe(
-      '`active`; `draining`; `fenced`: it does not answer; `unreachable`: the same, while there is no controller; `vacant`: its id is kept for a new data folder; `unknown`: it has never started',
+      '`active`; `draining`; `fenced`: it does not respond; `unreachable`: the same, while there is no controller; `vacant`: its id is kept for a new data directory; `unknown`: it has never started',
     ),
   host: z.string(),
   port: z.number(),
@@ -19,7 +19,7 @@ export const brokerDescription = z.object({
   disk: z
     .object({ path: z.string(), totalBytes: z.number(), freeBytes: z.number() })
     .nullable()
-    .describe('null: it does not answer, or keeps its records in memory'),
+    .describe('null: it does not respond, or keeps its records in memory'),
   backupProblem: z
     .string()
     .nullable()
@@ -48,7 +48,7 @@ export type ClusterDescription = z.infer<typeof clusterDescription>;
 
 const consoleAddress = z.object({
   broker: z.number(),
-  url: z.string().describe('where a browser on the machine of the present one finds it'),
+  url: z.string().describe('its URL for a browser on the same machine as the requesting one'),
 });
 export type ConsoleAddress = z.infer<typeof consoleAddress>;
 
@@ -56,7 +56,7 @@ export const consoleList = z.object({ consoles: z.array(consoleAddress) });
 export type ConsoleList = z.infer<typeof consoleList>;
 
 export const problemQuery = z.strictObject({
-  after: z.string().optional().describe('the topic behind which the page begins: `next` of the page before'),
+  after: z.string().optional().describe('the topic after which the page begins: `next` of the previous page'),
   limit: z.coerce.number().int().min(1).max(1000).default(100).describe('topics on the page'),
 });
 
@@ -75,8 +75,8 @@ export const problemPage = z.object({
 export type ProblemPage = z.infer<typeof problemPage>;
 
 export const balance = z.object({
-  isEnabled: z.boolean().describe('whether partitions move by themselves: the setting `balance.enable`'),
-  waitsFor: z.string().describe('what has to end before more partitions move; empty for nothing'),
+  isEnabled: z.boolean().describe('whether partitions move automatically: the setting `balance.enable`'),
+  waitsFor: z.string().describe('what must finish before more partitions move; empty if nothing'),
   moves: z.array(
     z.object({
       topic: z.string(),
@@ -95,7 +95,7 @@ export const listenerDescription = z.object({
   protocol: z.enum(['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL']),
   host: z.string(),
   port: z.number(),
-  mechanisms: z.array(z.string()).describe('SASL mechanisms for logins; none without SASL'),
+  mechanisms: z.array(z.string()).describe('SASL mechanisms for authentication; none without SASL'),
   clientCertificate: z.enum(['none', 'requested', 'required']).describe('whether clients present a certificate'),
 });
 export type ListenerDescription = z.infer<typeof listenerDescription>;
@@ -106,7 +106,7 @@ export type ListenerList = z.infer<typeof listenerList>;
 export const snippetQuery = z.strictObject({
   listener: z.string().optional().describe('name of a listener; default: the first'),
   topic: z.string().min(1).default('orders').describe('the topic that the program uses'),
-  user: z.string().min(1).default('alice').describe('the user that logs in, on a listener with SASL'),
+  user: z.string().min(1).default('alice').describe('the user to authenticate as, on a listener with SASL'),
 });
 
 export const snippetList = z.object({

@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { plainBytes } from './records.ts';
 
 export const delayedQuery = z.strictObject({
-  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('the most records to list'),
+  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('the maximum number of records to list'),
 });
 
 export const delayedRecord = z.object({
   id: z.string(),
-  dueMs: z.number().describe('milliseconds since 1970'),
+  dueMs: z.number().describe('Unix time in milliseconds'),
   partition: z.number(),
   key: plainBytes,
   value: plainBytes,

@@ -18,11 +18,11 @@ export const groupSummary = z.object({
   type: groupType,
   state: z.string().describe('such as `Stable`, `Empty` or `PreparingRebalance`'),
   coordinator: z.number().describe('id of the broker that coordinates the group'),
-  members: z.number().nullable().describe('null while the coordinator does not answer'),
+  members: z.number().nullable().describe('null while the coordinator does not respond'),
   lag: z
     .number()
     .nullable()
-    .describe('records that the group has not read; null: it has read nothing yet, or a leader does not answer'),
+    .describe('records that the group has not read; null: it has read nothing yet, or a leader does not respond'),
 });
 export type GroupSummary = z.infer<typeof groupSummary>;
 
@@ -30,8 +30,10 @@ export const groupPage = z.object({
   groups: z.array(groupSummary),
   total: z.number().describe('groups that match, on all pages'),
   next: z.string().nullable().describe('for `after` of the next page; null on the last one'),
-  unavailable: z.array(z.number()).describe('brokers that do not answer; their groups are missing'),
-  isRestricted: z.boolean().describe('whether no group matches of those that the user may see, and it may not see all'),
+  unavailable: z.array(z.number()).describe('brokers that do not respond; their groups are missing'),
+  isRestricted: z
+    .boolean()
+    .describe('true if no group visible to the user matches, and the user may not see all groups'),
 });
 export type GroupPage = z.infer<typeof groupPage>;
 
@@ -62,9 +64,9 @@ export type GroupDescription = z.infer<typeof groupDescription>;
 
 export const groupPartitionQuery = z.strictObject({
   topic: z.string().optional().describe('only partitions of this topic'),
-  uncommitted: flag.describe('whether partitions are included that a member reads without a committed offset yet'),
-  after: z.string().optional().describe('the partition behind which the page begins, such as `orders-3`'),
-  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('length of the page'),
+  uncommitted: flag.describe('whether to include partitions that a member reads without a committed offset yet'),
+  after: z.string().optional().describe('the partition after which the page begins, such as `orders-3`'),
+  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size'),
 });
 
 const groupPartition = z.object({
@@ -75,7 +77,7 @@ const groupPartition = z.object({
     .describe(
       'offset of the next record to read; for a share group, of the first that is not finished; null: none, only with `uncommitted`',
     ),
-  endOffset: z.number().nullable().describe('null while the leader does not answer'),
+  endOffset: z.number().nullable().describe('null while the leader does not respond'),
   lag: z.number().nullable(),
   memberId: z.string().nullable().describe('the member that reads the partition; null: none, or several'),
 });
@@ -99,11 +101,11 @@ export const resetRequest = z.strictObject({
       z.strictObject({ kind: z.literal('by'), records: z.number().int() }),
     ])
     .describe(
-      '`{"kind": "beginning"}`, `{"kind": "end"}`, `{"kind": "offset", "offset": 7}`, `{"kind": "time", "time": "2026-01-31T12:00:00Z"}`, or `{"kind": "by", "records": -100}`, relative to the present offset',
+      '`{"kind": "beginning"}`, `{"kind": "end"}`, `{"kind": "offset", "offset": 7}`, `{"kind": "time", "time": "2026-01-31T12:00:00Z"}`, or `{"kind": "by", "records": -100}`, relative to the current offset',
     ),
   topics: z.array(z.string()).min(1).optional().describe('default: all topics that the group has read'),
   partition: z.number().int().min(0).optional().describe('only this partition of each topic'),
-  preview: z.boolean().default(false).describe('whether only to return what would change'),
+  preview: z.boolean().default(false).describe('dry run: only return what would change'),
 });
 export type ResetRequest = z.input<typeof resetRequest>;
 
@@ -111,7 +113,7 @@ export const resetResult = z.object({
   partitions: z.array(
     z.object({
       ...partitionName,
-      from: z.number().nullable().describe('the present offset; null: none'),
+      from: z.number().nullable().describe('the current offset; null: none'),
       to: z.number().describe('the new offset, between the first record and the end'),
     }),
   ),

@@ -35,7 +35,7 @@ export type RecordBytes = z.infer<typeof recordBytes>;
 export const foundRecord = z.object({
   partition: z.number(),
   offset: z.number(),
-  timeMs: z.number().describe('milliseconds since 1970; -1: none'),
+  timeMs: z.number().describe('Unix time in milliseconds; -1: none'),
   timeType: z.enum(['create', 'append']).describe('whether the producer or the broker has set the time'),
   size: z.number().describe('bytes before compression'),
   key: recordBytes,
@@ -66,7 +66,7 @@ function isTimeZone(name: string): boolean {
   }
 }
 
-const starts = 'allowed: "newest", "oldest", "end", {"offset": N}, {"timeMs": N}, or `next` of an earlier answer';
+const starts = 'allowed: "newest", "oldest", "end", {"offset": N}, {"timeMs": N}, or `next` of an earlier response';
 
 export const recordSearch = z.strictObject({
   partitions: z
@@ -92,7 +92,7 @@ export const recordSearch = z.strictObject({
     .string()
     .refine(isTimeZone, { error: 'allowed: a zone such as "Europe/Berlin"' })
     .default('UTC')
-    .describe('where times in the filter are that have no zone of their own'),
+    .describe('the time zone of times in the filter that specify none'),
   limit: z.number().int().min(1).max(500).default(50),
   previewBytes: z
     .number()
@@ -125,12 +125,12 @@ export const savedRecords = z.strictObject({
   offset: z.coerce.number().pipe(offset).optional().describe('only records from this offset on, in place of `from`'),
   timeMs: z.coerce.number().int().min(0).optional().describe('only records from this time on, in place of `from`'),
   filter: recordSearch.shape.filter,
-  timeZone: recordSearch.shape.timeZone.describe('where times are that have no zone of their own, and those of `csv`'),
+  timeZone: recordSearch.shape.timeZone.describe('the time zone of times that specify none, and of times in `csv`'),
   limit: z.coerce.number().int().min(1).max(maxSavedRecords).default(maxSavedRecords),
 });
 
 export const recordPage = z.object({
-  topicId: z.string().describe('another one than in the page before: the topic was deleted and created again'),
+  topicId: z.string().describe('if it differs from the previous page: the topic was deleted and created again'),
   records: z.array(foundRecord).describe('in the order of reading'),
   next: cursor.describe('for `from` of the next request'),
   newer: cursor.describe('the same for what is appended from now on'),
@@ -140,7 +140,7 @@ export const recordPage = z.object({
     z.object({
       partition: z.number(),
       startOffset: z.number().nullable(),
-      endOffset: z.number().nullable().describe('null: it has no leader, or this does not answer'),
+      endOffset: z.number().nullable().describe('null: it has no leader, or the leader does not respond'),
     }),
   ),
 });
@@ -153,11 +153,11 @@ const withSchema = z.strictObject({
   message: z.string().optional().describe('of a Protobuf schema; default: the first one'),
 });
 const content = z
-  .union([z.string(), z.strictObject({ base64: z.base64() })], { error: 'allowed: text, {"base64": "…"}, or null' })
+  .union([z.string(), z.strictObject({ base64: z.base64() })], { error: 'allowed: a string, {"base64": "…"}, or null' })
   .nullable();
 const schemaContent = z
   .union([z.string(), z.strictObject({ base64: z.base64() }), withSchema], {
-    error: 'allowed: text, {"base64": "…"}, {"subject": "…", "json": "…"} to encode it with a schema, or null',
+    error: 'allowed: a string, {"base64": "…"}, {"subject": "…", "json": "…"} to encode it with a schema, or null',
   })
   .nullable();
 

@@ -19,5 +19,5 @@ export type SettingList = z.infer<typeof settingList>;
 
 export const settingChanges = z
   .record(z.string(), z.string().nullable())
-  .describe('new values by name; null removes a value, so that the default holds');
+  .describe('new values by name; null removes a value, so that the default applies');
 export type SettingChanges = z.infer<typeof settingChanges>;

@@ -16,14 +16,14 @@ export const subjectPage = z.object({
   next: z.string().nullable().describe('for `after` of the next page; null on the last one'),
   isRestricted: z
     .boolean()
-    .describe('whether no subject matches of those that the user may see, and it may not see all'),
+    .describe('true if no subject visible to the user matches, and the user may not see all subjects'),
 });
 export type SubjectPage = z.infer<typeof subjectPage>;
 
 export const subjectDescription = z.object({
   name: z.string(),
   versions: z.array(z.number()).describe('the oldest first'),
-  compatibility: z.string().nullable().describe('the level; null without the right DescribeConfigs'),
+  compatibility: z.string().nullable().describe('the level; null without the DescribeConfigs permission'),
 });
 export type SubjectDescription = z.infer<typeof subjectDescription>;
 

@@ -3,8 +3,8 @@ import { z } from 'zod';
 /** Parameters of a list that is read page by page. */
 export const pageQuery = z.strictObject({
   search: z.string().default('').describe('only names that contain this text, in any case'),
-  after: z.string().optional().describe('the name behind which the page begins: `next` of the page before'),
-  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('length of the page'),
+  after: z.string().optional().describe('the name after which the page begins: `next` of the previous page'),
+  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size'),
 });
 
 /** Yes or no in the query of a request. */
@@ -15,13 +15,13 @@ export const flag = z
 
 /** The topics that a request is about. */
 export const topicQuery = pageQuery.extend({
-  internal: flag.describe('whether the topics are included that the broker uses itself'),
+  internal: flag.describe('whether to include internal topics'),
   problems: flag.describe('only topics with partitions that lack a leader or an in-sync replica'),
 });
 
 export const topicSummary = z.object({
   name: z.string(),
-  isInternal: z.boolean().describe('whether the broker uses it itself'),
+  isInternal: z.boolean().describe('whether it is an internal topic'),
   partitions: z.number(),
   replicationFactor: z.number(),
   offline: z.number().describe('partitions without a leader'),
@@ -35,29 +35,29 @@ export const topicPage = z.object({
   next: z.string().nullable().describe('for `after` of the next page; null on the last one'),
   isRestricted: z
     .boolean()
-    .describe('whether no topic matches of those that the user may see, and it may not create any'),
+    .describe('true if no topic visible to the user matches, and the user may not create topics'),
 });
 export type TopicPage = z.infer<typeof topicPage>;
 
 const topicConsumer = z.object({
   group: z.string(),
-  lag: z.number().nullable().describe('records that the group has not read; null while a leader does not answer'),
+  lag: z.number().nullable().describe('records that the group has not read; null while a leader does not respond'),
 });
 
 export const topicFigures = topicSummary.extend({
   records: z
     .number()
     .nullable()
-    .describe('offsets between the first record and the end; null while a leader does not answer'),
+    .describe('offsets between the first record and the end; null while a leader does not respond'),
   recordsPerSecond: z.number().nullable().describe('average of the last minute, by the times of the records'),
   sizeBytes: z
     .number()
     .nullable()
-    .describe('on the disks of the leaders; null without the right Describe on the cluster'),
-  retentionMs: z.number().nullable().describe('-1: no limit; null without the right DescribeConfigs on the topic'),
+    .describe('on the disks of the leaders; null without the Describe permission on the cluster'),
+  retentionMs: z.number().nullable().describe('-1: no limit; null without the DescribeConfigs permission on the topic'),
   retentionBytes: z.number().nullable().describe('for each partition; -1: no limit'),
   cleanupPolicy: z.string().nullable().describe('`delete`, `compact`, or both'),
-  consumers: z.array(topicConsumer).describe('groups that have read the topic, the longest lag first'),
+  consumers: z.array(topicConsumer).describe('groups that have read the topic, the largest lag first'),
 });
 export type TopicFigures = z.infer<typeof topicFigures>;
 
@@ -72,9 +72,9 @@ export const figuresQuery = topicQuery.extend({
   sort: z
     .enum(['name', 'records', 'size', 'rate', 'lag'])
     .default('name')
-    .describe(`any but \`name\` for up to ${maxSortedTopics} topics that match; \`lag\`: the longest of any group`),
+    .describe(`any but \`name\` for up to ${maxSortedTopics} topics that match; \`lag\`: the largest of any group`),
   descending: flag.describe('whether the highest values come first; unknown ones are always last'),
-  limit: z.coerce.number().int().min(1).max(100).default(100).describe('length of the page'),
+  limit: z.coerce.number().int().min(1).max(100).default(100).describe('page size'),
 });
 
 export const topic = topicSummary.extend({ topicId: z.string() });
@@ -98,12 +98,12 @@ export const newTopic = z.strictObject({
 export type NewTopic = z.input<typeof newTopic>;
 
 export const partitionCount = z.strictObject({
-  partitions: z.number().int().min(1).max(10_000).describe('the new number, above the present one'),
+  partitions: z.number().int().min(1).max(10_000).describe('the new number, above the current one'),
 });
 
 export const partitionQuery = z.strictObject({
-  after: z.coerce.number().int().min(0).optional().describe('the partition behind which the page begins'),
-  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('length of the page'),
+  after: z.coerce.number().int().min(0).optional().describe('the partition after which the page begins'),
+  limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size'),
 });
 
 export const partition = z.object({
@@ -111,7 +111,7 @@ export const partition = z.object({
   leader: z.number().nullable().describe('null: none'),
   replicas: z.array(z.number()).describe('ids of brokers'),
   inSyncReplicas: z.array(z.number()),
-  startOffset: z.number().nullable().describe('offset of the first record; null while the leader does not answer'),
+  startOffset: z.number().nullable().describe('offset of the first record; null while the leader does not respond'),
   endOffset: z.number().nullable().describe('offset of the next record'),
   sizeBytes: z.number().nullable().describe('on the disk of the leader'),
 });

@@ -66,7 +66,7 @@ export const kafkajs: Snippet = {
       `await producer.send({ topic: ${quote(target.topic)}, messages: [{ key: 'customer-7', value: 'two coffees' }] });`,
       'await producer.disconnect();',
       '',
-      '// These settings shorten the pause after the loss of a broker.',
+      '// These settings shorten the recovery time after a broker fails.',
       'const consumer = kafka.consumer({',
       "  groupId: 'my-kafkajs-app',",
       '  sessionTimeout: 6000,',

@@ -39,13 +39,13 @@ export async function planReset(
     const [first, last] = [starts(partition), ends(partition)];
     if (first === undefined || last === undefined) {
       const advice = '"streambus cluster status" shows partitions without a leader';
-      throw new CliError('CLI_FAILED', `the leader of ${nameOf(partition)} does not answer; ${advice}`);
+      throw new CliError('CLI_FAILED', `the leader of ${nameOf(partition)} does not respond; ${advice}`);
     }
     const wanted = wantedOf(partition, first, last);
     const isRelative = target.kind === 'byRecords';
     if (wanted > last && !isRelative) {
       const where = target.kind === 'listed' ? ` in ${target.source}` : '';
-      const message = `offset ${wanted}${where} is behind the end of ${nameOf(partition)}; allowed: ${first} to ${last}`;
+      const message = `offset ${wanted}${where} is beyond the end of ${nameOf(partition)}; allowed: ${first} to ${last}`;
       throw new CliError('CLI_FAILED', message);
     }
     const { topic, partition: index, committedOffset: from } = partition;
@@ -95,7 +95,7 @@ async function wantedOffsets(
 
 function requireOffset(partition: CommittedPartition): number {
   if (partition.committedOffset !== null) return partition.committedOffset;
-  const reason = `the group has no committed offset in ${nameOf(partition)}, so that --by has no start`;
+  const reason = `the group has no committed offset in ${nameOf(partition)}, so --by has no starting point`;
   throw new CliError('CLI_FAILED', `${reason}; use --to-beginning, --to-end, --to-offset or --to-time`);
 }
 

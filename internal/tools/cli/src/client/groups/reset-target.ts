@@ -55,7 +55,7 @@ function fromJson(text: string, group: string, refuse: Refuse): readonly ListedO
   try {
     value = JSON.parse(text);
   } catch {
-    throw refuse('is no JSON');
+    throw refuse('is not valid JSON');
   }
   const groups = (Array.isArray(value) ? value : [value]).filter((each) => isRecord(each) && each['group'] === group);
   const partitions = groups.flatMap((each: Readonly<Record<string, unknown>>) => each['partitions'] ?? []);

@@ -21,7 +21,7 @@ export async function readDeletionFile(
   try {
     value = JSON.parse(await readTextFile(context, path));
   } catch (thrown) {
-    throw refuse(thrown instanceof SyntaxError ? 'is no JSON' : toError(thrown).message);
+    throw refuse(thrown instanceof SyntaxError ? 'is not valid JSON' : toError(thrown).message);
   }
   const partitions: unknown = (value as { readonly partitions?: unknown } | null)?.partitions;
   if (!Array.isArray(partitions) || partitions.length === 0) throw refuse('has no partitions');

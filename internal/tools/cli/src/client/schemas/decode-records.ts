@@ -44,7 +44,7 @@ export function createRecordDecoder(
       if (!('problem' in schema)) return Buffer.from(formatRecord(openFrame(schema, frame).decode()));
       ({ problem } = schema);
     } catch (thrown) {
-      problem = `it does not fit schema ${frame.id}: ${toError(thrown).message}`;
+      problem = `it does not match schema ${frame.id}: ${toError(thrown).message}`;
     }
     if (!noticed.has(frame.id) && noticed.size < maxNotices) {
       noticed.add(frame.id);

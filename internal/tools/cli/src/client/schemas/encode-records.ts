@@ -43,7 +43,7 @@ export async function readEncoder(
       try {
         return Buffer.from(encodeFramed(schema, id, read(text.toString(), schema), options));
       } catch (thrown) {
-        throw new Error(`does not fit the schema of ${name}: ${toError(thrown).message}`);
+        throw new Error(`does not match the schema of ${name}: ${toError(thrown).message}`);
       }
     };
   };

@@ -19,6 +19,6 @@ export function checkUrl(option: string, url: string): string {
   if (URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return url;
   throw new CliError(
     'CLI_USAGE',
-    `${option} ${url} is no address of a registry; allowed: http://HOST:PORT and https://HOST`,
+    `${option} ${url} is not a schema registry URL; allowed: http://HOST:PORT and https://HOST`,
   );
 }

@@ -65,7 +65,7 @@ export class RegistryClient {
     try {
       answer = JSON.parse(text);
     } catch {
-      const message = `${this.url}${path} is no schema registry: it answered with status ${status} and no JSON`;
+      const message = `${this.url}${path} is not a schema registry: it responded with status ${status} and no JSON`;
       throw new CliError('CLI_FAILED', message);
     }
     if (status < 300) return answer as T;
@@ -157,7 +157,7 @@ export class RegistryClient {
           });
       });
       sent.on('response', (response) => readText(response).then(resolve, fail));
-      sent.on('timeout', () => sent.destroy(new Error(`no answer within ${timeoutMs / 1000} s`)));
+      sent.on('timeout', () => sent.destroy(new Error(`no response within ${timeoutMs / 1000} s`)));
       sent.on('error', fail);
       sent.end(body);
     });

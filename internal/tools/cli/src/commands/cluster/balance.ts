@@ -9,7 +9,7 @@ import { printResult } from '../../output/result.ts';
 import { formatTable, toCell } from '../../output/table.ts';
 
 const examples = `
-Balancing moves partitions when a broker joins, when one is away, when a disk is
+Balancing moves partitions when a broker joins, when one is down, when a disk is
 almost full, and when one broker has clearly more traffic than the others.
 Without --on and --off, it shows what moves and why; while balancing is off,
 what would move.
@@ -17,7 +17,7 @@ what would move.
 Examples:
   streambus cluster balance
   streambus cluster balance --on
-  streambus cluster balance --off    moves under way continue;
+  streambus cluster balance --off    moves in progress continue;
                                      "cluster reassign --cancel" ends them`;
 
 interface BalanceOptions extends CommonOptions {
@@ -28,14 +28,14 @@ interface BalanceOptions extends CommonOptions {
 /** `streambus cluster balance`: what the controller moves by itself. */
 export function defineBalance(command: Command, context: CliContext): void {
   command
-    .description('show which partitions move by themselves, and start or stop that')
-    .option('--on', 'let the cluster balance itself')
+    .description('show which partitions move automatically, and turn balancing on or off')
+    .option('--on', 'turn automatic balancing on')
     .option('--off', 'start no further moves');
   addCommonOptions(command);
   command.addHelpText('after', examples);
   command.action(async (options: BalanceOptions) => {
     if (options.on && options.off)
-      throw new CliError('CLI_USAGE', '--on and --off do not go together; allowed: one of them');
+      throw new CliError('CLI_USAGE', '--on and --off cannot be combined; allowed: one of them');
     const call = createBrokerCalls(await readConnection(options, context), 'cannot show how the cluster is balanced');
     if (options.on || options.off) await switchBalancing(call, options.on === true);
     // The controller may not have the changed setting yet.

@@ -40,10 +40,10 @@ interface Subscription {
 /** `streambus cluster client-metrics`: which metrics clients are asked for. */
 export function defineClientMetrics(command: Command, context: CliContext): void {
   command
-    .description('show and change the subscriptions to metrics of clients')
+    .description('show and change client metrics subscriptions')
     .argument('[SUBSCRIPTION]', 'name of the subscription')
     .option('--metrics <PREFIXES>', "prefixes of metric names, separated by commas; '*' selects all")
-    .option('--interval <MS>', 'how often; default: 300000', countOption(100, 3_600_000))
+    .option('--interval <MS>', 'push interval; default: 300000', countOption(100, 3_600_000))
     .option('--match <CLIENTS>', 'PROPERTY=PATTERN, separated by commas (default: all clients)')
     .option('--delete', 'delete the subscription')
     .option('--json', 'print JSON');
@@ -83,7 +83,7 @@ async function readSubscriptions(call: CallBroker): Promise<readonly Subscriptio
 }
 
 function formatSubscriptions(subscriptions: readonly Subscription[]): string {
-  if (subscriptions.length === 0) return 'nobody subscribes to metrics of clients\n';
+  if (subscriptions.length === 0) return 'there are no client metrics subscriptions\n';
   const rows = subscriptions.map(({ name, metrics, intervalMs, match }) => [name, metrics, String(intervalMs), match]);
   return formatTable(['NAME', 'METRICS', 'INTERVAL MS', 'CLIENTS'], rows);
 }

@@ -84,8 +84,7 @@ async function reassign(options: ReassignOptions, context: CliContext): Promise<
   if (options.dryRun !== true) await setThrottle(call, options);
   if (moves !== undefined) {
     if (moves.length > 0) await alterReassignments(call, moves);
-    const text =
-      moves.length === 0 ? 'everything is where it should be\n' : `${countedPartitions(moves.length)} on the way\n`;
+    const text = moves.length === 0 ? 'no partition needs to move\n' : `${countedPartitions(moves.length)} moving\n`;
     if (options.wait !== true) return printResult(context, options, { moving: moves.length }, text);
     context.stderr.write(text);
   }
@@ -102,7 +101,12 @@ async function cancel(call: CallBroker, options: ReassignOptions, context: CliCo
     await alterReassignments(call, back);
   }
   await setThrottle(call, options);
-  printResult(context, options, { cancelled: moving.length }, `gave up ${countedPartitions(moving.length)}\n`);
+  printResult(
+    context,
+    options,
+    { cancelled: moving.length },
+    `cancelled the reassignment of ${countedPartitions(moving.length)}\n`,
+  );
 }
 
 async function setThrottle(call: CallBroker, { throttle }: ReassignOptions): Promise<void> {
@@ -117,7 +121,7 @@ async function readWish(options: ReassignOptions, context: CliContext): Promise<
   const layout = (spread && '--spread') || (isResized && '--replicas');
   const given = [off && '--off', layout, plan && '--plan', cancel && '--cancel'].filter(Boolean);
   if (given.length > 1)
-    throw new CliError('CLI_USAGE', `${given.join(' and ')} do not go together; allowed: one of them`);
+    throw new CliError('CLI_USAGE', `${given.join(' and ')} cannot be combined; allowed: one of them`);
   if (off !== undefined) return { kind: 'leave', brokerIds: off };
   const replicas = isResized ? { replicas: { count, topics } } : undefined;
   if (spread === true) return { kind: 'spread', ...replicas };
@@ -139,7 +143,7 @@ async function readText(path: string, context: CliContext): Promise<string> {
 
 async function waitForArrival(call: CallBroker, options: ReassignOptions, context: CliContext): Promise<void> {
   await untilArrived(call, context);
-  printResult(context, options, { moving: 0 }, 'everything has arrived\n');
+  printResult(context, options, { moving: 0 }, 'all reassignments are complete\n');
 }
 
 /** Resolves when no reassignment is in progress, and prints the progress meanwhile. */
@@ -152,7 +156,7 @@ export async function untilArrived(call: CallBroker, context: CliContext): Promi
     const { length } = moving;
     if (length === 0) return;
     if (length !== last) {
-      stderr.write(`${countedPartitions(length)} on the way\n`);
+      stderr.write(`${countedPartitions(length)} moving\n`);
       hintAtMs = clock.monotonicMs() + hintAfterMs;
     } else if (clock.monotonicMs() > hintAtMs) {
       stderr.write(formatWaiting(moving));
@@ -169,7 +173,7 @@ const hintAfterMs = 30_000;
 function formatWaiting(moving: readonly MovingPartition[]): string {
   const names = moving.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
   const more = moving.length > names.length ? ' …' : '';
-  return `still on the way: ${names.join(', ')}${more}; "streambus cluster status" shows whether they have a leader to copy from\n`;
+  return `still moving: ${names.join(', ')}${more}; "streambus cluster status" shows whether they have a leader to copy from\n`;
 }
 
 function printPlan(moves: readonly PlannedMove[], options: ReassignOptions, context: CliContext): void {
@@ -184,7 +188,7 @@ function printPlan(moves: readonly PlannedMove[], options: ReassignOptions, cont
 }
 
 function formatMoving(moving: readonly MovingPartition[]): string {
-  if (moving.length === 0) return 'nothing is on its way\n';
+  if (moving.length === 0) return 'no reassignment is in progress\n';
   const rows = moving.map(({ topic, partition, replicas, adding, removing }) => [
     ...[topic, String(partition), replicas.join(','), adding.join(','), removing.join(',')],
   ]);
@@ -194,13 +198,13 @@ function formatMoving(moving: readonly MovingPartition[]): string {
 function brokerIds(text: string): readonly number[] {
   const ids = text.split(',').map((id) => id.trim());
   if (!ids.every((id) => /^(0|[1-9][0-9]{0,9})$/.test(id)))
-    throw new InvalidArgumentError('Allowed: broker ids, divided by commas.');
+    throw new InvalidArgumentError('Allowed: broker ids, separated by commas.');
   return ids.map(Number);
 }
 
 function replicaCount(text: string): number {
   if (/^[1-9][0-9]{0,4}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('Allowed: a number from 1 on.');
+  throw new InvalidArgumentError('Allowed: an integer of at least 1.');
 }
 
 function rate(text: string): number | 'none' {

@@ -84,7 +84,7 @@ function formatUpgrade(upgrade: Upgrade): string {
 
 function describeState({ state, level, latestLevel, isHeld, waitsFor }: Upgrade): string {
   if (state === 'finalized')
-    return `the upgrade is finalized: metadata level ${level} is in force, and versions without it cannot run in this cluster`;
+    return `the upgrade is finalized: metadata level ${level} is in effect, and versions without it cannot run in this cluster`;
   const hold = isHeld
     ? `metadata level ${level} is held, so the upgrade can be rolled back: ${manualPage('upgrade')}`
     : `metadata level ${level} is not held: it rises as soon as every broker supports ${latestLevel}, and then the upgrade cannot be rolled back`;

@@ -19,8 +19,8 @@ import { type Sample, takeSample, withBrokersOf } from '../../watch/sample.ts';
 import { openScreen } from '../../watch/screen.ts';
 
 const examples = `
-On a terminal, q and Ctrl-C end it, and s stops partitions from moving by
-themselves. Into a pipe or file it prints a line each time, or with --json an
+On a terminal, q and Ctrl-C end it, and s turns automatic balancing
+off. In a pipe or file it prints a line for each update, or with --json an
 object.
 
 Examples:
@@ -119,7 +119,7 @@ async function* sampleUntil(
       const asked = untilStopped(takeSample(withBrokersOf(connection, last), clock), signal);
       // The last report looks like the present otherwise.
       if (failure === undefined && (await isSlow(asked, clock))) {
-        yield { report, failure: `no answer since ${report.time.slice(11, 19)} UTC` };
+        yield { report, failure: `no response since ${report.time.slice(11, 19)} UTC` };
       }
       const next = await asked;
       if (next === undefined) return;

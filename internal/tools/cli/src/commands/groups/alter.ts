@@ -19,7 +19,7 @@ import { toCell } from '../../output/table.ts';
 
 const examples = `
 A group can have settings before its first member joins. Groups of the classic
-protocol have none: their members bring them.
+protocol have none: their members supply the settings.
 
 Examples:
   streambus groups alter mailers --config share.auto.offset.reset=earliest

@@ -35,7 +35,7 @@ type GroupReport = DescribedGroup & {
 /** `streambus groups describe GROUP...`. */
 export function defineDescribe(command: Command, context: CliContext): void {
   command
-    .description('show the partitions of groups with their lag, and who reads them')
+    .description('show the partitions of groups with their lag, and the members that read them')
     .option('--json', 'print JSON');
   addGroupArgument(command);
   addConnectionOptions(command);

@@ -55,7 +55,7 @@ interface ResetOptions extends ResultOptions, ConnectionOptions, GroupOption {
 /** `streambus groups reset GROUP [PARTITION...]`. */
 export function defineReset(command: Command, context: CliContext): void {
   command
-    .description('change where a group without members continues to read')
+    .description('reset the committed offsets of a group without members')
     .usage('[options] <GROUP> [PARTITION...]')
     .argument('[GROUP]', 'the name of the group')
     .argument(
@@ -65,7 +65,7 @@ export function defineReset(command: Command, context: CliContext): void {
     .option('--to-beginning', 'to the first record that is kept')
     .option('--to-end', 'to the next record that arrives')
     .option('--to-offset <N>', 'to this offset', offsetOption)
-    .option('--to-time <TIME>', 'to a time: 15m (ago), 2026-03-31T08:00Z, or milliseconds since 1970', (text) =>
+    .option('--to-time <TIME>', 'to a time: 15m (ago), 2026-03-31T08:00Z, or Unix time in milliseconds', (text) =>
       timeOption(text, context.clock.wallTimeMs()),
     )
     .option('--last <N>', 'to N records before the end of each partition', countOption(0))

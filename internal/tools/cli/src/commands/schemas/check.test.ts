@@ -83,9 +83,9 @@ describe('streambus schemas check', () => {
       'no schema',
       { 'a.avsc': old, 'b.avsc': '{"type": "recrd"}' },
       [],
-      'b.avsc is no AVRO schema: unknown type "recrd"',
+      'b.avsc is not a valid AVRO schema: unknown type "recrd"',
     ],
-    ['JSON with a comment', { 'a.json': '// Order\n{}', b: old }, [], 'a.json is no JSON schema: not JSON'],
+    ['JSON with a comment', { 'a.json': '// Order\n{}', b: old }, [], 'a.json is not a valid JSON schema: not JSON'],
     ['an unclear format', { a: 'hello', b: old }, [], 'the format of a is unclear; name it with --type'],
   ])('refuses %s as wrong usage', async (_, files, args, problem) => {
     const { code, stderr } = await check(files, ...args);

@@ -18,7 +18,7 @@ import { typeOfFile, typesByOption } from './file-type.ts';
 
 const help = `
 With several old versions, the new one is compared with each of them. The exit
-code is 1 if the change breaks something, and 2 if a file is no schema. No
+code is 1 if the change breaks something, and 2 if a file is not a schema. No
 broker is needed.
 
 Examples:
@@ -47,7 +47,7 @@ export function defineCheck(command: Command, context: CliContext): void {
         .choices(levels)
         .default('backward'),
     )
-    .addOption(new Option('--type <TYPE>', 'the format, if the file does not tell').choices(Object.keys(typesByOption)))
+    .addOption(new Option('--type <TYPE>', 'the format, if it cannot be detected').choices(Object.keys(typesByOption)))
     .option(
       '--reference <NAME=FILE>',
       'a schema that the versions use; repeatable, those that others use first',
@@ -119,7 +119,9 @@ async function readSchema(
   try {
     return parseSchema(type, text, references);
   } catch (thrown) {
-    throw new CliError('CLI_USAGE', `${file} is no ${type} schema: ${toError(thrown).message}`, { cause: thrown });
+    throw new CliError('CLI_USAGE', `${file} is not a valid ${type} schema: ${toError(thrown).message}`, {
+      cause: thrown,
+    });
   }
 }
 

@@ -39,7 +39,7 @@ export function defineDelete(command: Command, context: CliContext): void {
 async function run(subject: string, options: DeleteOptions, context: CliContext): Promise<void> {
   const { schemaVersion: version, permanent = false } = options;
   const what = version === undefined ? subject : `version ${version} of ${subject}`;
-  await confirmOnTerminal(context, options, [what], (shown) => `Delete ${shown}${permanent ? ' for good' : ''}?`);
+  await confirmOnTerminal(context, options, [what], (shown) => `Delete ${shown}${permanent ? ' permanently' : ''}?`);
   const path = `${subjectPath(subject)}${version === undefined ? '' : `/versions/${version}`}`;
   const deleted = await withRegistry(options, context, `cannot delete ${what}`, async (registry) => {
     const remove = (query: string): Promise<number | readonly number[]> => registry.ask('DELETE', `${path}${query}`);

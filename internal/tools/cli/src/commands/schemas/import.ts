@@ -20,7 +20,7 @@ const help = `
 Schemas keep their ids, so that old records can be read, and subjects their
 settings. An empty registry gets the global compatibility level too. Nothing is
 written if a version exists here with another id. The command can be repeated:
-it imports what has come since.
+it imports what was added since.
 
 Examples:
   streambus schemas import --from http://old-registry:8081
@@ -41,7 +41,7 @@ export function defineImport(command: Command, context: CliContext): void {
   command
     .description('copy the schemas of another registry, with their ids')
     .addOption(new Option('--from <URL>', "the other registry: Confluent's or a compatible one").makeOptionMandatory())
-    .option('--from-user <NAME>', 'log in there as this user')
+    .option('--from-user <NAME>', 'authenticate to that registry as this user')
     .option('--from-password-file <FILE>', 'file with the password of that user')
     .option('--to <URL>', 'the registry to copy to (default: that of the brokers)')
     .option(
@@ -80,7 +80,7 @@ async function run(options: ImportOptions, context: CliContext): Promise<void> {
 async function openSource(options: ImportOptions, context: CliContext): Promise<RegistryClient> {
   const { from, fromUser: user, fromPasswordFile: file } = options;
   if ((user === undefined) !== (file === undefined))
-    throw new CliError('CLI_USAGE', '--from-user and --from-password-file belong together');
+    throw new CliError('CLI_USAGE', '--from-user and --from-password-file must be used together');
   const credentials =
     user === undefined || file === undefined
       ? undefined

@@ -29,7 +29,7 @@ export function defineRegister(command: Command, context: CliContext): void {
     .description('add a schema to a subject')
     .argument('<SUBJECT>', 'such as orders-value, for the values of the topic orders')
     .argument('<FILE>', 'an Avro, JSON or Protobuf schema')
-    .addOption(new Option('--type <TYPE>', 'the format, if the file does not tell').choices(Object.keys(typesByOption)))
+    .addOption(new Option('--type <TYPE>', 'the format, if it cannot be detected').choices(Object.keys(typesByOption)))
     .option('--reference <NAME=SUBJECT:VERSION>', 'a registered schema that this one uses; repeatable', pairsOption)
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
     .option('--json', 'print JSON');
@@ -49,7 +49,10 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
   }
   const schemaType = options.type === undefined ? typeOfFile(file, schema) : typesByOption[options.type];
   if (schemaType === undefined)
-    throw new CliError('CLI_USAGE', `${file} does not tell its format; say it with --type avro, json or protobuf`);
+    throw new CliError(
+      'CLI_USAGE',
+      `${file} has no recognizable format; specify it with --type avro, json or protobuf`,
+    );
   const { id, version } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, (registry) =>
     registry.ask<{ readonly id: number; readonly version?: number }>('POST', `${subjectPath(subject)}/versions`, {
       schema,

@@ -5,7 +5,7 @@ import { linkTo } from '../../shell/router.ts';
 
 const pages = [
   ['Users', []],
-  ['Access rules', ['rules']],
+  ['ACLs', ['rules']],
   ['Quotas', ['quotas']],
 ] as const;
 

@@ -15,8 +15,8 @@ import { AccessHeader } from './access-tabs.tsx';
 const quotaNames: Readonly<Record<string, readonly [title: string, unit: string]>> = {
   producer_byte_rate: ['Writes', 'bytes per second'],
   consumer_byte_rate: ['Reads', 'bytes per second'],
-  request_percentage: ['Processor time', '% of one processor'],
-  controller_mutation_rate: ['Changes of partitions', 'per second'],
+  request_percentage: ['CPU time', '% of one core'],
+  controller_mutation_rate: ['Partition mutations', 'per second'],
   connection_creation_rate: ['New connections', 'per second'],
 };
 

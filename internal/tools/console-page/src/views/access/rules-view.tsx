@@ -101,7 +101,7 @@ export function RulesView({ parameters }: ViewProperties) {
   };
   return (
     <>
-      <AccessHeader current="Access rules">
+      <AccessHeader current="ACLs">
         <button
           type="button"
           class="primary"
@@ -110,36 +110,31 @@ export function RulesView({ parameters }: ViewProperties) {
             isAdding.value = true;
           }}
         >
-          Add rule
+          Add ACL
         </button>
       </AccessHeader>
       {principal !== undefined && (
         <p>
-          Rules for <Text value={principal} />. <a href="#/access/rules">Show all</a>
+          ACLs for <Text value={principal} />. <a href="#/access/rules">Show all</a>
         </p>
       )}
       {isSwitchedOff ? (
         <EmptyState title="Every client may do everything">
           <p>
-            This broker checks no rights. It does when a listener requires a login or a client certificate, or with{' '}
-            <code>authorizer.class.name=StandardAuthorizer</code>.
+            This broker does not check permissions. It does when a listener requires SASL or a client certificate, or
+            with <code>authorizer.class.name=StandardAuthorizer</code>.
           </p>
         </EmptyState>
       ) : (
         <ErrorText error={error.value} />
       )}
       {rules?.length === 0 && (
-        <EmptyState title="No access rules">
-          <p>Without a rule that allows it, only super users may use the cluster.</p>
+        <EmptyState title="No ACLs">
+          <p>Without an ACL that allows it, only super users may use the cluster.</p>
         </EmptyState>
       )}
       {rules !== undefined && rules.length > 0 && (
-        <Table
-          label="Access rules"
-          columns={[...columns, remove]}
-          rows={rules}
-          keyOf={(rule) => JSON.stringify(rule)}
-        />
+        <Table label="ACLs" columns={[...columns, remove]} rows={rules} keyOf={(rule) => JSON.stringify(rule)} />
       )}
       {isAdding.value && (
         <AddRuleDialog
@@ -152,11 +147,11 @@ export function RulesView({ parameters }: ViewProperties) {
       )}
       {removed.value !== undefined && (
         <ConfirmDialog
-          action="Remove a rule of"
+          action="Remove an ACL of"
           name={removed.value.principal}
           onConfirm={async () => {
             await send('DELETE', `/access-rules?${new URLSearchParams(removed.value)}`);
-            notify('Removed the rule.');
+            notify('Removed the ACL.');
             refresh();
           }}
           onClose={() => {
@@ -188,18 +183,18 @@ function AddRuleDialog({
       ...(soleName !== undefined && { resourceName: soleName }),
       ...rule,
     });
-    notify('Added the rule.');
+    notify('Added the ACL.');
     onDone();
   };
   return (
-    <FormDialog title="Add an access rule" submit="Add rule" onSubmit={add} onClose={onClose}>
+    <FormDialog title="Add an ACL" submit="Add ACL" onSubmit={add} onClose={onClose}>
       <div class="fields">
-        <Field label="Who" hint="User:alice, or User:* for everybody">
+        <Field label="Who" hint="User:alice, or User:* for all users">
           <input
             name="principal"
             required
             pattern="[^:]+:.+"
-            title="User:alice, or User:* for everybody"
+            title="User:alice, or User:* for all users"
             value={principal}
             autocomplete="off"
             spellcheck={false}

@@ -38,7 +38,7 @@ export function UsersView() {
       <ErrorText error={error.value} />
       {users?.length === 0 && (
         <EmptyState title="No users yet">
-          <p>Users log in on listeners with SASL. Clients with a certificate need no user here.</p>
+          <p>Users authenticate on listeners with SASL. Clients with a certificate need no user here.</p>
         </EmptyState>
       )}
       {users !== undefined && users.length > 0 && (
@@ -48,10 +48,10 @@ export function UsersView() {
           keyOf={({ user }) => user}
           columns={[
             { title: 'User', cell: ({ user }) => <Text value={user} /> },
-            { title: 'Logs in with', cell: ({ mechanisms }) => mechanisms.join(', ') },
+            { title: 'Mechanisms', cell: ({ mechanisms }) => mechanisms.join(', ') },
             {
               title: 'Rights',
-              cell: ({ user }) => <a href={linkTo(['access', 'rules'], { principal: `User:${user}` })}>Access rules</a>,
+              cell: ({ user }) => <a href={linkTo(['access', 'rules'], { principal: `User:${user}` })}>ACLs</a>,
             },
             {
               title: 'Change',
@@ -91,7 +91,7 @@ function UserDialog({
     };
     return (
       <ConfirmDialog action="Remove user" name={asked.user} onConfirm={remove} onClose={onClose}>
-        The user can no longer log in. Connections that are open stay open, and access rules for the user stay.
+        The user can no longer authenticate. Open connections stay open, and the ACLs of the user are kept.
       </ConfirmDialog>
     );
   }

@@ -74,6 +74,6 @@ function describe({ isEnabled, moves }: Balance): string {
       ? 'Partitions stay where they are.'
       : `Partitions stay where they are; ${countOf(moves.length, 'partition')} would move.`;
   return moves.length === 0
-    ? 'Partitions move by themselves when that is needed; nothing has to move now.'
+    ? 'Partitions move automatically when needed; nothing has to move now.'
     : `${countOf(moves.length, 'partition')} to move.`;
 }

@@ -26,8 +26,8 @@ const statusTones: Readonly<Record<string, 'good' | 'warn' | 'bad'>> = {
 };
 
 const statusWords: Readonly<Record<string, string>> = {
-  fenced: 'does not answer',
-  unreachable: 'does not answer',
+  fenced: 'does not respond',
+  unreachable: 'does not respond',
   unknown: 'never started',
 };
 
@@ -66,7 +66,7 @@ const columns: readonly Column<BrokerDescription>[] = [
 ];
 
 function Disk({ disk }: Pick<BrokerDescription, 'disk'>) {
-  if (disk === null) return <Unknown reason="unknown: the broker does not answer, or keeps its records in memory" />;
+  if (disk === null) return <Unknown reason="unknown: the broker does not respond, or keeps its records in memory" />;
   const used = disk.totalBytes - disk.freeBytes;
   const isFull = used / disk.totalBytes >= fullFrom;
   return (
@@ -141,7 +141,7 @@ function Health({
           `no controller is elected, so topics and settings cannot be changed${waitsFor === '' ? '' : `; the cluster ${waitsFor}`}`,
         ]
       : []),
-    ...(silent.length > 0 ? [`${nameAll('broker', silent)} ${silent.length === 1 ? 'does' : 'do'} not answer`] : []),
+    ...(silent.length > 0 ? [`${nameAll('broker', silent)} ${silent.length === 1 ? 'does' : 'do'} not respond`] : []),
     ...brokers.flatMap(({ id, backupProblem }) =>
       backupProblem === null ? [] : [`the backup of broker ${id} ${backupProblem}`],
     ),

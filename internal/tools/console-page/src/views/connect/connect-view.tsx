@@ -103,7 +103,7 @@ export function ConnectView({ parameters }: ViewProperties) {
 function Needs({ listener: { protocol, host, port, clientCertificate } }: { readonly listener: ListenerDescription }) {
   const needs = [
     ...(protocol.endsWith('SSL')
-      ? [['authority.pem', 'the certificate of the authority that has signed that of the broker'] as const]
+      ? [['authority.pem', 'the certificate of the CA that signed the broker certificate'] as const]
       : []),
     ...(clientCertificate === 'required' ? [['client.pem', 'the certificate of the client and its key'] as const] : []),
     ...(protocol.startsWith('SASL_') ? [['KAFKA_PASSWORD', 'an environment variable with the password'] as const] : []),
@@ -115,7 +115,7 @@ function Needs({ listener: { protocol, host, port, clientCertificate } }: { read
         <code>
           {host}:{port}
         </code>
-        {needs.length === 0 ? ', without encryption and login.' : '. The programs below need:'}
+        {needs.length === 0 ? ', without encryption or authentication.' : '. The programs below need:'}
       </p>
       {needs.length > 0 && (
         <dl class="facts">

@@ -40,7 +40,7 @@ const columns: readonly Column<Row>[] = [
     cell: ({ lag, committedOffset }) => (
       <Count
         value={lag}
-        reason={`unknown: ${committedOffset === null ? 'no offset is committed yet' : 'the leader does not answer'}`}
+        reason={`unknown: ${committedOffset === null ? 'no offset is committed yet' : 'the leader does not respond'}`}
       />
     ),
   },

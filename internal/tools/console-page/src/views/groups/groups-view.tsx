@@ -25,7 +25,7 @@ const columns: readonly Column<GroupSummary>[] = [
     sort: 'lag',
     isNumber: true,
     cell: ({ lag }) => (
-      <Count value={lag} reason="unknown: the group has committed no offset, or a leader does not answer" />
+      <Count value={lag} reason="unknown: the group has committed no offset, or a leader does not respond" />
     ),
   },
   { title: 'Type', cell: ({ type }) => type },
@@ -76,7 +76,7 @@ export function GroupsView() {
       {page !== undefined && page.unavailable.length > 0 && (
         <p class="error" role="alert">
           {nameAll('Broker', page.unavailable)}{' '}
-          {page.unavailable.length === 1 ? 'does not answer. Its' : 'do not answer. Their'} groups are missing here.
+          {page.unavailable.length === 1 ? 'does not respond. Its' : 'do not respond. Their'} groups are missing here.
         </p>
       )}
       {page?.isRestricted === true && !isFiltered && <NoRights kind="group" />}

@@ -32,7 +32,9 @@ export function Count({
 export function Bytes({ value, isLed }: { readonly value: number | null | undefined; readonly isLed: boolean }) {
   return value === null || value === undefined ? (
     <Unknown
-      reason={isLed ? 'unknown: this needs the right Describe on the cluster' : 'unknown: a leader does not answer'}
+      reason={
+        isLed ? 'unknown: this needs the Describe permission on the cluster' : 'unknown: a leader does not respond'
+      }
     />
   ) : (
     <span>{formatBytes(value)}</span>

@@ -8,7 +8,7 @@ export function NoRights({ kind }: { readonly kind: 'topic' | 'group' | 'subject
   return (
     <EmptyState title={`No ${kind}s that this user may see`}>
       <p>
-        <Text value={user} /> needs the right Describe or Read on a {kind}. Log in as another user, or let an
+        <Text value={user} /> needs the Describe or Read permission on a {kind}. Log in as another user, or let an
         administrator add it:
       </p>
       <code>

@@ -29,7 +29,7 @@ export function RecordDetails({
     <div class="record-details">
       <Facts record={record} />
       <ErrorText error={error.value} />
-      {whole === undefined && error.value === undefined && <p class="faint">Reading …</p>}
+      {whole === undefined && error.value === undefined && <p class="faint">Loading …</p>}
       {whole !== undefined && (
         <>
           <Headers headers={whole.headers} />

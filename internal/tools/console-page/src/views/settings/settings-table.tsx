@@ -16,7 +16,7 @@ const sources: Readonly<Record<Setting['source'], string>> = {
   topic: 'set for the topic',
   broker: 'set for this broker',
   cluster: 'set for all brokers',
-  file: 'from the start of the broker',
+  file: 'from the startup configuration',
   default: 'default',
   other: 'set',
 };
@@ -161,7 +161,7 @@ function SettingDialog({
         )}
       </Field>
       {canRemove && (
-        <Check label="Remove this value, so that the default holds">
+        <Check label="Remove this value, so that the default applies">
           <input
             type="checkbox"
             checked={isRemoved.value}

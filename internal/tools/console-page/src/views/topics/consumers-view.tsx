@@ -47,7 +47,7 @@ export function ConsumersView({ names }: ViewProperties) {
             {
               title: 'Lag',
               isNumber: true,
-              cell: ({ lag }) => <Count value={lag} reason="unknown: a leader does not answer" />,
+              cell: ({ lag }) => <Count value={lag} reason="unknown: a leader does not respond" />,
             },
           ]}
         />

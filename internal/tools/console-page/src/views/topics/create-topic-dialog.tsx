@@ -7,7 +7,7 @@ import { linkTo } from '../../shell/router.ts';
 
 const hourMs = 3_600_000;
 const retentions = [
-  ['', 'As the broker has it'],
+  ['', 'Broker default'],
   [String(hourMs), '1 hour'],
   [String(24 * hourMs), '1 day'],
   [String(7 * 24 * hourMs), '7 days'],
@@ -15,7 +15,7 @@ const retentions = [
   ['-1', 'Forever'],
 ] as const;
 const policies = [
-  ['', 'As the broker has it'],
+  ['', 'Broker default'],
   ['delete', 'Delete old records'],
   ['compact', 'Keep the latest record of each key'],
   ['compact,delete', 'Both'],

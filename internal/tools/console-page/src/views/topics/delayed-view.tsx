@@ -56,8 +56,8 @@ export function DelayedView({ names }: ViewProperties) {
       <ErrorText error={error.value ?? deliver.error.value} />
       {records?.length === 0 && (
         <p>
-          No record waits. With the setting <code>streambus.delay.enable</code>, the topic keeps records back that have
-          the header <code>streambus.delay-ms</code>.
+          No delayed records. With the setting <code>streambus.delay.enable</code>, the topic keeps records back that
+          have the header <code>streambus.delay-ms</code>.
         </p>
       )}
       {records !== undefined && records.length > 0 && (

@@ -133,7 +133,7 @@ export function TopicsView() {
             search.value = currentTarget.value;
           }}
         />
-        <Check label="Topics of the broker itself">
+        <Check label="Internal topics">
           <input
             type="checkbox"
             checked={isInternal.value}
