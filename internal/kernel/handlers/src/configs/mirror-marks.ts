@@ -33,5 +33,5 @@ function requireUnmarked(key: string, value: string | undefined, present: string
   // Nothing, and the default of a state.
   const isDefault = value === undefined || value === '' || value === 'following';
   if (value === present || (isDefault && present === undefined)) return;
-  throw new MetadataError('INVALID_CONFIG', `setting ${key} is changed by "streambus mirror" alone`);
+  throw new MetadataError('INVALID_CONFIG', `setting ${key} can only be changed by "streambus mirror"`);
 }
