@@ -13,19 +13,21 @@ export interface AdminLogin {
 }
 
 /**
- * The result of a login.
+ * The result of authentication.
  *
  * - `allowed`: the user may read the metrics and the state of the cluster.
- * - `forbidden`: the password is right, and the user lacks the right.
+ * - `forbidden`: the password is correct, but the user has no permission.
  * - `refused`: the user or the password is wrong.
  * - `unavailable`: the users are not known yet, because the broker is starting.
  */
 export type AdminDecision = 'allowed' | 'forbidden' | 'refused' | 'unavailable';
 
-/** Checks a login. It delays, counts and logs failures. */
+/** Authenticates a user. Failures are delayed, counted and logged. */
 export type CheckAdminLogin = (login: AdminLogin) => Promise<AdminDecision>;
 
-/** Paths that orchestrators and scripts ask without a login. They get the status, and no details. */
+/**
+ * Paths that orchestrators and scripts may request without authentication. They get only the status, without details.
+ */
 const openPaths: readonly string[] = ['/health/live', '/health/ready', '/health/cluster'];
 
 /** Lets requests through whose user may read everything, and those of health checks. */

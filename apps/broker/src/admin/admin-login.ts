@@ -28,7 +28,10 @@ export function createPasswordCheck({ login, authorizer, clock, logger }: AdminL
   };
 }
 
-/** Checks logins for health and metrics. Metrics contain the names of topics, so a user needs Describe on the cluster. */
+/**
+ * Authenticates requests for health and metrics. Metrics contain the names of topics, so a user needs Describe on the
+ * cluster.
+ */
 export function createAdminLogin(dependencies: AdminLoginDependencies): CheckAdminLogin {
   const checkPassword = createPasswordCheck(dependencies);
   return async (login) => {

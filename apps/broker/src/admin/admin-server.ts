@@ -39,9 +39,9 @@ export interface AdminServerDependencies {
   readiness(): readonly ReadinessCheck[];
   /** Encrypts a connection. Default: HTTP without TLS. */
   readonly secure?: ((connection: Connection) => Promise<Connection>) | undefined;
-  /** Checks the logins of clients. Default: everybody may read everything. */
+  /** Authenticates clients. By default, every client may read everything. */
   readonly checkLogin?: CheckAdminLogin | undefined;
-  /** Checks logins for the admin listener of the machine. Default: nobody asks. */
+  /** Authenticates users on behalf of the machine's admin listener. By default, this route is not served. */
   readonly checkLoginForMachine?: CheckAdminLogin | undefined;
   /** Loads the console. Default: the listener has none. */
   readonly openConsole?: (() => Promise<ConsoleApp>) | undefined;

@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
 /**
- * Keeps a connection while its request is being answered, which may take longer than a client may be silent. Without this, the server would close it
- * without an answer.
+ * Keeps a connection open while its request is handled, which may take longer than the idle timeout. Without this, the
+ * server would close it without a response.
  */
 export function answerSlowly(request: IncomingMessage, response: ServerResponse): void {
   response.on('timeout', () => {

@@ -19,9 +19,9 @@ export interface Exposition {
 }
 
 /**
- * Writes the metrics of the broker, followed by prom-client's metrics of the process: processor, memory, garbage collection, event loop.
- * prom-client does not write the broker's metrics, because it formats all series of a metric in one turn: with ten thousand partitions that
- * blocks the event loop for too long.
+ * Writes the metrics of the broker, followed by prom-client's metrics of the process: CPU, memory, garbage collection,
+ * event loop. prom-client does not write the broker's metrics, because it formats all series of a metric in one turn:
+ * with ten thousand partitions that blocks the event loop for too long.
  */
 export function createExposition(families: () => readonly MetricFamily[], clock: Clock): Exposition {
   const ofProcess = processMetrics();

@@ -5,7 +5,7 @@ import type { Hono } from 'hono';
 import { answerSlowly } from './answer-slowly.ts';
 import { useOriginForm } from './origin-form.ts';
 
-/** What routes get with a request. */
+/** The context that routes get with each request. */
 export interface AdminEnvironment {
   /** Node's request and response. */
   readonly Bindings: HttpBindings;
@@ -35,7 +35,7 @@ export function createHttpServer(app: AdminApp): HttpServer {
   server.setTimeout(silentMs);
   const listener = getRequestListener((request, env) => app.fetch(request, env), {
     hostname: 'localhost',
-    // The broker may be a library in somebody's process.
+    // The broker may be embedded in an application, whose globals must not change.
     overrideGlobalObjects: false,
     errorHandler: () => Response.json({ error: 'bad request target' }, { status: 400 }),
   });

@@ -2,7 +2,7 @@ import { type CheckAdminLogin, readBasic } from './admin-access.ts';
 import { answer } from './answer.ts';
 import type { AdminApp } from './http-server.ts';
 
-/** Where a broker process of a machine checks logins for the machine's admin listener. */
+/** The path at which a broker process authenticates users for the machine's admin listener. */
 export const loginPath = '/login';
 
 /** Adds the route for {@link loginPath}. Only this machine reaches the admin listener of a process. */

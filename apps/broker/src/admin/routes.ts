@@ -23,16 +23,16 @@ export interface ReadinessCheck {
   readonly warnings?: readonly string[];
 }
 
-/** Sources of the answers. */
+/** The data sources of the routes. */
 export interface AdminContent {
   readonly version: string;
   readiness(): readonly ReadinessCheck[];
   families(): readonly MetricFamily[];
-  /** Checks the logins of clients. Default: everybody may read everything. */
+  /** Authenticates clients. By default, every client may read everything. */
   readonly checkLogin?: CheckAdminLogin | undefined;
-  /** Checks logins for the admin listener of the machine. */
+  /** Authenticates users on behalf of the machine's admin listener. */
   readonly checkLoginForMachine?: CheckAdminLogin | undefined;
-  /** The console, which knows its users by itself. Default: none. */
+  /** The console, which does its own authentication. Default: none. */
   readonly console?: ConsoleApp | undefined;
 }
 

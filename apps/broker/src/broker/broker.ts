@@ -476,7 +476,7 @@ export class Broker implements RunningBroker {
     return session;
   }
 
-  /** Where settings name files. */
+  /** The disk for files that settings refer to. */
   get #files(): Disk {
     const { disk, files = disk } = this.#ports;
     return files;

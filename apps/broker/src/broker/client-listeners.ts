@@ -20,7 +20,7 @@ type ServeListenerHttp = (client: HttpClient, isEncrypted: boolean) => ReturnTyp
 /**
  * Binds the ports of all listeners for clients.
  *
- * @param clients - `login` checks the clients of listeners with SASL, `serveHttp` serves those that speak HTTP
+ * @param clients - `login` authenticates the clients of listeners with SASL, `serveHttp` serves those that speak HTTP
  * @throws NetworkError; CredentialsError for certificates that cannot be used
  */
 export async function bindClientListeners(
@@ -40,7 +40,7 @@ export async function bindClientListeners(
   const main = await listen(first);
   const bound = [main];
   for (const listener of others) bound.push(await listen(listener));
-  // Brokers of earlier versions know this name alone, and have clients without TLS and logins.
+  // Brokers of earlier versions know only this name, and their clients use neither TLS nor authentication.
   const plain = bound.find(({ protocol }) => protocol === 'PLAINTEXT') ?? main;
   const named = config.listeners === undefined ? [] : bound;
   return {

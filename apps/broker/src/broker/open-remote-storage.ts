@@ -8,9 +8,9 @@ import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
 export interface RemoteStorageParts extends Pick<BrokerPorts, 'clock' | 'compression' | 'disk' | 'logger' | 'random'> {
   readonly store: MetadataStore;
   readonly clusterId: string;
-  /** The data folder. */
+  /** The data directory. */
   readonly path: string;
-  /** Where settings name files. */
+  /** The disk for files that settings refer to. */
   readonly files: Disk;
 }
 

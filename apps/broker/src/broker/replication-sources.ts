@@ -12,7 +12,7 @@ import type {
   ReplicationSources,
 } from '../metrics/index.ts';
 
-/** What replication's numbers are read from. */
+/** The sources of the replication metrics. */
 export interface ReplicationParts {
   readonly store: Pick<MetadataStore, 'state'>;
   readonly partitions: Pick<PartitionManager, 'inspect' | 'offline'>;
@@ -57,7 +57,7 @@ function brokersByStatus(store: Pick<MetadataStore, 'state'>): ClusterSample['br
   return counts;
 }
 
-/** @param sinceMs - whoever was not caught up since then is behind for that long at least */
+/** @param sinceMs - a follower that has not caught up since this time counts as lagging since then */
 async function lookAtReplicas({ partitions, clock }: ReplicationParts, sinceMs: number): Promise<ReplicaSample> {
   const turns = createTurns(clock, turnMs);
   const lags = new Map<number, ReplicaLagSample>();
@@ -101,7 +101,7 @@ function* lagsOf(partition: Partition, nowMs: number, sinceMs: number): Generato
   const { logStartOffset, logEndOffset, followers } = partition;
   for (const { brokerId: follower, endOffset, lastCaughtUpMs } of followers) {
     const lagRecords = Math.max(0, logEndOffset - Math.max(endOffset, logStartOffset));
-    // One that was not heard of yet may have everything, and nobody knows.
+    // A follower that has not fetched yet may have every record; the leader cannot tell.
     const isCaughtUp = endOffset >= logEndOffset;
     yield { follower, lagRecords, lagMs: isCaughtUp ? 0 : nowMs - Math.max(lastCaughtUpMs, sinceMs) };
   }

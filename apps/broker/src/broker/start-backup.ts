@@ -9,7 +9,7 @@ import type { RemoteSource } from './open-remote-storage.ts';
 export interface BackupParts
   extends Pick<BrokerServices, 'brokerConfigs' | 'clock' | 'clusterId' | 'config' | 'partitions' | 'random' | 'store'> {
   readonly node: Pick<RaftNode, 'status' | 'subscribe'>;
-  /** Where settings name files. */
+  /** The disk for files that settings refer to. */
   readonly files: Disk;
   readonly logger: Logger;
   /** Aborted when the broker stops. */

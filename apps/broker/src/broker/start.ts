@@ -37,7 +37,7 @@ export interface BrokerDependencies {
 /** Its threads are shared by all brokers of this process. */
 let recordProcessor: RecordProcessor | undefined;
 
-/** Time for an aborted start to end by itself. After that its parts are closed. */
+/** How long an aborted start may take to finish before its parts are closed. */
 const giveUpWithinMs = 1_000;
 
 /**

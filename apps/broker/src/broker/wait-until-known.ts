@@ -15,17 +15,18 @@ const knownWithinMs = 5_000;
 const askAgainAfterMs = 5;
 
 /**
- * Reads the metadata that brokers have committed by now, among them those that asked this one too early for an answer. Without a majority of the brokers,
- * clients are told what is known here.
+ * Reads the metadata committed so far, including the registrations of brokers that contacted this one before it could
+ * respond. Without a majority of the brokers, clients get the local metadata.
  */
 export async function readNewest(store: Pick<MetadataStore, 'read'>): Promise<void> {
   await store.read({ barrier: true, timeoutMs: knownWithinMs }).catch(fallbackTo(undefined));
 }
 
 /**
- * Waits until all active brokers name this one to their clients, for at most 5 seconds. Whoever started this broker can then use it through any other.
+ * Waits until all active brokers name this one to their clients, for at most 5 seconds. Clients can then reach it
+ * through any other broker.
  *
- * Brokers that do not answer are left out: they call {@link readNewest} before they serve clients again.
+ * Brokers that do not respond are left out: they call {@link readNewest} before they serve clients again.
  */
 export async function waitUntilKnown(
   { nodeId, store, calls, clock }: WaitUntilKnownParts,

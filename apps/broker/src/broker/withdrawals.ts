@@ -73,7 +73,10 @@ export function createWithdrawals(parts: WithdrawalParts): Withdrawals {
   };
 }
 
-/** Whether a folder accepts a write of this size. It is tried, because the free space of a disk does not include quotas. */
+/**
+ * Whether a directory accepts a write of this size. It is tried, because the free space of a disk does not include
+ * quotas.
+ */
 async function takesWrites(disk: Disk, folder: string, bytes: number): Promise<boolean> {
   const path = `${folder}/room`;
   try {

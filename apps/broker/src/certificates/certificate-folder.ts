@@ -20,7 +20,7 @@ import {
 
 /** A file of a {@link CertificateFolder}. */
 export interface CertificateFile {
-  /** Within the folder. */
+  /** Relative to the certificate directory. */
   readonly path: string;
   readonly content: string;
   /** Whether it contains a private key, and only its owner may read it. */
@@ -29,7 +29,7 @@ export interface CertificateFile {
 
 /** A stored certificate. */
 export interface StoredCertificate {
-  /** The broker or client; `authority` for the authority itself. */
+  /** The name of the broker or client, or `authority` for the CA. */
   readonly name: string;
   readonly certificate: X509Certificate;
 }
@@ -39,7 +39,7 @@ const authorityKey = 'authority.key';
 const settingsFile = 'broker.json';
 const holderFile = /^(?:broker|client)\.pem$/;
 
-/** The files of an authority. */
+/** The files of a CA. */
 export function authorityFiles({ certificate, privateKey }: CertificateAuthority): readonly CertificateFile[] {
   return [
     { path: authorityCertificate, content: certificate, isSecret: false },
@@ -56,7 +56,7 @@ export function holderFiles(name: string, issued: IssuedCertificate): readonly C
   ];
 }
 
-/** The authority that a broker or client trusts. */
+/** The CA certificate that a broker or client trusts. */
 export function trustFile(name: string, { certificate }: Pick<CertificateAuthority, 'certificate'>): CertificateFile {
   return { path: `${name}/${authorityCertificate}`, content: certificate, isSecret: false };
 }
@@ -67,7 +67,7 @@ export function brokerFile(broker: PlannedBroker, cluster: ClusterStart): Certif
   return { path: `broker-${broker.id}/${settingsFile}`, content, isSecret: false };
 }
 
-/** The folder of `streambus certs`: the authority, and a folder for each broker and client. */
+/** The directory of `streambus certs`: the CA, and a subdirectory for each broker and client. */
 export class CertificateFolder {
   readonly path: string;
   readonly #disk: Disk;
@@ -88,7 +88,7 @@ export class CertificateFolder {
     }
   }
 
-  /** The authority first, then brokers and clients by name. @throws CliError when the folder cannot be read */
+  /** Lists the CA first, then brokers and clients by name. @throws CliError when the directory cannot be read */
   async list(): Promise<readonly StoredCertificate[]> {
     const authority = await this.#certificate('authority', authorityCertificate);
     const folders = (await this.#disk.list(this.path)).filter(({ kind }) => kind === 'directory');
@@ -108,7 +108,10 @@ export class CertificateFolder {
     return texts.flatMap((text) => readPlannedBroker(text) ?? []);
   }
 
-  /** The file of a client for tools. Their paths start from the folder in which they run, so the file has absolute ones. */
+  /**
+   * The properties file of a client. It uses absolute paths, because tools resolve relative ones against their working
+   * directory.
+   */
   clientFile(name: string, brokers: readonly PlannedBroker[]): CertificateFile {
     const content = clientProperties(resolve(this.path, name), brokers);
     return { path: `${name}/client.properties`, content, isSecret: false };

@@ -10,7 +10,7 @@ export interface BrokerHolder {
   readonly hosts: readonly [string, ...string[]];
 }
 
-/** The holder of a certificate, and the name of its folder. */
+/** The holder of a certificate, and the name of its directory. */
 export interface Holder {
   readonly name: string;
   readonly content: Omit<CertificateOptions, 'validity'>;

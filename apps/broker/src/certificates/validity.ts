@@ -7,15 +7,15 @@ const dayMs = 24 * 60 * 60 * 1000;
 /** Machines whose clocks are behind accept a new certificate too. */
 const clockSkewMs = 60 * 60 * 1000;
 
-/** An authority is replaced on every machine, so it lasts longer than the certificates that it issues. */
+/** Replacing a CA touches every machine, so it is valid for longer than the certificates that it issues. */
 export const authorityDays = 3650;
 
-/** The validity of a new certificate. @param endMs - the end of its authority, which it does not outlast */
+/** The validity of a new certificate. @param endMs - the expiry of its CA, which it must not outlast */
 export function validFor(days: number, nowMs: number, endMs: number = Number.POSITIVE_INFINITY): Validity {
   return { notBefore: second(nowMs - clockSkewMs), notAfter: second(Math.min(nowMs + days * dayMs, endMs)) };
 }
 
-/** When the certificate of an authority expires. @throws CliError when it has */
+/** Returns the expiry time of a CA certificate. @throws CliError if it has expired */
 export function endOf({ certificate }: CertificateAuthority, nowMs: number): number {
   const { validToDate } = new X509Certificate(certificate);
   if (validToDate.getTime() > nowMs) return validToDate.getTime();

@@ -50,8 +50,9 @@ const lengthBytes = 4;
 const correlationId = 1;
 
 /**
- * Lets the console send requests like any other client. They reach the same handlers, so rights, quotas and limits hold for them; other brokers get them
- * over the connections between brokers, as their listeners may ask for a login that the console does not have.
+ * Lets the console send requests like any other client. They reach the same handlers, so ACLs, quotas and limits apply.
+ * Other brokers get them over the inter-broker connections, because their listeners may require credentials that the
+ * console does not have.
  */
 export class ClusterCalls {
   readonly #parts: ClusterCallsParts;

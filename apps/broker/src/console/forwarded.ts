@@ -1,7 +1,7 @@
 import type { ForwardedRequest } from '@streambus/console';
 import type { SocketAddress } from '@streambus/runtime';
 
-/** What the admin listener of a machine says of a request that it passes on to one of its processes. */
+/** Details that a machine's admin listener adds to a request when it forwards it to one of its processes. */
 export interface MachineRequest extends ForwardedRequest {
   /** The addresses of the machine for clients, by listener. */
   readonly listeners: Readonly<Record<string, SocketAddress>>;

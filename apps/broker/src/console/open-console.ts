@@ -31,7 +31,7 @@ const pageFolder = new URL(
   import.meta.url,
 ).pathname;
 
-/** Loads the console. A broker whose console nobody opens never needs it. */
+/** Loads the console on first use, so that an unused console costs nothing. */
 export async function openConsole(parts: ConsoleParts): Promise<ConsoleApp> {
   // Without the descriptions of all routes, which take long to load.
   const { createConsole } = await import('@streambus/console/create');

@@ -14,12 +14,12 @@ import type { BrokerObserver } from '../broker/observer.ts';
 import type { FaultRule } from './fault-rule.ts';
 import { RequestFaults } from './request-faults.ts';
 
-/** What a test can do inside a broker. The broker may run in this process or in another one. */
+/** The operations that a test can run inside a broker. The broker may run in this process or in another one. */
 export interface BrokerAgent {
   addFault(rule: FaultRule): Promise<void>;
   /** The fault affects no further request. */
   endFault(id: number): Promise<void>;
-  /** Removes faults, and sends the answers that they delay. @param ids - default: all */
+  /** Removes faults, and sends the responses that they delay. @param ids - default: all */
   clearFaults(ids?: readonly number[]): Promise<void>;
   /** Answers no client until {@link resume}. */
   pause(): Promise<void>;
@@ -119,7 +119,7 @@ export class LocalAgent implements BrokerAgent {
 
   #replace(handlers: readonly Handler[], server: KafkaServer): readonly Handler[] {
     this.#server = server;
-    // Nobody reads these metrics.
+    // These metrics are never exposed.
     const meter = createServerMetrics().request('');
     this.#router = new RequestRouter(handlers, () => meter, this.clock);
     return handlers.map((handler) => this.#faults.wrap(handler));

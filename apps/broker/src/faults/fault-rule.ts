@@ -1,6 +1,6 @@
 import type { ErrorName } from '@streambus/kafka';
 
-/** What happens to a request in place of its normal answer. */
+/** The effect of a fault, which replaces the normal response to a request. */
 export type FaultEffect =
   | { readonly kind: 'fail'; readonly error: ErrorName }
   | { readonly kind: 'delay'; readonly delayMs: number }

@@ -87,7 +87,7 @@ export class RequestFaults {
     return {
       api: handler.api,
       get pipelined() {
-        // An answer that waits would otherwise let later requests take effect before this one.
+        // Otherwise a delayed response would let later requests take effect before this one.
         return handler.pipelined === true && isCalm();
       },
       handle: (request, context) => {
@@ -121,7 +121,7 @@ export class RequestFaults {
       if (rule.effect.kind === 'delay') delays.push(rule);
       else spoiler = rule;
     }
-    // Also for a client that has given up: its request had arrived.
+    // The request is executed even if the client has stopped waiting, because it had already arrived.
     const isCarriedOut = spoiler === undefined || spoiler.isCarriedOut || api === apis.metadata;
     const answer = isCarriedOut ? await handler.handle(request, context) : undefined;
     for (const rule of delays) await this.#wait(rule, context);

@@ -1,6 +1,6 @@
 import type { Api, Fields } from '@streambus/kafka';
 
-/** What a request can name. */
+/** The kinds of resource that a request can name. */
 export type NamedThing = 'topic' | 'group';
 
 /** The topics, by name or id, and the groups in a request. */

@@ -24,8 +24,8 @@ export interface StartBrokerOptions {
   /** Port for health checks and metrics, on 127.0.0.1; 0 is any free port. Default: none. */
   readonly adminPort?: number;
   /**
-   * Where records are kept: in `memory`, in a `temp` folder that is removed when the broker is closed, or in a folder that
-   * stays. Default `memory`.
+   * Records are stored in `memory`, in a `temp` directory that is removed when the broker is closed, or in a directory
+   * that persists. Default `memory`.
    */
   readonly storage?: 'memory' | 'temp' | { readonly dir: string };
   /**

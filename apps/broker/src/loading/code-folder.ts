@@ -30,11 +30,13 @@ export interface StoredCode {
   readonly processes: number;
 }
 
-/** Compiled code of the files of one program, beside Node's own compile cache. Without a usable folder it is empty. */
+/**
+ * Compiled code of the files of one program, beside Node's own compile cache. Without a usable directory it is empty.
+ */
 export class CodeFolder {
   readonly #folder: string | undefined;
   readonly #program: string;
-  /** V8 accepts code of the same version, flags and processor features alone. */
+  /** V8 accepts cached code only from the same version, flags and CPU features. */
   readonly #madeBy = cachedDataVersionTag().toString(16);
 
   /** @param program - programs that use different parts of the same files have their own code of them */
@@ -52,7 +54,7 @@ export class CodeFolder {
     let file: number | undefined;
     try {
       file = openSync(this.#pathOf(this.#folder, name, source), 'r');
-      // The folder of temporary files is open to all users, and V8 trusts the code.
+      // All users can write to the temporary directory, and V8 trusts cached code.
       if (!isOursAlone(fstatSync(file)) || !isOursAlone(statSync(this.#folder))) return undefined;
       const content = readFileSync(file);
       if (content.length <= headerBytes || crc32(content.subarray(checksumBytes)) !== content.readUInt32LE())
@@ -101,7 +103,7 @@ export class CodeFolder {
   }
 }
 
-/** Whether no other user can have changed a file or a folder. */
+/** Whether no other user can have changed a file or a directory. */
 function isOursAlone({ uid, mode }: Stats): boolean {
   return uid === process.getuid?.() && (mode & 0o022) === 0;
 }

@@ -14,7 +14,10 @@ interface Compiled {
   readonly processes: number;
 }
 
-/** So many processes add the functions that they call: a start with partitions calls others than the first one on a new folder. */
+/**
+ * This many processes add the functions that they call to the cache. A start with partitions calls other functions than
+ * the first start in an empty directory.
+ */
 const maxProcesses = 3;
 
 interface LoadedModule {
@@ -38,8 +41,8 @@ export function canLoadBundle(): boolean {
 /**
  * Loads a file of the bundle, and the files that it requires, from compiled code.
  *
- * Node's own compile cache contains the functions that V8 compiles while it reads a file. Most functions are compiled at their first call, which takes a quarter of the
- * processor time of a start. {@link saveCompiledCode} stores those as well.
+ * Node's own compile cache contains the functions that V8 compiles while it reads a file. Most functions are compiled
+ * at their first call, which takes a quarter of the CPU time of a start. {@link saveCompiledCode} stores those as well.
  *
  * @param program - what is run with the code
  * @returns the exports of the file

@@ -5,7 +5,7 @@ import { isWritten, type LineLevel } from '@streambus/settings';
 /** A log line. */
 export interface LogLine {
   readonly level: LineLevel;
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly timeMs: number;
   readonly fields: LogFields;
   readonly message: string;

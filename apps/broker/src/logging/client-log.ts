@@ -30,11 +30,12 @@ export interface ClientLog {
 }
 
 /**
- * Creates a logger for lines that clients can cause, so that a client that fails in a loop does not fill the log. The first line about a
- * subject (the address of a client, a topic) is written at once. Repetitions are counted, and reported once a minute in one line with their
- * number in `repeated`. Debug lines are not limited.
+ * Creates a logger for lines that clients can cause, so that a client that fails in a loop does not fill the log. The
+ * first line about a subject (the address of a client, a topic) is written at once. Repetitions are counted, and
+ * reported once a minute in one line with their number in `repeated`. Debug lines are not limited.
  *
- * An error with a code is an answer to the client and no fault of the broker: its line has the reason and no stack trace.
+ * An error with a code is a response to the client, not a fault of the broker: its line has the reason and no stack
+ * trace.
  */
 export function createClientLog(logger: Logger, clock: Pick<Clock, 'setTimer'>): ClientLog {
   const kinds = new Map<string, Kind>();

@@ -10,7 +10,7 @@ export interface PinoSinkOptions {
   readonly colour: boolean;
   /** The broker that writes, for the processes of a machine, which share their output. Default: not written. */
   readonly process?: number | undefined;
-  /** Where lines go: a file descriptor, such as 2 for stderr, or the path of a file, to which they are appended. */
+  /** The destination: a file descriptor, such as 2 for stderr, or the path of a file, to which they are appended. */
   readonly descriptor: number | string;
   /** Told when lines cannot be written, once until they can be again. Default: nothing, as there is no other place for errors. */
   onError?(error: Error): void;

@@ -19,7 +19,9 @@ const answerWithinMs = 5000;
 /** Time that a scrape may hold the event loop, which also hands new connections to the processes. */
 const turnMs = 2;
 
-/** What `/health/ready` and `/health/cluster` of a process answer. The processes run the same version as this one. */
+/**
+ * The response of a process to `/health/ready` and `/health/cluster`. The processes run the same version as this one.
+ */
 interface ProcessHealth {
   readonly checks: readonly ReadinessCheck[];
   readonly warnings?: readonly string[];
@@ -30,7 +32,7 @@ function healthIn({ text }: ProcessAnswer): ProcessHealth {
   return { checks: [], problems: [], ...JSON.parse(text) };
 }
 
-/** What a process answered; without an answer, the check that says why. */
+/** The response of a process or, if there is none, the failed check that explains why. */
 type Report = { readonly process: SupervisedProcess } & (
   | { readonly response: ProcessAnswer }
   | { readonly response: undefined; readonly check: ReadinessCheck }
@@ -52,7 +54,7 @@ export function buildMachineRoutes(
   { version, clock, logger, checkLogin, config }: MachineRoutesOptions,
 ): AdminApp {
   const app: AdminApp = new Hono();
-  // It knows its users by itself.
+  // The console does its own authentication.
   if (config.adminConsole) forwardConsole(app, machine, config, logger);
   if (checkLogin !== undefined) app.use(requireLogin(checkLogin));
   const ask = (path: string): Promise<readonly Report[]> =>

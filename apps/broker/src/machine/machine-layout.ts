@@ -41,12 +41,13 @@ const kafkaPortDistance = 100;
 /** Added to the port for other brokers, and counted up, for each further process. */
 const peerPortDistance = 200;
 
-/** The folder of a further process within the data folder of the first one. */
+/** The directory of a further process within the data directory of the first one. */
 export const processFolder: RegExp = /^process-(\d+)$/;
 
 /**
- * Derives the configurations of a machine's processes from its own. The first process has the configured id, data folder and peer address, so that
- * it continues with the data of a single broker. The others join the cluster through it.
+ * Derives the configurations of a machine's processes from its own. The first process has the configured id, data
+ * directory and peer address, so that it continues with the data of a single broker. The others join the cluster
+ * through it.
  *
  * @throws RangeError for ids and ports that exceed their range, and for settings that several processes cannot share
  */
@@ -99,7 +100,7 @@ export function layOutMachine(config: BrokerConfig): readonly MachineProcess[] {
       brokerMachine: config.nodeId,
       ...forClients,
       peerListen: peer,
-      // The machine's own listener encrypts, and asks for logins.
+      // The machine's own listener handles TLS and authentication.
 
       adminListen: adminListen && { host: '127.0.0.1', port: 0 },
       adminTls: false,

@@ -3,10 +3,12 @@ import { loginPath } from '../admin/login-route.ts';
 import { askProcess } from './ask-process.ts';
 import type { Machine } from './machine.ts';
 
-/** Longer than the delay after a failed login. */
+/** This must be longer than the delay after a failed authentication. */
 const answerWithinMs = 15_000;
 
-/** Lets a broker process check the logins of the machine's admin listener: the machine itself does not know the users. */
+/**
+ * Delegates authentication for the machine's admin listener to a broker process, because only brokers know the users.
+ */
 export function checkLoginByProcess(machine: Machine): CheckAdminLogin {
   return async ({ user, password, address }) => {
     const admin = machine.processes.find((process) => process.admin !== undefined)?.admin;

@@ -11,7 +11,7 @@ import type { Caretaker } from '../processes/caretaker.ts';
 import { type ChildBroker, type ChildEnd, startChildBroker } from '../processes/child-broker.ts';
 import type { MachineProcess } from './machine-layout.ts';
 
-/** What a broker process is doing. */
+/** The lifecycle phase of a broker process. */
 export type ProcessPhase =
   | 'starting'
   | 'ready'

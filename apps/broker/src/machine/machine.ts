@@ -65,7 +65,10 @@ export class Machine {
     for (const process of this.processes) process.signal('SIGKILL');
   }
 
-  /** Renames the folder of a removed process, which has no replicas, so that a start with fewer processes is possible. */
+  /**
+   * Renames the directory of a removed process, which has no replicas, so that a start with fewer processes is
+   * possible.
+   */
   async #putAside({ plan, wasRemoved }: SupervisedProcess): Promise<void> {
     if (!wasRemoved || plan.number === 1) return;
     const { clock, disk, logger } = this.#dependencies;

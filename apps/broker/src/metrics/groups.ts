@@ -8,7 +8,7 @@ export interface GroupSample {
   readonly members: number;
 }
 
-/** What the coordinators of this broker have counted since it started. */
+/** Counters of this broker's group coordinators since it started. */
 export interface GroupStatistics {
   /** By the type of the group. */
   readonly rebalances: Readonly<Record<string, number>>;

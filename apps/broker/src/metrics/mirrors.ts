@@ -1,6 +1,6 @@
 import { declareMetric, type MetricFamily, secondsPerMs } from '@streambus/runtime';
 
-/** What this broker copies for one mirror. */
+/** The progress of one mirror on this broker. */
 export interface MirrorSample {
   readonly mirror: string;
   readonly lagRecords: number;

@@ -1,9 +1,9 @@
 import { declareMetric, type MetricFamily, type Sample, secondsPerMs } from '@streambus/runtime';
 import type { QuotaMeter } from '@streambus/security';
 
-/** Where the metrics of quotas come from. */
+/** The sources of the quota metrics. */
 export interface QuotaSources {
-  /** What clients used, for each configured quota. */
+  /** The usage of each configured quota. */
   quotas(): Iterable<QuotaMeter>;
 }
 

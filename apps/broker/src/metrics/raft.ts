@@ -9,7 +9,7 @@ export interface RaftSample {
   readonly appliedIndex: number;
   /** Whether a leader is known. */
   readonly hasLeader: boolean;
-  /** Proposals of this broker without an answer. */
+  /** Pending proposals of this broker. */
   readonly queuedProposals: number;
 }
 

@@ -16,8 +16,8 @@ import { type ShareStateSources, shareStateMetrics } from './share-states.ts';
 import { type TransactionSources, transactionMetrics } from './transactions.ts';
 
 /**
- * The state that a scrape reads from the parts of the broker. Each function is called once or more per scrape and never in between: it may build its
- * answer then, from plain objects.
+ * The state that a scrape reads from the parts of the broker. Each function is called once or more per scrape and never
+ * in between: it may build its result then, from plain objects.
  */
 export interface MetricsSources
   extends PartitionSources,

@@ -1,6 +1,6 @@
 import { declareMetric, type MetricFamily } from '@streambus/runtime';
 
-/** What a broker has read from the remote storage. */
+/** Counters of a broker's reads from the remote storage. */
 export interface RemoteStorageSample {
   readonly requests: number;
   readonly errors: number;

@@ -20,7 +20,7 @@ export interface QueueSample {
 export interface ResourceSources {
   /** Open client connections. */
   connections(): number;
-  /** The file system of the data folder; undefined where everything is in memory. */
+  /** The file system of the data directory; undefined where everything is in memory. */
   disk(): Promise<DiskSpace | undefined>;
   queues(): Iterable<QueueSample>;
   replicas(): Promise<Pick<ReplicaSample, 'queuedAppendBytes' | 'maxQueuedAppendBytes'>>;

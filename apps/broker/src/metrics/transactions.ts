@@ -1,7 +1,7 @@
 import type { TransactionCoordinatorStatistics } from '@streambus/coordinator';
 import { createHistogram, declareMetric, type MetricFamily, syncDurationBoundsMs } from '@streambus/runtime';
 
-/** What the coordinator of transactions reports while it works. */
+/** Meters that the transaction coordinator updates. */
 export interface TransactionMeters {
   /** A transaction is committed, and readers get its records. */
   committed(durationMs: number): void;

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 
 /**
- * A shell that ends registered processes and removes the folder after this process has ended, even by SIGKILL. It detects that end because its input is
- * closed.
+ * A shell that ends registered processes and removes the directory after this process has ended, even by SIGKILL. It
+ * detects that end because its input is closed.
  */
 const script = `
 trap '' HUP INT TERM

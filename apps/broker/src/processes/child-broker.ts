@@ -9,7 +9,7 @@ const binFolder = new URL('../../bin/', import.meta.url);
 const program = fileURLToPath(new URL('streambus.js', binFolder));
 const testedProgram = fileURLToPath(new URL('tested-broker.js', binFolder));
 
-/** Collections of the young generation take an eighth of the processor time of a start, and fewer are needed when it begins larger. */
+/** Young-generation collections take an eighth of the CPU time of a start. A larger initial size makes them rarer. */
 const testedNodeOptions = ['--min-semi-space-size=16'];
 
 const readyPattern = /^streambus ready kafka=(\S+) admin=(\S+) data=.* in \d+ ms(?: console=(\S+))?$/;
@@ -52,7 +52,7 @@ export interface ChildBroker {
   readonly bootstrap: string | undefined;
   /** Host and port of its admin listener, or `none`; undefined until it is {@link ready}. */
   readonly admin: string | undefined;
-  /** Where browsers find its console; undefined if it has none. */
+  /** The URL of its console; undefined if it has none. */
   readonly console: string | undefined;
   /** Resolves when clients can produce. @throws BrokerError `BROKER_PROCESS_ENDED`, `BROKER_PROCESS_SLOW` */
   readonly ready: Promise<void>;

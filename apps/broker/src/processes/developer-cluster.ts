@@ -38,10 +38,11 @@ type OwnSettings = Pick<
 > & { readonly peerListen: SocketAddress };
 
 /**
- * Derives the configurations of a cluster from that of its first broker: ids and ports count up, and each broker has a folder within
- * the configured data folder.
+ * Derives the configurations of a cluster from that of its first broker: ids and ports count up, and each broker has a
+ * directory within the configured data directory.
  *
- * @throws ConfigError; RangeError for ports that collide or exceed the range, and for settings that several brokers cannot share
+ * @throws ConfigError; RangeError for ports that collide or exceed the range, and for settings that several brokers
+ *   cannot share
  */
 export function layOutCluster(config: BrokerConfig, brokers: number): readonly DeveloperBroker[] {
   if (config.peers !== undefined)

@@ -4,7 +4,7 @@ import { randomUuid } from '@streambus/runtime';
 import { createNodeDisk, nodeRandom } from '@streambus/runtime/node';
 import { type Caretaker, startCaretaker } from './caretaker.ts';
 
-/** A folder that lasts as long as its owner wants, and no longer than this process. */
+/** A directory that is removed on request, and at the latest when this process exits. */
 export interface TemporaryFolder {
   readonly path: string;
   /** Ends the processes that use it, should this one not get to that. */

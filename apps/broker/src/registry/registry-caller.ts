@@ -10,7 +10,7 @@ const operations: Readonly<Record<RegistryOperation, Operation>> = {
   ALTER_CONFIGS: 'alterConfigs',
 };
 
-/** A client of the registry with its rights. */
+/** A client of the registry with its permissions. */
 export class ClientCaller implements RegistryCaller {
   readonly client: AccessClient;
   readonly isForwarded: boolean;

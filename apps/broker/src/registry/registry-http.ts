@@ -147,7 +147,7 @@ export class RegistryHttp {
   }
 }
 
-/** Any page in a browser could otherwise change the schemas of a broker without logins, such as one for development. */
+/** Otherwise any web page could change the schemas of a broker without authentication, such as a development broker. */
 function isFromPage({ headers }: IncomingMessage): boolean {
   const site = headers['sec-fetch-site'];
   return headers.origin !== undefined || (site !== undefined && site !== 'none');

@@ -5,11 +5,11 @@ import { readBasic } from '../admin/admin-access.ts';
 
 /** Checks who sends requests to the registry. */
 export interface RegistryLogin {
-  /** @returns undefined if the request has no login, or a wrong one */
+  /** @returns undefined if the request has no credentials, or wrong ones */
   check(client: HttpClient, authorization: string | undefined, signal: AbortSignal): Promise<Principal | undefined>;
 }
 
-/** Checks logins as for Kafka clients: names and passwords as with PLAIN, tokens as with OAUTHBEARER. */
+/** Authenticates requests like Kafka clients: names and passwords as with PLAIN, tokens as with OAUTHBEARER. */
 export function createRegistryLogin({
   clock,
   logger,

@@ -52,7 +52,7 @@ export class RunningRegistry {
     return this.#registry.findSchema(id);
   }
 
-  /** The registry for the console, with the rights of a user. */
+  /** The registry for the console, with the permissions of a user. */
   connect(client: AccessClient): ConsoleRegistry {
     const registry = this.#registry;
     const caller = new ClientCaller(client, this.#services.authorizer);

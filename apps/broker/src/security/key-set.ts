@@ -3,7 +3,7 @@ import type { createLocalJWKSet, FlattenedJWSInput, JSONWebKeySet, JWSHeaderPara
 
 type Keys = ReturnType<typeof createLocalJWKSet>;
 
-/** Where the keys come from, and how often. */
+/** The source of the keys and their refresh interval. */
 export interface KeySetOptions {
   /** `file:`, `http:` or `https:`. */
   readonly url: string;
@@ -50,7 +50,7 @@ export class KeySet {
   async find(header: JWSHeaderParameters, token: FlattenedJWSInput): Promise<Awaited<ReturnType<Keys>>> {
     const nowMs = this.#dependencies.clock.monotonicMs();
     if (this.#keys === undefined) await this.#read();
-    // Logins do not wait for new keys as long as the old ones are right.
+    // Authentication does not wait for the refresh while the old keys still work.
     else if (nowMs - this.#readMs >= this.#options.refreshMs) void this.#read();
     try {
       return await this.#use(header, token);

@@ -16,8 +16,9 @@ interface Waiting {
 const maxWaiting = 10_000;
 
 /**
- * Checks one password at a time, in turns between the addresses of the clients, so that many wrong passwords from one address do not delay the logins of
- * others. After a wrong password it rests as long as the check took: guessing takes at most half of one processor.
+ * Checks one password at a time, round-robin over client addresses, so that many wrong passwords from one address do
+ * not delay other clients. After a wrong password it sleeps as long as the check took, so guessing uses at most half of
+ * one core.
  */
 export class PasswordQueue {
   readonly #clock: Clock;

@@ -22,7 +22,7 @@ export class StoredUsers {
   readonly #queue: PasswordQueue;
   /** Only this process knows it. */
   readonly #memoryKey: Uint8Array;
-  /** The last right password of each user, as a code that {@link #memoryKey} makes. */
+  /** The last correct password of each user, as a digest keyed with {@link #memoryKey}. */
   readonly #known = new Map<string, { readonly credential: NamedCredential; readonly code: Uint8Array }>();
   #standIn: { readonly users: Users; readonly credential: NamedCredential } | undefined;
 
@@ -41,10 +41,11 @@ export class StoredUsers {
   }
 
   /**
-   * Checks the password that a client sent with PLAIN. If a user has credentials for several mechanisms, the one that was set last counts.
+   * Checks the password that a client sent with PLAIN. If a user has credentials for several mechanisms, the one that
+   * was set last counts.
    *
-   * An unknown user takes as long as a wrong password, so that the time does not tell which users exist. A password that was right before takes
-   * microseconds, so that thousands of clients can reconnect at once.
+   * An unknown user takes as long as a wrong password, so that the time does not tell which users exist. A password
+   * that was accepted before takes microseconds, so that thousands of clients can reconnect at once.
    */
   async checkPassword(name: string, password: string, client: PasswordClient): Promise<Principal | undefined> {
     const principal = { type: 'User', name };

@@ -14,7 +14,10 @@ export type TokenConfig = Pick<
   | 'saslOauthbearerSubClaimName'
 >;
 
-/** Public keys alone: with a shared secret, whoever can check a token could also make one. */
+/**
+ * Only public-key algorithms are accepted: with a shared secret, any party that can verify a token could also forge
+ * one.
+ */
 const algorithms = [
   'RS256',
   'RS384',

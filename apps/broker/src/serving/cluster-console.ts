@@ -36,7 +36,7 @@ const timeOfDay = /^\[(\d\d:\d\d:\d\d\.\d{3})\]/;
 export class ClusterConsole {
   readonly #context: CliContext;
   readonly #wantsLog: boolean;
-  /** What brokers that ended said last, by id. */
+  /** The last error message of each broker that exited, by id. */
   readonly #reasons = new Map<number, string>();
   #isShown: boolean;
   /** Lines that are older were logged during the start; a broker writes them when it is ready. */

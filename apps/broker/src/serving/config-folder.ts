@@ -14,13 +14,16 @@ import { readEffectiveConfig } from './config-options.ts';
 
 const fileName = 'broker.json';
 
-/** The file of Apache Kafka, in a folder that had it before. */
+/** The file of Apache Kafka, in a directory that had it before. */
 const kafkaFileName = 'server.properties';
 
 /** Options of `streambus start`, by their names. */
 type StartOptions = Readonly<Record<string, unknown>>;
 
-/** The configuration files for `--config FOLDER`: that of the folder itself, or those of its subfolders. Undefined if it is no folder. */
+/**
+ * The configuration files for `--config FOLDER`: that of the directory itself, or those of its subdirectories.
+ * Undefined if it is not a directory.
+ */
 export async function configFilesIn(
   path: unknown,
   { disk }: Pick<CliContext, 'disk'>,
@@ -37,7 +40,10 @@ export async function configFilesIn(
   throw new CliError('CLI_USAGE', `--config is the directory ${path}, in which there is no ${fileName}`);
 }
 
-/** The brokers that several configuration files describe. Each gets a folder in the data folder, unless its file names another one. */
+/**
+ * The brokers that several configuration files describe. Each gets a directory in the data directory, unless its file
+ * names another one.
+ */
 export async function brokersOf(
   files: readonly string[],
   options: StartOptions,

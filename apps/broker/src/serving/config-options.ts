@@ -56,7 +56,7 @@ function optionFor(key: ConfigKey): Option {
   return new Option(`${flagOf(key)} ${value}`, `${description} (default: ${defaultText})`);
 }
 
-/** What {@link addConfigOptions} explains beneath the flags. */
+/** The help text that {@link addConfigOptions} prints below the flags. */
 export const configHelp = `
 Precedence: flag, --set, environment, file, preset, default. The environment
 variable of log.segment.bytes is STREAMBUS_LOG_SEGMENT_BYTES. "streambus config"

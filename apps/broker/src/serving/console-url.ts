@@ -4,7 +4,7 @@ import { type BrokerConfig, formatSocketAddress } from '@streambus/settings';
 /** An address for all interfaces is none that a browser can open. */
 const loopback: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' };
 
-/** Where a browser on this machine finds the console; undefined if the broker has none. */
+/** The console's URL for a browser on this machine; undefined if the broker has no console. */
 export function consoleUrlOf(
   { adminConsole, adminTls, brokerMachine }: BrokerConfig,
   admin: SocketAddress | undefined,

@@ -3,11 +3,11 @@ import { type BrokerConfig, parseSocketAddress } from '@streambus/settings';
 import { registryUrlOf } from '../registry/registry-url.ts';
 import type { StoredData } from './stored-data.ts';
 
-/** What `streambus dev` tells a person beside the line that says ready. */
+/** The messages that `streambus dev` prints in addition to the ready line. */
 export interface DevTexts {
-  /** Data in the same folder that this start does not use, and how to use it. */
+  /** Data in the same directory that this start does not use, and how to use it. */
   readonly unused: string | undefined;
-  /** What to do next, and how to stop. */
+  /** Suggests next steps, and says how to stop. */
   nextSteps(bootstrap: string, consoleUrl?: string): string;
   readonly stopped: string;
 }

@@ -15,8 +15,8 @@ case $(command_of $parent) in *streambus*) ;; *) echo left ;; esac
 `;
 
 /**
- * Waits for the brokers of a command that was killed: their caretaker is shutting them down, and they still have the data folders and the ports.
- * A broker that runs on purpose is not waited for.
+ * Waits for the brokers of a command that was killed: their caretaker is shutting them down, and they still have the
+ * data directories and the ports. A broker that runs on purpose is not waited for.
  */
 export async function waitForLeftBehind(
   brokers: readonly { readonly dataDir: string }[],
@@ -37,7 +37,7 @@ export async function waitForLeftBehind(
   }
 }
 
-/** The process in the lock file of a data folder. */
+/** The process in the lock file of a data directory. */
 async function holderOf(folder: string, disk: Disk): Promise<number | undefined> {
   const text = await readWholeFile(disk, `${folder}/lock`).then(
     (bytes) => new TextDecoder().decode(bytes),

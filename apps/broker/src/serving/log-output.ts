@@ -25,7 +25,7 @@ async function openAuditFile(path: string, process: number | undefined, logger: 
   }
 }
 
-/** Where log lines go. It loads pino, which readiness does not need, and gives it the lines so far. */
+/** The log destination. It loads pino late, because readiness does not need it, and then writes the buffered lines. */
 export class LogOutput {
   readonly #log: BufferedLogger;
   readonly #config: BrokerConfig;

@@ -34,7 +34,7 @@ export async function findPortHolder(port: number, clock: Clock): Promise<string
   return `process ${pid} (${shorten(command.trim())})`;
 }
 
-/** `node server.js …`: a program and its script without their folders. */
+/** `node server.js …`: a program and its script without their directories. */
 function shorten(command: string): string {
   const [program = '', script = '', ...rest] = command.split(' ').map((word, at) => (at < 2 ? nameOf(word) : word));
   const shown = [program, script, ...rest].join(' ').trim();

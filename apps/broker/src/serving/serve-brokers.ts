@@ -19,7 +19,7 @@ export interface ServeBrokersOptions extends Pick<BrokerConfig, 'dataDir' | 'shu
 }
 
 /**
- * Runs several brokers, each in a process of its own, until it is told to stop. One that ends by itself does not end the others: that is what a cluster is for.
+ * Runs several brokers, each in a process of its own, until it is told to stop. If one exits, the others keep running.
  *
  * @throws CliError when one cannot start, or when all have ended
  */

@@ -29,7 +29,7 @@ export type ServedParts = Pick<BrokerDependencies, 'clock' | 'observer'>;
  *
  * @param texts - for the person at the terminal, if there is one
  * @param parts - default: those of this machine
- * @throws CliError when it cannot start, ends by itself, or does not stop in time
+ * @throws CliError when it cannot start, fails, or does not stop in time
  */
 export async function serve(
   config: BrokerConfig,
@@ -125,7 +125,7 @@ async function start(
       return undefined;
     }
     log.logger.debug({ err: error }, 'the broker cannot start');
-    // Whoever mistyped a port wants one line, not the story of the start.
+    // After a mistake such as a wrong port, the user needs one error line, not the whole startup log.
     await output.open(config.logLevel === 'debug' ? 'debug' : 'warn');
     const reason = await explainStartFailure(error, config, context.clock);
     throw new CliError('CLI_FAILED', `the broker cannot start: ${reason}`, { cause: error });

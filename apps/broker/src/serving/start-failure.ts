@@ -2,7 +2,7 @@ import { type Clock, DiskError, type DiskErrorCode } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import { explainPortInUse } from './port-in-use.ts';
 
-/** What an operator has to do about the disk of the data folder. */
+/** Advice to the operator for each error of the data directory's disk. */
 const diskAdvice: Readonly<Partial<Record<DiskErrorCode, string>>> = {
   DISK_FULL: 'the disk is full; free space, or move the directory to a larger disk',
   DISK_DENIED: 'this user cannot write there; change the owner of the directory, or mount it writable',
@@ -10,7 +10,7 @@ const diskAdvice: Readonly<Partial<Record<DiskErrorCode, string>>> = {
     'the process has too many open files; raise its limit (LimitNOFILE in systemd, ulimit -n in a shell)',
 };
 
-/** Why a broker cannot start, with the setting that names the port or folder, and what to do. */
+/** Why a broker cannot start, with the setting that names the port or directory, and what to do. */
 export async function explainStartFailure(error: Error, config: BrokerConfig, clock: Clock): Promise<string> {
   const portInUse = await explainPortInUse(error, config, clock);
   if (portInUse !== undefined) return portInUse;

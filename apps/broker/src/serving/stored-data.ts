@@ -1,14 +1,16 @@
 import { type Disk, readWholeFile, reportIfProgrammingError } from '@streambus/runtime';
 
-/** What `streambus dev` has left in a folder: the data of one broker, and in subfolders that of a cluster. */
+/**
+ * The data that `streambus dev` has left in a directory: that of one broker and, in subdirectories, that of a cluster.
+ */
 export interface StoredData {
-  /** Topics with records; undefined when the folder is not that of a broker. */
+  /** Topics with records; undefined when the directory is not that of a broker. */
   readonly single: readonly string[] | undefined;
   /** The same of a cluster, with the ids of its brokers. */
   readonly cluster: StoredCluster | undefined;
 }
 
-/** The data of several brokers, each in a folder `broker-ID`. */
+/** The data of several brokers, each in a directory `broker-ID`. */
 export interface StoredCluster {
   readonly clusterId: string;
   readonly brokers: readonly number[];
@@ -17,7 +19,10 @@ export interface StoredCluster {
   readonly topics: readonly string[];
 }
 
-/** Looks into a data folder, which need not be there. What cannot be read counts as absent: a broker that needs it says why. */
+/**
+ * Inspects a data directory, which may not exist. Unreadable files count as absent: a broker that needs them reports
+ * the error.
+ */
 export async function readStoredData(disk: Disk, folder: string): Promise<StoredData> {
   const single = (await readIdentity(disk, folder)) && (await topicsIn(disk, folder));
   const found: (Identity & { readonly id: number; readonly topics: readonly string[] })[] = [];
@@ -41,7 +46,7 @@ interface Identity {
   readonly formed: boolean;
 }
 
-/** Reads which cluster a data folder belongs to; undefined if it is none, or damaged. */
+/** Reads which cluster a data directory belongs to; undefined if it is none, or damaged. */
 export async function readIdentity(disk: Disk, folder: string): Promise<Identity | undefined> {
   try {
     const text = new TextDecoder().decode(await readWholeFile(disk, `${folder}/broker.json`));

@@ -3,7 +3,10 @@ import { type Disk, fallbackTo } from '@streambus/runtime';
 import { processFolder } from '../machine/machine-layout.ts';
 import { readIdentity } from './stored-data.ts';
 
-/** Returns the numbers of the broker processes that have data in a folder and belong to a cluster. The first one uses the folder itself. */
+/**
+ * Returns the numbers of the broker processes that have data in a directory and belong to a cluster. The first one uses
+ * the directory itself.
+ */
 export async function readStoredProcesses(disk: Disk, dataDir: string): Promise<ReadonlySet<number>> {
   const found = new Set<number>();
   if ((await readIdentity(disk, dataDir))?.formed === true) found.add(1);

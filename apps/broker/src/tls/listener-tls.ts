@@ -5,7 +5,7 @@ import type { IdentifiedConnection } from '@streambus/server';
 import { type BrokerConfig, type BrokerPorts, type ClientListener, tlsOfListener } from '@streambus/settings';
 import { type CertificatePorts, watchCertificate } from './watched-certificate.ts';
 
-/** What {@link openListenerTls} uses of a broker's ports. */
+/** The broker ports that {@link openListenerTls} uses. */
 export type ListenerTlsPorts = CertificatePorts & Pick<BrokerPorts, 'createTlsServer'>;
 
 /**

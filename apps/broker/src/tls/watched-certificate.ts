@@ -15,7 +15,8 @@ export interface CertificatePorts extends Pick<BrokerPorts, 'clock' | 'disk' | '
 }
 
 /**
- * Reads the certificate of a listener, with its key and the authorities that it trusts, and again when their files change. Warns before it expires.
+ * Reads the certificate of a listener, with its key and trusted CAs, and reloads them when their files change. Warns
+ * before it expires.
  *
  * @param listener - its name, for the log and the metrics
  * @param onRenewed - uses other credentials; throws an error if it cannot

@@ -3,13 +3,14 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 /**
  * Why a broker did not start, refused a request, or shut down.
  *
- * - `BROKER_IDENTITY_MISMATCH`: the data folder belongs to another broker or cluster.
- * - `BROKER_IDENTITY_UNREADABLE`: the file in the data folder that names its broker and cluster cannot be read.
- * - `BROKER_METADATA_LOST`: the metadata in the data folder is missing, damaged, or older than the state that this broker has acknowledged. The
- *   message has the steps to recover.
+ * - `BROKER_IDENTITY_MISMATCH`: the data directory belongs to another broker or cluster.
+ * - `BROKER_IDENTITY_UNREADABLE`: the file in the data directory that names its broker and cluster cannot be read.
+ * - `BROKER_METADATA_LOST`: the metadata in the data directory is missing, damaged, or older than the state that this
+ *   broker has acknowledged. The message has the steps to recover.
  * - `BROKER_NOT_REGISTERED`: the controller rejected the registration of this broker.
- * - `BROKER_REPLACED`: another process registered under this broker's id, or the broker was removed from the cluster. This process must shut down.
- * - `BROKER_NOT_AUTHORIZED`: the client lacks the right for its request.
+ * - `BROKER_REPLACED`: another process registered under this broker's id, or the broker was removed from the cluster.
+ *   This process must shut down.
+ * - `BROKER_NOT_AUTHORIZED`: the client has no permission for its request.
  * - `BROKER_NOT_ADMITTED`: the cluster to join does not respond or rejects the broker. The message has the reason.
  * - `BROKER_NOT_CONTROLLER`: only the controller can do this. Retriable.
  * - `BROKER_NOT_REMOVED`: the broker cannot be removed from the cluster now. The message has the reason.

@@ -53,7 +53,7 @@ import { metadataHandler } from './topics/metadata.ts';
 import { createPartitionsHandler, createTopicsHandler, deleteTopicsHandler } from './topics/topics.ts';
 import { transactionHandlers } from './transactions/transaction-handlers.ts';
 
-/** What only the controller answers. */
+/** Creates the handlers of requests that only the controller serves. */
 export function createControllerHandlers(
   dependencies: Quorum & Pick<BrokerPorts, 'clock' | 'logger'> & DescribeBalanceDependencies,
 ): readonly ControllerHandler[] {

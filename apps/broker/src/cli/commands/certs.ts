@@ -203,7 +203,7 @@ async function renew(
   }
 }
 
-/** Prints all certificates of the folder. */
+/** Prints all certificates of the directory. */
 async function printFolder(folder: CertificateFolder, options: FolderOptions, context: CliContext): Promise<void> {
   const nowMs = context.clock.wallTimeMs();
   const certificates = (await folder.list()).map(({ name, certificate }) => ({

@@ -70,7 +70,7 @@ export function define(command: Command, context: CliContext): void {
 
 async function run(options: DoctorOptions, context: CliContext): Promise<void> {
   const files = (await configFilesIn(options['config'], context)) ?? [];
-  // A folder can have the files of several brokers on this machine.
+  // A directory can have the files of several brokers on this machine.
   const variants: readonly Readonly<Record<string, unknown>>[] =
     files.length > 1
       ? (await brokersOf(files, options, context)).map(({ args }) => ({
@@ -119,7 +119,9 @@ async function examine(
   ];
 }
 
-/** Where this command reaches the running broker: without TLS and a login, as it would log failed attempts. */
+/**
+ * The address of the running broker that needs neither TLS nor authentication; elsewhere it would log failed attempts.
+ */
 function ownAddress(config: BrokerConfig): string | undefined {
   const open = clientListenersOf(config).find(({ protocol }) => protocol === 'PLAINTEXT');
   if (open === undefined) return undefined;

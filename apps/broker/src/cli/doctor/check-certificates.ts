@@ -90,7 +90,7 @@ function judge({ name, host }: Place, credentials: StoredCredentials, nowMs: num
   return findings.length > 0 ? findings : [ok(check, `${name}: valid until ${until}`)];
 }
 
-/** Whether each certificate is issued by the next, and the last one by an authority that may be a root. */
+/** Whether each certificate is issued by the next, and the last one by a CA that may be a root. */
 function isComplete(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): boolean {
   const isLinked = chain.every((each, index) => {
     const issuer = chain[index + 1];

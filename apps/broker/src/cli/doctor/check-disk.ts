@@ -5,7 +5,7 @@ import { refuseKafkaFolder } from '../../serving/kafka-folder.ts';
 import { type Finding, formatBytes, ok, problem, warning } from './finding.ts';
 import type { MachineFacts } from './machine-facts.ts';
 
-/** The folder itself, or the nearest one above it that exists. */
+/** The directory itself, or the nearest one above it that exists. */
 export async function existingFolder(disk: Disk, path: string): Promise<string> {
   for (let folder = path; ; folder = parentDirectory(folder)) {
     const found = await disk.stat(folder).catch(() => undefined);
@@ -13,7 +13,7 @@ export async function existingFolder(disk: Disk, path: string): Promise<string> 
   }
 }
 
-/** Checks the disk of the data folder, and measures it with a small file that is removed again. */
+/** Checks the disk of the data directory, and measures it with a small file that is removed again. */
 export async function checkDisk(
   { dataDir, diskFreeWarningPercent }: Pick<BrokerConfig, 'dataDir' | 'diskFreeWarningPercent'>,
   facts: MachineFacts,
@@ -38,7 +38,7 @@ export async function checkDisk(
   }
 }
 
-/** A `log.dirs` in the settings of Apache Kafka is the folder with its data. */
+/** A `log.dirs` in the settings of Apache Kafka is the directory with its data. */
 async function checkContents(dataDir: string, where: string, disk: Disk): Promise<Finding> {
   try {
     await refuseKafkaFolder({ dataDir, storage: 'disk' }, { disk });
@@ -60,7 +60,7 @@ function describeFailure(thrown: unknown, folder: string, where: string): Findin
   return problem('data folder', `${where}, and this user cannot write there`, advice);
 }
 
-/** What is known of file systems, by their names in stat(1). */
+/** Findings for known file systems, by their names in stat(1). */
 const fileSystems: readonly { readonly names: RegExp; readonly finding: (name: string) => Finding }[] = [
   {
     names: /^(tmpfs|ramfs)$/,

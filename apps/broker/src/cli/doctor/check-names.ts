@@ -13,7 +13,7 @@ export const resolveName: Resolve = async (host) => (await lookup(host, { all: t
 interface NamedHost {
   readonly key: string;
   readonly host: string;
-  /** What does not work without it. */
+  /** The consequence if the name does not resolve. */
   readonly effect: string;
 }
 

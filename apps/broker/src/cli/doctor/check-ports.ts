@@ -24,7 +24,7 @@ interface Ports {
   readonly network: Network;
 }
 
-/** The ports of a broker, and whether the broker of this data folder has them now. */
+/** The ports of a broker, and whether the broker of this data directory has them now. */
 export interface CheckedPorts {
   readonly findings: readonly Finding[];
   readonly isRunning: boolean;

@@ -5,7 +5,7 @@ export interface Finding {
   /** `problem`: the broker will not work. `skipped`: it could not be checked here. */
   readonly status: 'ok' | 'warning' | 'problem' | 'skipped';
   readonly message: string;
-  /** What to do. */
+  /** The suggested fix. */
   readonly advice?: string;
 }
 

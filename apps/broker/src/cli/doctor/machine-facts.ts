@@ -1,7 +1,7 @@
 import type { Clock } from '@streambus/runtime';
 import { askShell } from '../../serving/ask-shell.ts';
 
-/** What the system tells about this process and a folder. Undefined: it does not tell. */
+/** Facts that the operating system reports about this process and a directory. Undefined means not available. */
 export interface MachineFacts {
   /** Of the running broker, or else the hard limit of this process, to which Node raises the soft one. */
   readonly maxOpenFiles: number | undefined;

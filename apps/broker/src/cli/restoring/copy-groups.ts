@@ -3,7 +3,7 @@ import { type ClusterLink, protocolError } from '@streambus/client/tools';
 import { apis } from '@streambus/kafka';
 import type { ClusterAccess } from './cluster-access.ts';
 
-/** Where a consumer group or a share group continues. */
+/** The offsets at which a consumer group or a share group continues. */
 export interface GroupPositions {
   readonly group: string;
   readonly isShareGroup: boolean;

@@ -15,7 +15,7 @@ import {
 import { reportIfProgrammingError } from '@streambus/runtime';
 import type { TopicPlan } from './plan-topic.ts';
 
-/** What the copies of all partitions of a topic share. */
+/** State shared by the copies of all partitions of a topic. */
 export interface RecordCopy {
   readonly plan: TopicPlan;
   readonly source: ClusterLink;

@@ -1,7 +1,7 @@
 import type { RestoreProgress } from '@streambus/backup';
 import type { CliContext } from '@streambus/cli';
 
-/** A restore that takes less is over before anybody reads a line. */
+/** Shorter restores need no progress lines. */
 const everyMs = 10_000;
 
 /** Writes to stderr how far a restore has come, and how long it will take. */

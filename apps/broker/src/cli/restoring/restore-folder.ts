@@ -8,7 +8,7 @@ import { type Disk, DiskError, makeDurableDirectory, type Random, randomUuid, si
 import { nodeRandom } from '@streambus/runtime/node';
 import { showProgress } from './progress.ts';
 
-/** What a restore uses of its process. */
+/** The parts of the CLI context that a restore uses. */
 export interface RestoreContext extends Pick<CliContext, 'clock' | 'disk' | 'stderr'> {
   /** Default: that of this machine. */
   readonly random?: Random;
@@ -16,9 +16,10 @@ export interface RestoreContext extends Pick<CliContext, 'clock' | 'disk' | 'std
 }
 
 /**
- * Restores into a folder inside, so that an incomplete one is never taken for a cluster. What an earlier attempt has left is removed.
+ * Restores into a subdirectory, so that an incomplete restore is never mistaken for a cluster. The remains of an
+ * earlier attempt are removed.
  *
- * @throws CliError if the folder is not empty
+ * @throws CliError if the directory is not empty
  */
 export async function restoreFolder(
   store: ObjectStore,
@@ -65,7 +66,7 @@ async function makeRoom(disk: Disk, dataDir: string, unfinished: string): Promis
   for (const name of [...others, unfinishedRestoreName]) await disk.remove(`${dataDir}/${name}`);
 }
 
-/** @throws CliError while another process restores into the folder */
+/** @throws CliError while another process restores into the directory */
 async function requireUnused(disk: Disk, dataDir: string, unfinished: string): Promise<void> {
   try {
     await (await disk.lock(`${unfinished}/lock`)).release();
@@ -77,7 +78,7 @@ async function requireUnused(disk: Disk, dataDir: string, unfinished: string): P
 
 const identityName = 'broker.json';
 
-/** The identity comes last: without it a folder belongs to no cluster. */
+/** The identity comes last: without it a directory belongs to no cluster. */
 async function moveInto(disk: Disk, from: string, to: string): Promise<void> {
   const names = (await disk.list(from)).map(({ name }) => name).filter((name) => !name.startsWith('lock'));
   const isLast = (name: string): number => Number(name === identityName);

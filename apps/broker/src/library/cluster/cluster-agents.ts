@@ -36,7 +36,7 @@ export class ClusterAgents implements TestedBrokers {
     channel.once('disconnect', () => {
       if (this.#entries.get(id) === entry) this.#entries.delete(id);
     });
-    // A process that ends at once is reported by whoever waits until it is ready.
+    // If the process exits at once, the caller that waits for its readiness reports that.
     for (const rule of this.ledger.rules) agent.addFault(rule).catch(() => {});
     agent.begin().catch(() => {});
   }
@@ -80,7 +80,7 @@ function answers({ isOpen, isPaused, isIsolated }: Entry): boolean {
   return isOpen && !isPaused && !isIsolated;
 }
 
-/** A paused process takes the messages when it is resumed, so nothing waits for its answer. */
+/** A paused process handles messages only after it is resumed, so callers do not wait for its response. */
 function forFaults({ agent, isPaused }: Entry): BrokerAgent {
   if (!isPaused) return agent;
   const later = async (result: Promise<void>): Promise<void> => void result.catch(() => {});

@@ -5,7 +5,10 @@ import type { TestControls } from '../testing/test-controls.ts';
 export interface StartClusterOptions {
   /** 1 to 9. Default 3. */
   readonly brokers?: number;
-  /** Where records are kept: in a `temp` folder that is removed when the cluster is closed, or in a folder that stays. Default `temp`. */
+  /**
+   * Records are stored in a `temp` directory that is removed when the cluster is closed, or in a directory that
+   * persists. Default `temp`.
+   */
   readonly storage?: 'temp' | { readonly dir: string };
   /**
    * Any other setting of all brokers, by its property. Defaults are those of `streambus dev`, with a replica on each broker, up to 3. The port of `adminListen` is that of
@@ -47,7 +50,8 @@ export interface RunningCluster extends TestControls, AsyncDisposable {
   /**
    * Starts a broker with its existing data, after {@link kill} if it runs; resolves when clients can produce.
    *
-   * @param options - `onNewDisk`: with an empty data folder, as after the loss of its disk. The cluster accepts it only after `streambus cluster add`
+   * @param options - `onNewDisk`: with an empty data directory, as after the loss of its disk. The cluster accepts it
+   *   only after `streambus cluster add`
    */
   restart(id: number, options?: { readonly onNewDisk?: boolean }): Promise<void>;
   /** Partitions the network between groups of brokers, silently. Clients reach all brokers. A broker in no group is isolated. */

@@ -1,4 +1,4 @@
-/** The APIs of the Kafka protocol that faults can affect: all but those of the login. */
+/** The Kafka APIs that faults can affect: all except those for authentication. */
 export const faultApiNames = [
   'AddOffsetsToTxn',
   'AddPartitionsToTxn',

@@ -32,7 +32,7 @@ export type TopicMetadata = MetadataResponse['topics'][number];
 const firstRetryAfterMs = 1;
 const lastRetryAfterMs = 10;
 
-/** Requests of a test to its brokers. They need no connection and no login, and no fault affects them. */
+/** Requests of a test to its brokers. They need no connection and no authentication, and no fault affects them. */
 export class BrokerCalls {
   readonly clock: Clock;
   readonly #brokers: TestedBrokers;
@@ -66,7 +66,7 @@ export class BrokerCalls {
     return agent === undefined ? undefined : callAgent(agent, api, version, request);
   }
 
-  /** What each broker knows about a topic. */
+  /** Returns each broker's view of a topic. */
   async describeTopic(name: string): Promise<readonly (TopicMetadata | undefined)[]> {
     const request = { topics: [{ name }], allowAutoTopicCreation: false };
     const answers = this.#brokers.agents.map((agent) => callAgent(agent, apis.metadata, 9, request));

@@ -39,7 +39,7 @@ export interface ExpireOptions {
 }
 
 /**
- * What a test can do to its brokers. Faults affect all of them, and end with them.
+ * The controls that a test has over its brokers. Faults affect all of them, and end with them.
  *
  * Methods reject with a `ConfigError` that names the allowed values.
  */
@@ -56,7 +56,7 @@ export interface TestControls {
   failRequests(api: FaultApiName, error: ErrorName, options?: FailOptions): Promise<Fault>;
   /** Carries out the next requests of an API at once, and answers them later. */
   delayAnswers(api: FaultApiName, delayMs: number, options?: FaultOptions): Promise<Fault>;
-  /** Carries out the next requests of an API, and closes the connection in place of an answer. */
+  /** Executes the next requests of an API, then closes the connection instead of responding. */
   loseAnswers(api: FaultApiName, options?: FaultOptions): Promise<Fault>;
   /** Closes the connections of all clients. They can connect again. */
   disconnectClients(): Promise<void>;

@@ -37,7 +37,7 @@ export interface TestRecordInput {
   readonly headers?: Readonly<Record<string, string>>;
   /** Default: that of the key, as clients choose it; 0 without a key. */
   readonly partition?: number;
-  /** In milliseconds since 1970. Default: now. */
+  /** Unix time in milliseconds. Default: now. */
   readonly timestamp?: number;
 }
 
@@ -45,7 +45,7 @@ export interface TestRecordInput {
 export interface TestRecord {
   readonly partition: number;
   readonly offset: number;
-  /** In milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly timestamp: number;
   readonly key: string | null;
   readonly value: string | null;

@@ -1,6 +1,6 @@
 /**
- * Passes a request of a user of the console on to another broker, which answers it with the rights of that user. `request` and `response` are whole frames
- * of the Kafka protocol, without their length.
+ * Forwards a console user's request to another broker, which handles it with the permissions of that user. `request`
+ * and `response` are whole Kafka protocol frames without the length prefix.
  */
 export const answerClient = {
   key: 1012,

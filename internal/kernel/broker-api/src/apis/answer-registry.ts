@@ -1,4 +1,7 @@
-/** Passes a request for the schema registry on to the broker that leads the topic `_schemas`, which answers it with the rights of the client. */
+/**
+ * Forwards a schema registry request to the leader of the topic `_schemas`, which handles it with the permissions of
+ * the client.
+ */
 export const answerRegistry = {
   key: 1019,
   name: 'AnswerRegistry',

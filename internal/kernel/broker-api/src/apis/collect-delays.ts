@@ -24,7 +24,7 @@ export const collectDelays = {
       items: {
         offset: { type: 'int64', versions: '0+' },
         index: { type: 'int32', versions: '0+' },
-        /** In milliseconds since 1970. */
+        /** Unix time in milliseconds. */
         dueMs: { type: 'int64', versions: '0+' },
         /** The record as a batch of its own. */
         batch: { type: 'bytes', versions: '0+' },

@@ -7,11 +7,11 @@ export const describeBackup = {
   request: {},
   response: {
     errorCode: { type: 'int16', versions: '0+' },
-    /** Where it saves. Null: it has no `backup.location`. */
+    /** The backup location; null if the broker has no `backup.location`. */
     location: { type: 'string', versions: '0+', nullable: '0+' },
     /** The age of the oldest record that is not saved, in milliseconds; 0 without one. */
     lagMs: { type: 'int64', versions: '0+' },
-    /** What it cannot do, and why. Null: everything works. */
+    /** The failing operation and its cause; null if the backup works. */
     problem: { type: 'string', versions: '0+', nullable: '0+' },
     /** The wall time since when there is a problem; -1 without one, and while the broker is still checking the location. */
     sinceMs: { type: 'int64', versions: '0+' },

@@ -1,4 +1,7 @@
-/** Shows which partitions the controller moves by itself, and which it would move, with the reasons. The settings `balance.*` switch it on and off. */
+/**
+ * Shows which partitions the controller moves automatically, and which it would move, with the reasons. The settings
+ * `balance.*` switch it on and off.
+ */
 export const describeBalance = {
   key: 1033,
   name: 'DescribeBalance',
@@ -9,7 +12,7 @@ export const describeBalance = {
     errorCode: { type: 'int16', versions: '0+' },
     errorMessage: { type: 'string', versions: '0+', nullable: '0+' },
     isEnabled: { type: 'boolean', versions: '0+' },
-    /** What has to end before more partitions move; empty for nothing. */
+    /** The condition that blocks further moves; empty if there is none. */
     waitsFor: { type: 'string', versions: '0+' },
     brokers: {
       type: 'array',
@@ -19,7 +22,7 @@ export const describeBalance = {
         replicaCount: { type: 'int32', versions: '0+' },
         /** The part of its disk that is in use; -1 if unknown. */
         usedPercent: { type: 'int32', versions: '0+' },
-        /** What producers write to the partitions that it leads; -1 before it was measured. */
+        /** The produce rate of the partitions that it leads; -1 until it has been measured. */
         bytesPerSecond: { type: 'int64', versions: '0+' },
       },
     },

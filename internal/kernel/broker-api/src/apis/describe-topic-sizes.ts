@@ -9,7 +9,7 @@ export const describeTopicSizes = {
   flexible: 'none',
   request: {
     topics: { type: 'array', versions: '0+', items: 'string' },
-    /** Milliseconds since 1970. */
+    /** Unix time in milliseconds. */
     sinceMs: { type: 'int64', versions: '0+' },
   },
   response: {
@@ -24,7 +24,7 @@ export const describeTopicSizes = {
         records: { type: 'int64', versions: '0+' },
         /** Those from the first record on that has the time `sinceMs` or a later one. */
         newRecords: { type: 'int64', versions: '0+' },
-        /** -1 without the right Describe on the cluster. */
+        /** -1 without the Describe permission on the cluster. */
         sizeBytes: { type: 'int64', versions: '0+' },
       },
     },

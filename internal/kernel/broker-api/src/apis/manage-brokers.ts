@@ -20,7 +20,7 @@ export const manageBrokers = {
       versions: '0+',
       items: {
         brokerId: { type: 'int32', versions: '0+' },
-        /** `active`, `draining`, `fenced`, or `vacant`: the id is reserved for a broker with a new data folder. */
+        /** `active`, `draining`, `fenced`, or `vacant`: the id is reserved for a broker with a new data directory. */
         status: { type: 'string', versions: '0+' },
         host: { type: 'string', versions: '0+' },
         port: { type: 'int32', versions: '0+' },
@@ -36,9 +36,11 @@ export const manageBrokers = {
 
 /**
  * - `describe`: changes nothing.
- * - `drain`: moves leaderships to other brokers, and places no new replicas on this one, until `resume` or its next start.
+ * - `drain`: moves leaderships to other brokers, and places no new replicas on this one, until `resume` or its next
+ *   start.
  * - `resume`: ends `drain`.
- * - `vacate`: gives up the data of a broker whose data folder is lost. A broker with an empty data folder can then join under its id.
+ * - `vacate`: gives up the data of a broker whose data directory is lost. A broker with an empty data directory can
+ *   then join under its id.
  * - `lead`: makes the broker the controller; with -1, any broker other than the current one.
  */
 export const brokerActions = ['describe', 'drain', 'resume', 'vacate', 'lead'] as const;

@@ -31,7 +31,7 @@ export const manageDelayedRecords = {
         queue: { type: 'int32', versions: '0+' },
         offset: { type: 'int64', versions: '0+' },
         partition: { type: 'int32', versions: '0+' },
-        /** In milliseconds since 1970. */
+        /** Unix time in milliseconds. */
         dueMs: { type: 'int64', versions: '0+' },
         /** The record as a batch of its own. */
         batch: { type: 'bytes', versions: '0+' },

@@ -19,7 +19,10 @@ export const mirrorActions = [
 /** One of {@link mirrorActions}. */
 export type MirrorAction = (typeof mirrorActions)[number];
 
-/** Manages mirrors, which copy topics from another cluster. Any broker answers, and asks the others for their partitions. */
+/**
+ * Manages mirrors, which copy topics from another cluster. Any broker handles the request, and asks the others for
+ * their partitions.
+ */
 export const manageMirrors = {
   key: 1027,
   name: 'ManageMirrors',
@@ -54,7 +57,7 @@ export const manageMirrors = {
         groups: { type: 'string', versions: '0+' },
         /** `active`, `paused` or `stopping`. */
         state: { type: 'string', versions: '0+' },
-        /** What keeps the mirror from working; empty for nothing. */
+        /** The reason why the mirror does not work; empty if it works. */
         problem: { type: 'string', versions: '0+' },
         partitions: {
           type: 'array',
@@ -73,7 +76,10 @@ export const manageMirrors = {
             problem: { type: 'string', versions: '0+' },
           },
         },
-        /** What the source cluster has and this one does not, or may not. Null unless the action compares them: `list` and `stop` do. */
+        /**
+         * Data of the source cluster that is, or may be, missing here. Null unless the action compares them: `list` and
+         * `stop` do.
+         */
         missing: {
           type: 'array',
           versions: '1+',
@@ -105,7 +111,10 @@ interface SentSetting {
   readonly value: string;
 }
 
-/** Texts of the protocol have at most 32,767 bytes, so a longer value, such as the certificates of many authorities, is sent in parts with the same key. */
+/**
+ * Protocol strings have at most 32,767 bytes, so a longer value, such as a bundle of CA certificates, is sent in parts
+ * with the same key.
+ */
 export function writeMirrorSettings(settings: Iterable<readonly [string, string]>): SentSetting[] {
   return Array.from(settings, ([key, value]) => {
     const parts = value === '' ? [''] : (value.match(/.{1,8000}/gsu) ?? []);

@@ -43,7 +43,7 @@ export const manageSchedules = {
         value: { type: 'bytes', versions: '0+', nullable: '0+' },
         sendsMissed: { type: 'boolean', versions: '0+' },
         isPaused: { type: 'boolean', versions: '0+' },
-        /** The next times, in milliseconds since 1970: one, or ten in a preview. */
+        /** The next times, as Unix time in milliseconds: one, or ten in a preview. */
         nextTimes: { type: 'array', versions: '0+', items: 'int64' },
       },
     },

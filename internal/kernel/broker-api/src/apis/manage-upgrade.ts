@@ -15,7 +15,7 @@ export const manageUpgrade = {
     level: { type: 'int16', versions: '0+' },
     /** The level of the newest version among the brokers. */
     latestLevel: { type: 'int16', versions: '0+' },
-    /** What prevents `finalize`; empty for nothing. */
+    /** The condition that prevents `finalize`; empty if there is none. */
     waitsFor: { type: 'string', versions: '0+' },
     brokers: {
       type: 'array',

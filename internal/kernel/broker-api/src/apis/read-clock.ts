@@ -6,7 +6,7 @@ export const readClock = {
   flexible: 'none',
   request: {},
   response: {
-    /** In milliseconds since 1970. */
+    /** Unix time in milliseconds. */
     wallTimeMs: { type: 'int64', versions: '0+' },
   },
 } as const;

@@ -1,6 +1,6 @@
 /**
- * Reads and changes delivery states of share groups. Brokers send it to the coordinator of the states, which answers each
- * operation by itself.
+ * Reads and changes delivery states of share groups. Brokers send it to the coordinator of the states, which returns a
+ * separate result for each operation.
  */
 export const shareStates = {
   key: 1011,

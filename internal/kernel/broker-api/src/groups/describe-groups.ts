@@ -65,7 +65,7 @@ type Description = Pick<DescribedGroup, 'state' | 'assignor' | 'members'>;
 type Descriptions = ReadonlyMap<string, Description>;
 type Describe = (call: CallCommonVersion, coordinator: number, groupIds: readonly string[]) => Promise<Descriptions>;
 
-/** Groups in one request: their answers name every member with its partitions. */
+/** The number of groups per request is limited, because responses list every member with its partitions. */
 const groupsPerRequest = 200;
 
 /** Asks the coordinators for the members of groups. Those that are gone or have changed their type meanwhile are left out. */

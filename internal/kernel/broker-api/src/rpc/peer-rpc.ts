@@ -180,7 +180,7 @@ export class PeerRpc {
       if (result !== 'queued') throw inputError(new RangeError(`the response was dropped: ${result}`));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      // The caller has given up, such as a browser that left the page; this is why the request failed.
+      // The request failed because the caller cancelled it, for example a browser that left the page.
       if (controller.signal.aborted) return;
       this.#logger.warn({ peer: from, err: toError(thrown) }, 'cannot handle a request of another broker');
       this.#transport?.send(from, this.channel, { kind: 'failure', id });

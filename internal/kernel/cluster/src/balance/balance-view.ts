@@ -1,6 +1,6 @@
 import type { MetadataState } from '@streambus/metadata';
 
-/** What a broker reports about its disk and partitions. */
+/** A broker's report on its disk and partitions. */
 export interface LoadReport {
   /** Undefined where the system does not tell. */
   readonly disk: { readonly usedBytes: number; readonly totalBytes: number } | undefined;
@@ -51,7 +51,7 @@ export interface BalanceMove {
   readonly reason: string;
 }
 
-/** What to do now. */
+/** The balancer's next actions. */
 export interface BalanceDecision {
   readonly moves: readonly BalanceMove[];
   /** Moves to brokers that are away. */

@@ -23,7 +23,7 @@ export class Balancer {
     });
   }
 
-  /** What moves, and what would move next. @throws BrokerError if this broker is not the controller */
+  /** Returns the moves in progress and the next ones. @throws BrokerError if this broker is not the controller */
   async describe(): Promise<BalanceStatus> {
     if (this.#leadership === undefined) throw notController(this.#config.nodeId, 0);
     return (await this.#leadership.term()).describe();

@@ -38,7 +38,7 @@ export interface BalancerDependencies {
   readonly askLoad: AskLoad;
 }
 
-/** What an operator may want to know. */
+/** The state of the balancer, as shown to operators. */
 export interface BalanceStatus {
   readonly isEnabled: boolean;
   readonly waitsFor: string;
@@ -52,7 +52,9 @@ export interface BalanceStatus {
 const maxMoves = 10;
 const maxShown = 100;
 
-/** Traffic is measured for this many checks, so that a short burst moves nothing, and after each change anew. */
+/**
+ * Traffic is measured over this many checks, so that a short burst moves nothing. Each change restarts the measurement.
+ */
 const checksPerMeasurement = 10;
 
 /** For so long, disks and traffic do not move a partition again, and a cancelled move is not repeated. */

@@ -22,7 +22,9 @@ export interface UpgradeStatus {
   readonly level: number;
   /** The level of the newest version among the brokers. */
   readonly latestLevel: number;
-  /** What prevents a raise to that level; empty if nothing does, or if it is in force. */
+  /**
+   * The condition that prevents raising to that level; empty if there is none, or if the level is already in effect.
+   */
   readonly waitsFor: string;
   readonly brokers: readonly {
     readonly brokerId: number;

@@ -1,14 +1,14 @@
 import { type AccessClient, formatPrincipal, parsePrincipal } from '@streambus/security';
 
 /**
- * The client of a request that a broker passes on, as text for the client id in the header. Brokers without access rules send no client id and
- * ignore this one.
+ * The client of a request that a broker forwards, encoded for the client id in the header. Brokers without ACLs send no
+ * client id and ignore this one.
  */
 export function formatClient({ principal, remoteAddress }: AccessClient): string {
   return `${remoteAddress.host} ${formatPrincipal(principal)}`;
 }
 
-/** @returns undefined for a request from a broker without access rules, or of the broker itself */
+/** @returns undefined for a request from a broker without ACLs, or of the broker itself */
 export function parseClient(text: string | null): AccessClient | undefined {
   const space = text?.indexOf(' ') ?? -1;
   const principal = parsePrincipal(text?.slice(space + 1) ?? '');

@@ -63,7 +63,7 @@ export class RequestForwarder {
       const { node, nodeId, peers } = this.#dependencies;
       const { leader } = node.status();
       if (leader === nodeId || leader === 0) return await this.#answer(handler, request, client);
-      // The controller may run a version without access rules.
+      // The controller may run a version without ACLs.
       this.#requireRight(handler, request, client);
       const passedClient = client === undefined ? null : formatClient(client);
       return await callPeer(peers, leader, { api: handler.api, version }, request, signal, passedClient);

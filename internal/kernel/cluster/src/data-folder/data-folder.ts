@@ -13,15 +13,18 @@ import { formatPeerAddress, parsePeerAddress } from '@streambus/settings';
 import type { IncarnationRecord } from '../session/broker-session.ts';
 import { UnsyncedRecords } from './unsynced-records.ts';
 
-/** The broker and cluster that a data folder belongs to, and what it knows about them. */
+/** The broker and cluster that a data directory belongs to, and the facts stored about them. */
 export interface FolderIdentity {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** Whether the cluster has been formed. A folder of a formed cluster must contain metadata; without it the metadata is lost. */
+  /**
+   * Whether the cluster has been formed. A directory of a formed cluster must contain metadata; without it the metadata
+   * is lost.
+   */
   readonly formed: boolean;
   /**
-   * Incarnations under which the broker may be registered, the newest last; at most {@link keptIncarnations}. Undefined for a folder of a version
-   * that did not save them.
+   * Incarnations under which the broker may be registered, the newest last; at most {@link keptIncarnations}. Undefined
+   * for a directory of a version that did not save them.
    */
   readonly incarnations: readonly string[] | undefined;
   /** Whether the broker joined an existing cluster or is joining one. Then it never forms its own. */
@@ -32,14 +35,14 @@ export interface FolderIdentity {
   readonly peers: readonly PeerAddress[];
 }
 
-/** Identity that a new folder gets. */
+/** Identity that a new directory gets. */
 export interface WantedIdentity {
   readonly nodeId: number;
-  /** Undefined: the id in the folder; in a new folder that of the joined cluster, or {@link newClusterId}. */
+  /** Undefined: the id in the directory; in a new directory that of the joined cluster, or {@link newClusterId}. */
   readonly clusterId: string | undefined;
-  /** Id of a cluster that is formed with this folder. Undefined: a random one. */
+  /** Id of a cluster that is formed with this directory. Undefined: a random one. */
   readonly newClusterId: string | undefined;
-  /** Finds the cluster to join. Called only for a new folder. */
+  /** Finds the cluster to join. Called only for a new directory. */
   readonly findCluster?: (() => Promise<FoundCluster>) | undefined;
 }
 
@@ -52,17 +55,17 @@ export interface FoundCluster {
 /** The registered incarnation must be among them. Each start of the process adds one, even if it crashes before it is registered. */
 const keptIncarnations = 16;
 
-/** The data folder of a broker, locked against other processes. */
+/** The data directory of a broker, locked against other processes. */
 export interface DataFolder extends IncarnationRecord {
   readonly path: string;
   readonly identity: FolderIdentity;
-  /** Folder of the metadata's Raft log. */
+  /** Directory of the metadata's Raft log. */
   readonly raftFolder: string;
-  /** Folder of the partitions. */
+  /** Directory of the partitions. */
   readonly topicsFolder: string;
-  /** Folder of the journal for small batches of all partitions. */
+  /** Directory of the journal for small batches of all partitions. */
   readonly journalFolder: string;
-  /** Folder for the files of unknown topics. */
+  /** Directory for the files of unknown topics. */
   readonly orphanFolder: string;
   readonly unsynced: UnsyncedRecords;
   /** File with the high watermarks of replicas, which tells lost files from new replicas. */
@@ -74,17 +77,17 @@ export interface DataFolder extends IncarnationRecord {
   /** Saves the addresses of the other brokers. */
   savePeers(peers: readonly PeerAddress[]): Promise<void>;
   freeBytes(): Promise<number>;
-  /** Unlocks the folder. */
+  /** Unlocks the directory. */
   release(): Promise<void>;
 }
 
 const identityFile = 'broker.json';
-/** A folder in the data folder in which `streambus restore` works until it is complete. */
+/** A directory in the data directory in which `streambus restore` works until it is complete. */
 export const unfinishedRestoreName = 'restoring';
 const formatVersion = 1;
 
 /**
- * Locks a data folder and reads its identity. A new folder gets the identity of this broker.
+ * Locks a data directory and reads its identity. A new directory gets the identity of this broker.
  *
  * @throws DiskError `DISK_LOCKED` when another process uses it
  * @throws BrokerError `BROKER_IDENTITY_MISMATCH`, `BROKER_IDENTITY_UNREADABLE`

@@ -3,7 +3,7 @@ import type { Clock } from '@streambus/runtime';
 /** Health checks must end even when the disk hangs. */
 const answerWithinMs = 1000;
 
-/** The data folder, as far as its free space is concerned. */
+/** The data directory, as far as its free space is concerned. */
 export interface SpaceSource {
   freeBytes(): Promise<number>;
   totalBytes(): Promise<number | undefined>;
@@ -17,7 +17,7 @@ export interface FreeSpace {
 }
 
 /**
- * Reads the free space of the data folder's disk.
+ * Reads the free space of the data directory's disk.
  *
  * @returns undefined where the disk does not respond within a second
  * @throws DiskError

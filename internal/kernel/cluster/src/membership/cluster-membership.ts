@@ -84,7 +84,7 @@ export class ClusterMembership {
     await requestAdmission(folder, endpoints, contacts, dependencies, machine);
   }
 
-  /** Refuses `join` with the address of another cluster: a data folder belongs to one cluster forever. */
+  /** Refuses `join` with the address of another cluster: a data directory belongs to one cluster forever. */
   async #checkJoinAddress(join: SocketAddress, signal: AbortSignal): Promise<void> {
     const { folder } = this.#options;
     const { nodeId, clusterId, peers } = folder.identity;
@@ -138,7 +138,7 @@ export class ClusterMembership {
   }
 }
 
-/** Finds the cluster that a new data folder will belong to; undefined without the option `join`. */
+/** Finds the cluster that a new data directory will belong to; undefined without the option `join`. */
 export function clusterFinder(
   { join, nodeId, listenInsecure }: Pick<BrokerConfig, 'join' | 'listenInsecure' | 'nodeId'>,
   ports: MembershipPorts,
@@ -151,7 +151,9 @@ export function clusterFinder(
   return () => findCluster(nodeId, join, { ...ports, send, signal, waitStatus });
 }
 
-/** Refuses to start with `peers` of another cluster than that of the data folder, because no broker would respond. */
+/**
+ * Refuses to start with `peers` of another cluster than that of the data directory, because no broker would respond.
+ */
 function assertOwnPeers(
   { nodeId, peers, clusterId }: Pick<BrokerConfig, 'nodeId' | 'peers' | 'clusterId'>,
   identity: Pick<FolderIdentity, 'clusterId' | 'formed' | 'peers'>,

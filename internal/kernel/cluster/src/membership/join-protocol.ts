@@ -27,8 +27,8 @@ export type JoinRequest =
 /** Identity and addresses of a broker that may be registered. */
 export interface RegisteredIdentity {
   /**
-   * Incarnations under which its data folder may be registered, the newest last. They tell a broker that asks again from another one with the same
-   * id.
+   * Incarnations under which its data directory may be registered, the newest last. They distinguish a broker that
+   * retries from another one with the same id.
    */
   readonly incarnations: readonly string[];
   readonly endpoints: readonly BrokerEndpoint[];
@@ -44,7 +44,7 @@ export type JoinResponse =
       readonly members: readonly PeerAddress[];
     }
   | { readonly type: 'admitted' }
-  /** No answer is possible now, for instance during an election. The sender retries. */
+  /** The request cannot be decided now, for instance during an election. The sender retries. */
   | { readonly type: 'later'; readonly reason: string }
   /** The sender must not retry. The reason is for an operator. */
   | { readonly type: 'refused'; readonly reason: string };

@@ -117,8 +117,8 @@ export class MembershipManager {
   }
 
   /**
-   * Gives up the data of a broker whose data folder is lost. The broker leaves all in-sync replicas, and a broker with an empty data folder can join
-   * under its id.
+   * Gives up the data of a broker whose data directory is lost. The broker leaves all in-sync replicas, and a broker
+   * with an empty data directory can join under its id.
    *
    * @throws BrokerError `BROKER_NOT_REMOVED` while the broker is running; MetadataError, RaftNodeError
    */
@@ -126,7 +126,7 @@ export class MembershipManager {
     return this.#runExclusive(async () => {
       const { store, random, logger } = this.#dependencies;
       const broker = (await store.read({ barrier: true })).brokers.get(id);
-      // An initial voter may have lost its folder before it was registered.
+      // An initial voter may have lost its directory before it was registered.
       const isAlive = broker === undefined ? this.#hasResponded(id) : broker.status !== 'fenced';
       if (isAlive) throw notRemoved(id, 'it is running, so its data directory is not lost');
       await this.#change(this.#planRemovalOf(id));

@@ -18,7 +18,7 @@ export interface PeerListener {
   readonly advertise: SocketAddress;
 }
 
-/** Addresses from the configuration, or else those saved in the data folder; undefined for a single broker. */
+/** Addresses from the configuration, or else those saved in the data directory; undefined for a single broker. */
 export function peerListenerOf(
   config: Parameters<typeof peerAdvertiseOf>[0],
   { peers }: Pick<FolderIdentity, 'peers'>,

@@ -29,7 +29,7 @@ export function certificateNames(nodeId: number): readonly string[] {
   return [`node-${id}`, ...(first === id ? [] : [`node-${first}`]), sharedName];
 }
 
-/** Whether a process that is no peer may speak for a broker. Certificates of clients have the same authority. */
+/** Whether a process that is not yet a peer may act as a broker. Client certificates are issued by the same CA. */
 export function maySpeakFor(nodeId: number, { names }: Asker, security: PeerSecurity | undefined): boolean {
   return security?.use !== 'required' || certificateNames(nodeId).some((name) => names.includes(name));
 }

@@ -17,16 +17,19 @@ import {
   toError,
 } from '@streambus/runtime';
 
-/** The incarnations that a data folder contains. */
+/** The incarnations that a data directory contains. */
 export interface IncarnationRecord {
-  /** Incarnations that may be registered, the newest last; undefined for a folder of a version that did not save them. */
+  /**
+   * Incarnations that may be registered, the newest last; undefined for a directory of a version that did not save
+   * them.
+   */
   readonly incarnations: readonly string[] | undefined;
   /** Saves an incarnation. Resolves when it is synced. */
   saveIncarnation(incarnation: string): Promise<void>;
   readonly unsynced: UnsyncedRecordsStatus;
 }
 
-/** Whether the data folder may lack the latest acknowledged records. */
+/** Whether the data directory may lack the latest acknowledged records. */
 export interface UnsyncedRecordsStatus {
   /** Whether a power failure may have cost records and the controller does not know it yet. */
   readonly mayBeLost: boolean;
@@ -103,8 +106,8 @@ export class BrokerSession {
   }
 
   /**
-   * Registers this process as one that lost all records: its replicas leave the in-sync and the eligible replicas of every partition. The broker is
-   * fenced until {@link activate}, or rejoins by itself after that.
+   * Registers this process as one that lost all records: its replicas leave the in-sync and the eligible replicas of
+   * every partition. The broker is fenced until {@link activate}, or rejoins automatically after that.
    *
    * @throws BrokerError `BROKER_NOT_REGISTERED`
    */
@@ -146,7 +149,7 @@ export class BrokerSession {
     );
   }
 
-  /** Makes the broker active. If it is fenced later while it is running, it rejoins by itself. */
+  /** Makes the broker active. If it is fenced later while it is running, it rejoins automatically. */
   async activate(): Promise<void> {
     const { store } = this.#dependencies;
     const { brokerId } = this.#options;
@@ -218,7 +221,7 @@ export class BrokerSession {
     } else if (broker.status === 'fenced') {
       this.#rejoining ??= this.#rejoin().finally(() => {
         this.#rejoining = undefined;
-        // It may have been fenced again before the answer that it was active arrived.
+        // It may have been fenced again before the response to its activation arrived.
         if (!this.#stopping.signal.aborted) this.#onBrokerChanged(this.#dependencies.store.state);
       });
     }
@@ -250,10 +253,10 @@ export class BrokerSession {
 }
 
 /**
- * The latest incarnation in the data folder that was registered. The controller compares it with the registered one, to find out whether the folder
- * has the records that the broker acknowledged.
+ * The latest incarnation in the data directory that was registered. The controller compares it with the registered one,
+ * to find out whether the directory has the records that the broker acknowledged.
  *
- * @returns undefined for a folder of a version that did not save incarnations
+ * @returns undefined for a directory of a version that did not save incarnations
  */
 function previousIncarnation(
   { brokers }: MetadataState,

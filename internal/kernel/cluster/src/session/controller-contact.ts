@@ -15,8 +15,8 @@ export interface ControllerContactDependencies {
 /**
  * Asks the controller at regular intervals whether this broker's metadata is current.
  *
- * A broker that is fenced because it lost contact does not learn of the new leaders. The controller waits for the session
- * timeout before it elects them, so a broker that got an answer since then still leads its partitions.
+ * A broker that is fenced because it lost contact does not learn of the new leaders. The controller waits for the
+ * session timeout before it elects them, so a broker that got a response since then still leads its partitions.
  */
 export class ControllerContact {
   readonly #dependencies: ControllerContactDependencies;
@@ -63,7 +63,7 @@ export class ControllerContact {
     this.#openCount--;
     if (!isAnswered) return;
     this.#answeredMs = Math.max(this.#answeredMs, askedMs);
-    // After a pause of the process, the answer is to a request from before it.
+    // If the process was paused, the response belongs to a request from before the pause.
     if (this.isLost && !signal.aborted) void this.#ask();
   }
 }

@@ -19,16 +19,19 @@ import { assert } from '@streambus/runtime';
 import type { Operation, ResourceType } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 
-/** A right that a client needs. */
+/** A permission that a client needs. */
 export type Right = `${Operation} ${ResourceType}`;
 
 /**
- * The rights that a handler asks the authorizer for. Which of them a request needs depends on what is in it. An API without any right is open to every
- * client that may connect. Not listed are the questions for the authorized operations in an answer (KIP-430).
+ * The permissions that a handler checks with the authorizer. The content of a request decides which of them it needs.
+ * An API without any is open to every client that may connect. The checks for the authorized operations in a response
+ * (KIP-430) are not listed.
  */
 export type RightsOfApi = readonly Right[];
 
-/** The rights of Kafka's APIs. The type requires a line for every API: an API without rights has to say so. */
+/**
+ * The permissions of Kafka's APIs. The type requires a line for every API: an API without permissions has to say so.
+ */
 const rights: Readonly<Record<keyof typeof apis, RightsOfApi>> = {
   addOffsetsToTxn: ['write transactionalId', 'read group'],
   addPartitionsToTxn: ['write transactionalId', 'write topic', 'clusterAction cluster'],
@@ -108,7 +111,7 @@ const rights: Readonly<Record<keyof typeof apis, RightsOfApi>> = {
   writeTxnMarkers: ['clusterAction cluster', 'alter cluster'],
 };
 
-/** The rights of every API for clients, those of this project included. */
+/** The permissions of every client API, including StreamBus's own. */
 export const apiRights: ReadonlyMap<Api, RightsOfApi> = new Map<Api, RightsOfApi>([
   ...Object.entries(rights).map(([name, needed]) => [apis[name as keyof typeof apis], needed] as const),
   [checkReassignments, ['alter cluster']],

@@ -4,7 +4,7 @@ import { type Authorizer, clusterResource, createAuthorizer, openAuthorizer } fr
 import { type BrokerConfig, hasAuthorizer, superUsersOf } from '@streambus/settings';
 import type { BrokerServices } from '../services/services.ts';
 
-/** Creates the authorizer that the settings ask for. It follows the access rules in the metadata. */
+/** Creates the authorizer that the settings ask for. It follows the ACLs in the metadata. */
 export function createBrokerAuthorizer(config: BrokerConfig, store: Pick<MetadataStore, 'state'>): Authorizer {
   if (!hasAuthorizer(config)) return openAuthorizer;
   const create = (allowsWithoutRule: boolean): Authorizer =>
@@ -25,7 +25,7 @@ export function createBrokerAuthorizer(config: BrokerConfig, store: Pick<Metadat
   };
 }
 
-/** Tells the operator of a cluster in which no client has any right, not even that to add rules. */
+/** Warns the operator if no client has any permission, not even the one to add ACLs. */
 export function warnWithoutRights({
   authorizer,
   config,

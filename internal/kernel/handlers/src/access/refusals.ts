@@ -11,7 +11,7 @@ import { isLoggedAt, loggerNames } from '@streambus/settings';
 import { auditedApis } from '../audit/changes.ts';
 import type { BrokerServices } from '../services/services.ts';
 
-/** A right that a client lacked. */
+/** A permission that a client lacked. */
 interface Refusal {
   readonly operation: Operation;
   readonly resourceType: ResourceType;
@@ -31,12 +31,15 @@ const errorOf: Readonly<Record<ResourceType, ErrorName>> = {
   registry: 'CLUSTER_AUTHORIZATION_FAILED',
 };
 
-/** Rights that are remembered of one request. A list of topics leaves out those that the client may not see, which may be thousands. */
+/**
+ * The maximum number of denials remembered per request. A topic list omits those that the client may not see, which may
+ * be thousands.
+ */
 const maxPerRequest = 100;
 
 /**
- * Remembers which rights the client of a request lacked, so that the audit log can name them. Handlers ask for rights also to leave things out of a list,
- * so only those count whose error is in the response.
+ * Remembers which permissions the client of a request lacked, so that the audit log can name them. Handlers also check
+ * permissions to filter lists, so a denial counts only if its error is in the response.
  */
 export class Refusals implements Authorizer {
   readonly #authorizer: Authorizer;
@@ -58,7 +61,7 @@ export class Refusals implements Authorizer {
 
   allowsAny(client: AccessClient, operation: Operation, resourceType: ResourceType): boolean {
     if (this.#authorizer.allowsAny(client, operation, resourceType)) return true;
-    // Kafka asks for it where a right on the cluster would do as well.
+    // Kafka checks this where a permission on the cluster would also suffice.
     this.#add(client, { operation, resourceType, resourceName: '*', error: errorOf.cluster });
     return false;
   }
@@ -90,7 +93,7 @@ function errorCodesIn(response: object, found = new Set<number>()): ReadonlySet<
   return found;
 }
 
-/** Adds a line to the audit log for each right that a client lacked. Refused changes have lines already. */
+/** Adds a line to the audit log for each permission that a client lacked. Refused changes have lines already. */
 export function withRefusals(
   handler: Handler,
   refusals: Refusals,

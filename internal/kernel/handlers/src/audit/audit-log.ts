@@ -15,7 +15,7 @@ const maxTextLength = 1000;
 /**
  * Adds a line to the audit log for every change that clients make or try to make with an API.
  *
- * The level at the beginning of a request counts too, so that nobody can switch the log off without a trace.
+ * The level at the beginning of a request counts too, so that the log cannot be switched off without a trace.
  */
 export function withAudit(handler: Handler, services: Services): Handler {
   const api = auditedApis.get(handler.api);

@@ -17,7 +17,7 @@ import { shownSettings } from './shown-settings.ts';
 
 /** A change that a client has made or tried to make. */
 export interface Change {
-  /** What was changed, such as the topic. Never anything secret. */
+  /** The subject of the change, such as the topic. It never contains secrets. */
   readonly fields: LogFields;
   readonly errorCode: number;
   readonly errorMessage?: string | null | undefined;
@@ -213,7 +213,7 @@ const ofBrokers = [
   ),
 ];
 
-/** Records that the cluster sends by itself. */
+/** Requests for records that the cluster sends on its own. */
 const ofServices = [
   audit(manageDelayedRecords, 'manage delayed record', ({ action: code, topic, queue, offset }, response) => {
     const action = delayedRecordActions[code];
@@ -236,7 +236,7 @@ const ofServices = [
   }),
 ];
 
-/** Users, their rights and their quotas. */
+/** Users, their permissions and their quotas. */
 const ofSecurity = [
   audit(apis.createAcls, 'add access rule', ({ creations }, { results }) =>
     creations.flatMap((rule, index) => {

@@ -55,7 +55,7 @@ export function describeClusterHandler(services: Services): Handler<typeof apis.
 
 type LogDir = DescribeLogDirsResponseInput['results'][number];
 
-/** Describes the data folder of this broker. */
+/** Describes the data directory of this broker. */
 export function describeLogDirsHandler(services: Services): Handler<typeof apis.describeLogDirs> {
   return {
     api: apis.describeLogDirs,

@@ -58,7 +58,7 @@ function describe(quorum: KnownBrokersDependencies['quorum']): ResponseInputOf<t
         machine: brokerId,
         ...notRegistered,
       };
-      // Without a controller nobody can fence the brokers that are lost.
+      // Without a controller, lost brokers are not fenced.
       const isReachable = brokerId === nodeId || peers.some(({ id, connected }) => id === brokerId && connected);
       const status = isReachable || broker.status === 'vacant' ? broker.status : 'unreachable';
       return { ...broker, status, metadata: role(brokerId) };

@@ -2,7 +2,7 @@ import type { manageSchedules } from '@streambus/broker-api';
 import { type ErrorName, encodeRecordBatch, isInternalTopic, type RequestOf } from '@streambus/kafka';
 import type { BrokerServices } from '../services/services.ts';
 
-/** What {@link checkScheduledRecord} uses. */
+/** The services that {@link checkScheduledRecord} uses. */
 export type ScheduleCheckServices = Pick<BrokerServices, 'store' | 'topicConfigs' | 'schemaChecks'>;
 
 /** Why a schedule is not created. */

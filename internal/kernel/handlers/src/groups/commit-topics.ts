@@ -96,7 +96,7 @@ function* partsOf(topics: readonly RequestedTopic[]): Generator<Part, void, unde
   if (part.length > 0 || room === partitionsPerCommit) yield part;
 }
 
-/** Returns the answers for the partitions of each topic. */
+/** Returns the responses for the partitions of each topic. */
 async function commitPart(
   { authorizer, store }: Services,
   context: RequestContext,

@@ -36,7 +36,7 @@ export function findCoordinatorHandler(services: Services): Handler<typeof apis.
     async handle(request, context) {
       const keys = context.apiVersion >= 4 ? request.coordinatorKeys : [request.key];
       const refusals = keys.map((key) => refusalOf(services, context, request.keyType, key));
-      // A client without rights does not make the broker create a topic.
+      // An unauthorized client must not make the broker create a topic.
       const problem = refusals.includes(undefined) ? await prepare(services, request.keyType) : 'NONE';
       await services.elections.settled();
       const coordinators = keys.map((key, index) =>

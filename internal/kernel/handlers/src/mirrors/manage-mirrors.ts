@@ -4,7 +4,7 @@ import { clusterResource } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
 
-/** The actions of clients, and the rights on the cluster for them. */
+/** The permission on the cluster that each client action needs. */
 const rights = {
   list: 'describe',
   create: 'alter',

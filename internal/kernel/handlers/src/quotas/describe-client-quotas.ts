@@ -22,7 +22,7 @@ const matchTypes = { exact: 0, default: 1, any: 2 } as const;
 /** Entities examined in one step. */
 const entitiesPerStep = 1_000;
 
-/** What an entity must have: a name, `null` for the default, or `any` of both. */
+/** The required value of each entity field: a name, `null` for the default, or `any` for either. */
 type Filter = ReadonlyMap<keyof QuotaEntity, string | null | typeof any>;
 const any = Symbol('any name or the default');
 

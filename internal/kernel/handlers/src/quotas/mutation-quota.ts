@@ -1,6 +1,6 @@
 import type { RequestContext } from '@streambus/server';
 
-/** The answer to a change of topics that exceeds `controller_mutation_rate`. */
+/** The response to a change of topics that exceeds `controller_mutation_rate`. */
 export const mutationRefusal = {
   error: 'THROTTLING_QUOTA_EXCEEDED',
   message:

@@ -8,7 +8,6 @@ export interface AppendAttempt {
   readonly whenSafe?: Promise<void> | undefined;
 }
 
-/** Dependencies of appending. */
 export interface AppendOptions {
   readonly clock: Clock;
   /** Aborted when the client has disconnected. */
@@ -38,7 +37,7 @@ export function appendInOrder<Item, Attempt extends AppendAttempt>(
   return done;
 }
 
-/** What was appended before, and in which turns. */
+/** The appends that have already begun, and their turns. */
 interface Begun<Attempt> {
   readonly done: Attempt[];
   readonly turns: Turns;

@@ -208,7 +208,7 @@ function idIn(topicId: string, apiVersion: number): string | undefined {
   return apiVersion >= firstVersionWithIds ? topicId : undefined;
 }
 
-/** Where a partition is named twice, the last one counts. */
+/** If a partition is named twice, the last entry counts. */
 function distinctPartitions({ topics }: FetchRequest, apiVersion: number): Map<string, SessionPartition> {
   const found = new Map<string, SessionPartition>();
   for (const { topic, topicId: givenId, partitions } of topics) {

@@ -160,7 +160,7 @@ async function fetch(
   }
 }
 
-/** What a client is told of the partitions that were read, in as many turns as necessary. */
+/** Builds the responses for the partitions that were read, over as many event-loop turns as necessary. */
 async function answersOf(
   services: Services,
   plan: FetchPlan,

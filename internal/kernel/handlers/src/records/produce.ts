@@ -114,7 +114,7 @@ function refuse(
   return request.topicData.length === 0 && context.apiVersion <= lastVersionOfKafkajs ? refuseNothing() : undefined;
 }
 
-/** A request may have a transactional id without any transactional batch. It needs no right then, as in Kafka. */
+/** A request may have a transactional id without any transactional batch. It needs no permission then, as in Kafka. */
 function mayUseTransaction(
   { authorizer, store }: Services,
   { transactionalId }: ProduceRequest,

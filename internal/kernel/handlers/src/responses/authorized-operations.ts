@@ -44,7 +44,7 @@ export function authorizedOperations(
   name: string,
 ): number {
   if (!authorizer.isEnabled) return everything[type];
-  // Not the client of the request, of which the audit log names the rights that it lacked.
+  // A separate object is used, so that the audit log does not record these checks as denials of the request's client.
   const asked = { principal: client.principal, remoteAddress: client.remoteAddress };
   return sumOf(operationsOf[type].filter((operation) => authorizer.allows(asked, operation, type, name)));
 }

@@ -16,7 +16,7 @@ export interface KnownSchema extends Omit<RegisteredSchema, 'subjects'> {
   readonly id: SchemaId;
 }
 
-/** What to check of the records of a batch. */
+/** The checks to run on the records of a batch. */
 export interface CheckRequest {
   readonly parts: readonly RecordPart[];
   /** Whether records are decoded. */

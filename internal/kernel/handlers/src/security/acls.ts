@@ -24,7 +24,7 @@ type AclServices = Pick<BrokerServices, 'authorizer' | 'clock' | 'store'>;
 
 const unthrottled = { throttleTimeMs: 0 } as const;
 
-/** Lists access rules, by resource. */
+/** Lists ACLs, by resource. */
 export function describeAclsHandler(services: AclServices): Handler<typeof apis.describeAcls> {
   return {
     api: apis.describeAcls,
@@ -37,7 +37,7 @@ export function describeAclsHandler(services: AclServices): Handler<typeof apis.
   };
 }
 
-/** Creates access rules. Those that exist already are no error. */
+/** Creates ACLs. An ACL that already exists is not an error. */
 export function createAclsHandler(services: AclServices): Handler<typeof apis.createAcls> {
   return {
     api: apis.createAcls,
@@ -53,7 +53,7 @@ export function createAclsHandler(services: AclServices): Handler<typeof apis.cr
   };
 }
 
-/** Deletes the access rules that match filters, and lists them for each filter. */
+/** Deletes the ACLs that match filters, and lists them for each filter. */
 export function deleteAclsHandler(services: AclServices): Handler<typeof apis.deleteAcls> {
   return {
     api: apis.deleteAcls,
@@ -83,7 +83,7 @@ export function deleteAclsHandler(services: AclServices): Handler<typeof apis.de
   };
 }
 
-/** Why the client may not read or change access rules; undefined if it may. */
+/** Why the client may not read or change ACLs; undefined if it may. */
 function refusalOf(
   { authorizer }: AclServices,
   client: AccessClient,

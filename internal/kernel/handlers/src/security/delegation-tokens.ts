@@ -94,7 +94,7 @@ export function expireDelegationTokenHandler(services: TokenServices): Handler<t
   };
 }
 
-/** Lists the tokens that the client owns, has created or may renew, and others with the necessary rights. */
+/** Lists the tokens that the client owns, has created or may renew, and others with the necessary permissions. */
 export function describeDelegationTokenHandler(services: TokenServices): Handler<typeof apis.describeDelegationToken> {
   return {
     api: apis.describeDelegationToken,

@@ -88,7 +88,7 @@ function describeUser(user: string, credentials: UserCredentials | undefined, co
 type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
 type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
 
-/** Sets and deletes credentials. The answer has one result for each user. */
+/** Sets and deletes credentials. The response has one result for each user. */
 export function alterUserScramCredentialsHandler(
   services: CredentialServices,
 ): Handler<typeof apis.alterUserScramCredentials> {

@@ -4,7 +4,7 @@ import { loadLater } from '../services/load-later.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { saslAuthenticateHandler, saslHandshakeHandler } from './without-login.ts';
 
-/** Handlers of the APIs for access rules, credentials, delegation tokens and logins. */
+/** Handlers of the APIs for ACLs, credentials, delegation tokens and authentication. */
 export function securityHandlers(services: BrokerServices): readonly Handler[] {
   const rules = (): Promise<typeof import('./acls.ts')> => import('./acls.ts');
   const tokens = (): Promise<typeof import('./delegation-tokens.ts')> => import('./delegation-tokens.ts');

@@ -39,7 +39,7 @@ export function internalTopicToCreate(
   };
 }
 
-/** What differs between the internal topics. */
+/** The settings that differ between the internal topics. */
 interface TopicSettings {
   readonly partitionCount: number;
   readonly minIsr?: number | undefined;

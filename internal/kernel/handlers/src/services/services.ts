@@ -73,7 +73,7 @@ export interface BrokerServices extends ShareStateServices {
   readonly telemetry: ClientTelemetry;
   /** Aborted when the broker begins to shut down, to end waiting requests. */
   readonly stopping: AbortSignal;
-  /** The data folder. */
+  /** The data directory. */
   readonly dataDir: {
     readonly path: string;
     freeBytes(): Promise<number>;

@@ -31,8 +31,8 @@ export interface ShareStateStoreDependencies {
 }
 
 /**
- * Finds the coordinator of each state, here or on another broker, and calls it. Every operation can be repeated without
- * harm, so a call is when its answer is lost.
+ * Finds the coordinator of each state, here or on another broker, and calls it. Every operation is idempotent, so a
+ * call is retried when its response is lost.
  */
 export function createShareStateStore(dependencies: ShareStateStoreDependencies): ShareStateStore {
   const { nodeId, coordinator, topic, store, clock, random, ending } = dependencies;

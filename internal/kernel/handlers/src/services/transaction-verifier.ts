@@ -9,7 +9,7 @@ export interface TransactionVerifier {
   /**
    * Never rejects: a coordinator that does not respond refuses all partitions with a retriable error.
    *
-   * @param signal - aborted when the client no longer waits for the answer
+   * @param signal - aborted when the client no longer waits for the response
    */
   verify(question: TransactionQuestion, signal: AbortSignal): Promise<TransactionRefusals>;
 }

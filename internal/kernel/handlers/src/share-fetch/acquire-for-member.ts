@@ -23,7 +23,7 @@ const retryMs = 200;
 /** A shorter wait for storage does not matter beside the time of a lock. */
 const longStoreMs = 100;
 
-/** What a member gets from one partition. */
+/** The records that a member acquires from one partition. */
 export interface AcquiredPartition {
   readonly partition: SessionPartition;
   /** The topic's name; undefined if no topic has the id. */

@@ -3,7 +3,7 @@ import type { BrokerServices } from '../services/services.ts';
 import type { SharePartitions } from './share-partitions.ts';
 import type { ShareSessions } from './share-sessions.ts';
 
-/** What the handlers of members' requests share. */
+/** Services shared by the handlers of share group members' requests. */
 export interface ShareServices
   extends Pick<
     BrokerServices,
@@ -24,5 +24,5 @@ export const emptyResponse = {
   nodeEndpoints: [],
 } as const;
 
-/** Kafka's value where the answer for a partition names no other leader. */
+/** Kafka's value for a partition response that names no other leader. */
 export const noLeader = { leaderId: 0, leaderEpoch: 0 } as const;

@@ -42,7 +42,8 @@ const maxCreatedPerRequest = 100;
 /**
  * Returns brokers, topics and partitions. Creates requested topics if `auto.create.topics.enable` is on.
  *
- * For a topic that the client may not describe, nothing is looked up, so that neither the answer nor its time tells whether the topic exists.
+ * For a topic that the client may not describe, nothing is looked up, so that neither the response nor its timing
+ * reveals whether the topic exists.
  */
 export function metadataHandler(services: Services): Handler<typeof apis.metadata> {
   const { store, config, clusterId, authorizer } = services;
@@ -91,7 +92,7 @@ async function describableTopics(
 
 interface WantedTopics {
   readonly topics: readonly AskedTopic[];
-  /** The answers for topics that the client may not describe. */
+  /** The responses for topics that the client may not describe. */
   readonly refused: readonly TopicInput[];
 }
 

@@ -24,7 +24,7 @@ import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import type { TopicToCreate } from '../services/topics.ts';
 
-/** What the creation of topics needs. */
+/** The services needed to create topics. */
 export type TopicServices = Pick<
   BrokerServices,
   'config' | 'clock' | 'logger' | 'store' | 'authorizer' | 'topics' | 'topicConfigs'
@@ -76,7 +76,7 @@ function notAllowed(operation: string): string {
   return `this user may not ${operation} the topic`;
 }
 
-/** The answer for a client that may create the topic, but not describe its settings. */
+/** The response for a client that may create the topic, but not describe its settings. */
 function withoutConfigs({ name, topicId, errorCode: none, errorMessage }: CreatedTopic): CreatedTopic {
   const topicConfigErrorCode = errorCode('TOPIC_AUTHORIZATION_FAILED');
   return { name, topicId, errorCode: none, errorMessage, topicConfigErrorCode, configs: [] };
@@ -89,7 +89,7 @@ function partitionsAsked({ config }: Services, { assignments, numPartitions }: C
   return Math.max(numPartitions, 1);
 }
 
-/** Creates one topic for the client of a request, which must have the right to. Failures are in the result. */
+/** Creates one topic for the client of a request, which must be authorized to do so. Failures are in the result. */
 export async function createTopic(
   services: Services,
   topic: CreatableTopic,
@@ -242,15 +242,15 @@ export function deleteTopicsHandler(services: Services): Handler<typeof apis.del
 }
 
 /**
- * The answer for a topic that the client may not delete; undefined if it may. It does not tell whether a topic exists that the client may not describe,
- * nor which name belongs to an id.
+ * The response for a topic that the client may not delete; undefined if it may. It does not tell whether a topic exists
+ * that the client may not describe, nor which name belongs to an id.
  */
 function deletionRefusal(
   { store: { state }, authorizer }: Services,
   context: RequestContext,
   { name: givenName, topicId }: NamedTopic,
 ): DeletedTopic | undefined {
-  // Both are an error, whoever asks.
+  // Giving both is an error, regardless of permissions.
   if (givenName !== null && topicId !== noTopicId) return undefined;
   const name = givenName ?? state.topicNamesById.get(topicId);
   if (name === undefined || authorizer.allows(context, 'delete', 'topic', name)) return undefined;

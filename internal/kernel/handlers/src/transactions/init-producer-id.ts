@@ -57,7 +57,7 @@ async function initIdempotent(
   }
 }
 
-/** Idempotent producers need no right of their own since Kafka 2.8 (KIP-679): to write to any topic is enough. */
+/** Idempotent producers need no separate permission since Kafka 2.8 (KIP-679): Write on any topic is enough. */
 function mayWriteSomething({ authorizer }: Services, context: RequestContext): boolean {
   return (
     authorizer.allows(context, 'idempotentWrite', 'cluster', clusterResource) ||

@@ -22,7 +22,7 @@ export function transactionHandlers(services: BrokerServices): readonly Handler[
   ] as unknown as readonly Handler[];
 }
 
-/** Handlers for the questions and markers of other brokers, which need no rights. */
+/** Handlers for the verification requests and markers of other brokers, which need no authorization. */
 export function transactionPeerHandlers(
   services: Pick<BrokerServices, 'clock' | 'transactions' | 'partitionMarkers'>,
 ): readonly PeerHandler[] {

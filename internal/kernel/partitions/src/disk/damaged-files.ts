@@ -2,7 +2,7 @@ import { type LogDamage, LogError } from '@streambus/log';
 import { type Disk, parentDirectory } from '@streambus/runtime';
 import { unusedPath } from './unused-path.ts';
 
-/** Folder for the damaged files of a replica, until the replica is in sync again. */
+/** Directory for the damaged files of a replica, until the replica is in sync again. */
 export function damagedFolderOf(folder: string): string {
   return `${folder}.damaged`;
 }

@@ -53,15 +53,16 @@ const forgottenWithinMs = 1000;
 const minRewriteBytes = 1024 * 1024;
 
 /**
- * High watermarks of all replicas of this broker, saved every 100 ms in one file of the data folder. A replica with fewer records has lost some, even
- * if its whole folder is missing.
+ * High watermarks of all replicas of this broker, saved every 100 ms in one file of the data directory. A replica with
+ * fewer records has lost some, even if its whole directory is missing.
  *
- * The file has lines `TOPIC_ID/PARTITION HIGH_WATERMARK`, with `-` for a replica without records. A later line replaces an earlier one, and an
- * incomplete last line is ignored. A line `TOPIC_ID/PARTITION epoch LEADER_EPOCH START_OFFSET` may follow: this epoch wrote the records from the
- * start offset to the high watermark of the line before. Older versions ignore it.
+ * The file has lines `TOPIC_ID/PARTITION HIGH_WATERMARK`, with `-` for a replica without records. A later line replaces
+ * an earlier one, and an incomplete last line is ignored. A line `TOPIC_ID/PARTITION epoch LEADER_EPOCH START_OFFSET`
+ * may follow: this epoch wrote the records from the start offset to the high watermark of the line before. Older
+ * versions ignore it.
  *
- * The first line of a replica is synced before one of its records is acknowledged. Higher high watermarks are synced once a second: after a power
- * failure the file may have older ones, which are lower bounds.
+ * The first line of a replica is synced before one of its records is acknowledged. Higher high watermarks are synced
+ * once a second: after a power failure the file may have older ones, which are lower bounds.
  */
 export class HighWatermarks {
   readonly #file: string;

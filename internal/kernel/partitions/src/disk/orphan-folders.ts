@@ -5,14 +5,14 @@ import type { ReadAheadDisk } from './read-ahead.ts';
 import { UnknownFiles } from './unknown-files.ts';
 import { unusedPath } from './unused-path.ts';
 
-/** Folders of a broker's partitions. */
+/** Directories of a broker's partitions. */
 export interface TopicFolders {
   readonly nodeId: number;
-  /** The data folder. */
+  /** The data directory. */
   readonly path: string;
-  /** Folder with one subfolder for each topic. */
+  /** Directory with one subdirectory for each topic. */
   readonly topicsFolder: string;
-  /** Folder for the files of unknown topics. */
+  /** Directory for the files of unknown topics. */
   readonly orphanFolder: string;
 }
 
@@ -23,24 +23,27 @@ interface ReconcileDependencies extends Dependencies {
   readonly memory: Pick<HighWatermarks, 'forget'>;
 }
 
-/** Entries that a broker creates in its data folder, and the folders in which `--brokers N` and `--processes N` keep the data of further brokers. */
+/**
+ * Entries that a broker creates in its data directory, and the directories in which `--brokers N` and `--processes N`
+ * keep the data of further brokers.
+ */
 const ownNames =
   /^(lock.*|broker\.json|unsynced|high-watermarks|room|raft|journal|topics|orphans|remote-cache|broker-\d+|process-\d+)(\.tmp)?$/;
 
-/** Whether an entry is a folder, or a link in place of a known folder, which operators may create. */
+/** Whether an entry is a directory, or a link in place of a known directory, which operators may create. */
 const isFolder = ({ kind }: DiskEntry, isKnown: boolean): boolean =>
   kind === 'directory' || (kind === 'other' && isKnown);
 
 /**
- * Makes the folder of topics agree with the metadata before partitions are opened. No unexpected file prevents the start: unknown files are ignored,
- * and folders that cannot be read or moved stay.
+ * Makes the directory of topics agree with the metadata before partitions are opened. No unexpected file prevents the
+ * start: unknown files are ignored, and directories that cannot be read or moved stay.
  *
- * - Folders of unknown topics are moved aside. Usually the topic was deleted while the broker was down. But if metadata was lost, they contain the
- *   only records of a topic, so an operator decides.
- * - Folders of partitions that were moved to other brokers are deleted. While the partition has no leader they stay, because they may be needed to
- *   restore it.
+ * - Directories of unknown topics are moved aside. Usually the topic was deleted while the broker was down. But if
+ *   metadata was lost, they contain the only records of a topic, so an operator decides.
+ * - Directories of partitions that were moved to other brokers are deleted. While the partition has no leader they
+ *   stay, because they may be needed to restore it.
  *
- * The disk is told which folders will be opened.
+ * The disk is told which directories will be opened.
  */
 export async function reconcileTopicFolders(
   folders: TopicFolders,
@@ -103,7 +106,10 @@ async function setAside(
   }
 }
 
-/** Deletes the folder of a topic's name if it is empty. The deletion of a topic leaves it, because a new topic with the same name may be using it. */
+/**
+ * Deletes the directory of a topic's name if it is empty. The deletion of a topic leaves it, because a new topic with
+ * the same name may be using it.
+ */
 async function removeEmpty(path: string, { disk }: Dependencies, foreign: UnknownFiles): Promise<void> {
   try {
     if ((await disk.list(path)).length === 0) await disk.remove(path);
@@ -118,7 +124,7 @@ function wasMovedAway(partition: Partition | undefined, nodeId: number): partiti
   return partition?.leader !== undefined && !partition.replicas.includes(nodeId);
 }
 
-/** @returns the folders of the partitions that stay, in the order of their numbers */
+/** @returns the directories of the partitions that stay, in the order of their numbers */
 async function removeMovedAway(
   { nodeId, topicsFolder }: TopicFolders,
   { name: topic, topicId, partitions }: Topic,
@@ -126,7 +132,7 @@ async function removeMovedAway(
   foreign: UnknownFiles,
 ): Promise<readonly string[]> {
   const folder = `${topicsFolder}/${topic}/${topicId}`;
-  // A partition's damaged files are in a folder beside its own.
+  // A partition's damaged files are in a directory beside its own.
   const isPartition = (entry: DiskEntry): boolean =>
     isFolder(entry, true) && /^(0|[1-9]\d*)(\.damaged|\.lost(\.\d+)?)?$/.test(entry.name);
   const staying: number[] = [];

@@ -10,19 +10,19 @@ import {
 
 type FolderContents = Awaited<ReturnType<NonNullable<Disk['readFolders']>>>[number];
 
-/** A file in a folder that was read ahead, with its content if it is a small one. */
+/** A file in a directory that was read ahead, with its content if it is a small one. */
 type FoundFile = NonNullable<FolderContents>['entries'][number] & { readonly content: Uint8Array | undefined };
 
-/** Folders that are read at once. */
+/** Directories that are read at once. */
 const foldersPerBatch = 100;
 
-/** With fewer folders, a thread would take longer than single calls. */
+/** With fewer directories, a thread would take longer than single calls. */
 const minFolders = 20;
 
 /** Everything except records and indexes, which may be large. */
 const smallFiles = /^(?!.*\.(log|index|timeindex)$)/;
 
-/** Folders that are read together, when the first of them is needed. */
+/** Directories that are read together, when the first of them is needed. */
 interface Batch {
   readonly paths: readonly string[];
   /** Read at the same time, because it is needed soon. */
@@ -31,13 +31,14 @@ interface Batch {
 }
 
 /**
- * A disk that reads the folders of many partitions ahead, because opening a partition takes ten small calls. What is in a folder is answered from memory,
- * except for files that were changed since, until {@link forget} is called. Only this process may write to the folders.
+ * A disk that reads the directories of many partitions ahead, because opening a partition takes ten small calls. Reads
+ * in such a directory are served from memory, except for files that were changed since, until {@link forget} is called.
+ * Only this process may write to the directories.
  */
 export class ReadAheadDisk implements Disk {
   readonly #disk: Disk;
   readonly #batches = new Map<string, Batch>();
-  /** Names of changed files, by folder. */
+  /** Names of changed files, by directory. */
   readonly #changed = new Map<string, Set<string>>();
   readonly writeFile?: NonNullable<Disk['writeFile']>;
 
@@ -50,7 +51,7 @@ export class ReadAheadDisk implements Disk {
     };
   }
 
-  /** Announces that these folders will be opened soon, in about this order. */
+  /** Announces that these directories will be opened soon, in about this order. */
   expect(folders: readonly string[]): void {
     if (this.#disk.readFolders === undefined || folders.length < minFolders) return;
     let last: Batch | undefined;
@@ -62,7 +63,7 @@ export class ReadAheadDisk implements Disk {
     }
   }
 
-  /** The folder was opened, or is about to change. */
+  /** The directory was opened, or is about to change. */
   forget(folder: string): void {
     this.#batches.delete(folder);
     this.#changed.delete(folder);
@@ -132,7 +133,7 @@ export class ReadAheadDisk implements Disk {
     return this.#disk.bootId();
   }
 
-  /** A file or folder is created, replaced or removed. */
+  /** A file or directory is created, replaced or removed. */
   #changes(path: string): void {
     if (this.#batches.size === 0) return;
     this.forget(path);

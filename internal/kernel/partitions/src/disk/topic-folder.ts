@@ -5,12 +5,13 @@ import type { ReadAheadDisk } from './read-ahead.ts';
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /**
- * The folder of a topic's partitions. A partition creates its own folder in it with its first record, so thousands of empty partitions cost no files.
+ * The directory of a topic's partitions. A partition creates its own directory in it with its first record, so
+ * thousands of empty partitions cost no files.
  */
 export class TopicFolder {
   readonly path: string;
   readonly #disk: ReadAheadDisk;
-  /** Names in the folder; resolves when the folder exists and is synced. */
+  /** Names in the directory; resolves when the directory exists and is synced. */
   #used: Promise<Set<string>> | undefined;
 
   constructor(path: string, disk: ReadAheadDisk) {
@@ -23,7 +24,7 @@ export class TopicFolder {
   }
 
   /**
-   * Prepares the folder for a partition.
+   * Prepares the directory for a partition.
    *
    * @returns whether the partition has no files. Only the first call for a partition can return true.
    */

@@ -3,7 +3,10 @@ import { type Disk, type DiskEntry, type Logger, reportIfProgrammingError, toErr
 /** Maximum number of names in a log line. */
 const maxNames = 20;
 
-/** Lists folders in the data folder. Files that the broker did not create are logged and left alone, and never prevent the start. */
+/**
+ * Lists directories in the data directory. Files that the broker did not create are logged and left alone, and never
+ * prevent the start.
+ */
 export class UnknownFiles {
   readonly #disk: Disk;
   readonly #logger: Logger;
@@ -13,7 +16,7 @@ export class UnknownFiles {
     this.#logger = logger;
   }
 
-  /** Names of the broker's own files in a folder; none if the folder cannot be read. */
+  /** Names of the broker's own files in a directory; none if the directory cannot be read. */
   async knownNames(folder: string, isOwn: (entry: DiskEntry) => boolean): Promise<readonly string[]> {
     let entries: readonly DiskEntry[];
     try {
@@ -33,7 +36,7 @@ export class UnknownFiles {
     return entries.filter(isOwn).map(({ name }) => name);
   }
 
-  /** Logs that a folder was skipped. */
+  /** Logs that a directory was skipped. */
   logSkippedFolder(folder: string, thrown: unknown): void {
     this.#logger.warn(
       { folder, err: toError(thrown) },

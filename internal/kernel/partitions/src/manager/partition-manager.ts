@@ -31,7 +31,7 @@ const closedPerTurn = 50;
 
 /** Options of a {@link PartitionManager}. */
 export interface PartitionManagerOptions extends ReplicaLifecycleOptions {
-  /** Folder with one subfolder for each topic. */
+  /** Directory with one subdirectory for each topic. */
   readonly folder: string;
   /** Reads the settings of a topic's partitions from the metadata. */
   readonly settingsOf: (state: MetadataState, topic: Topic) => PartitionSettings;

@@ -25,7 +25,7 @@ export class ReplicaDeletions {
   readonly #lifecycle: Pick<ReplicaLifecycle, 'close'>;
   readonly #turns: Turns;
   readonly #running = new Set<Promise<void>>();
-  /** Deletions of single replicas, by folder. */
+  /** Deletions of single replicas, by directory. */
   readonly #byFolder = new Map<string, Promise<void>>();
 
   constructor(dependencies: ReplicaDeletionsDependencies, lifecycle: Pick<ReplicaLifecycle, 'close'>) {
@@ -54,12 +54,13 @@ export class ReplicaDeletions {
   deleteTopic(topic: HostedTopic): void {
     this.#start(topic.name, async () => {
       await this.#destroyAll(topic);
-      // The parent folder has the topic's name and stays: a new topic with that name may be creating its own folder in it.
+      // The parent directory has the topic's name and stays: a new topic with that name may be creating its own
+      // directory in it.
       await this.#dependencies.disk.remove(topic.folder.path);
     });
   }
 
-  /** Resolves when a folder is free for a new replica. */
+  /** Resolves when a directory is free for a new replica. */
   whenFree(folder: string): Promise<void> {
     return this.#byFolder.get(folder) ?? Promise.resolve();
   }

@@ -52,7 +52,9 @@ export interface ReplicaLifecycleDependencies {
   readonly observer?: PartitionObserver;
   /** Called when a replica cannot be opened. */
   readonly onOffline?: (replica: FailingReplica) => void;
-  /** High watermarks that are saved outside the replicas' folders. Default: none, and missing files are not noticed. */
+  /**
+   * High watermarks that are saved outside the replicas' directories. Default: none, and missing files are not noticed.
+   */
   readonly memory?: Pick<HighWatermarks, 'of'>;
   /** Awaited before records are acknowledged that are not synced. */
   readonly beforeUnsynced?: () => Promise<void>;
@@ -154,7 +156,7 @@ export class ReplicaLifecycle {
   /** Opens no more replicas. */
   stop(): void {
     this.#isStopped = true;
-    // What waits in the queue has nothing left to do.
+    // The queued tasks have nothing left to do.
     this.#queue.isInBackground = false;
   }
 

@@ -42,7 +42,7 @@ export class ReplicaLosses {
     if (!loss.isReported) onLoss?.({ name: topic.name, topicId: topic.topicId, partition, lacks: loss.lacks });
   }
 
-  /** Moves damaged files out of the replica's folder, so that the rest can be opened. */
+  /** Moves damaged files out of the replica's directory, so that the rest can be opened. */
   async beforeOpening(
     replica: HostedReplica,
     { isNew, memory }: Pick<FoundReplica, 'isNew' | 'memory'>,

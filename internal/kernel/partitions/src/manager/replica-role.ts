@@ -25,15 +25,16 @@ export type ReplicaRole =
       /** Whether a reassignment adds this replica, and it is not in sync yet. */
       readonly isBeingAdded: boolean;
       /**
-       * Whether files in the replica's folder may be older than the replica: from before it was moved away, or restored from a backup. In a compacted
-       * topic the other replicas may have removed the tombstones of records in such files.
+       * Whether files in the replica's directory may be older than the replica: from before it was moved away, or
+       * restored from a backup. In a compacted topic the other replicas may have removed the tombstones of records in
+       * such files.
        */
       readonly mayBeOutdated: boolean;
       /** {@link Following.uncleanEpoch}. */
       readonly uncleanEpoch?: number;
     };
 
-/** What a topic has to remove before it follows another cluster again. */
+/** The records that a topic must remove before it mirrors another cluster again. */
 function cutOf({ configs, partitions }: Topic, index: number): Pick<PartitionRegistration, 'cut'> | undefined {
   if (!isReturning(configs)) return undefined;
   const offset = copiedOffsetsOf(configs)?.ends[index];

@@ -12,7 +12,7 @@ import type { ReplicaFailures } from '../manager/replica-failures.ts';
 /** Dependencies of {@link ReplicaRebuilds}. */
 export interface ReplicaRebuildsDependencies {
   readonly nodeId: number;
-  /** Folder with one subfolder for each topic. */
+  /** Directory with one subdirectory for each topic. */
   readonly folder: string;
   readonly store: Pick<MetadataStore, 'state' | 'electUncleanLeaders'>;
   readonly peers: Pick<PeerRpc, 'call'>;

@@ -65,7 +65,7 @@ export function partitionSettings(
       indexIntervalBytes: Math.max(1, count('index.interval.bytes')),
       maxQueuedBytes: limits.maxQueuedAppendBytes,
       tailCacheBytes,
-      // The other cluster may have stored batches under another limit.
+      // The source cluster may have stored batches under a different limit.
       maxFrameBytes: mirroredBy ? maxFrameBytes : Math.min(maxMessageBytes + frameSlackBytes, maxFrameBytes),
     },
     maxMessageBytes,

@@ -38,7 +38,8 @@ export function createTopicConfigs(
   return {
     effective: (state, configs, keys) =>
       effectiveTopicConfigs(state, configs, layers).filter(({ name, isHidden, source }) =>
-        // What a mirror remembers is returned only on request: tools that copy settings would be refused with it.
+        // A mirror's internal settings are returned only on request, because tools that copy settings would be refused
+        // with them.
         keys === undefined ? (!isHidden || source !== 'default') && !mirrorState.has(name) : keys.includes(name),
       ),
     settingsOf: (state, topic) => partitionSettings(state, topic.configs, layers, config),

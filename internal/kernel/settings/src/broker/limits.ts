@@ -7,7 +7,7 @@ export const limits = {
   maxInflightCommands: 256,
   /** Queued metadata commands. */
   maxQueuedCommands: 16_384,
-  /** Bytes of proposals without an answer: 32 MiB. */
+  /** Bytes of pending proposals: 32 MiB. */
   maxQueuedProposalBytes: 33_554_432,
   /** Bytes of queued appends per partition: 32 MiB. */
   maxQueuedAppendBytes: 33_554_432,

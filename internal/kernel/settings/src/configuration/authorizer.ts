@@ -5,7 +5,10 @@ import { tlsOfListener } from './tls.ts';
 /** Kafka's name for an authorizer with rules in the cluster's metadata, by which tools recognize it. */
 export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
-/** Whether clients need rights: by `authorizer.class.name`, or else where a listener requires a login or a certificate. */
+/**
+ * Whether requests are authorized: as `authorizer.class.name` says, or else if a listener requires SASL or a
+ * certificate.
+ */
 export function hasAuthorizer(config: BrokerConfig): boolean {
   const { authorizerClassName: name } = config;
   if (name !== undefined) return name !== 'none';

@@ -1,6 +1,6 @@
 import type { ConfigKey } from '../registry/config-key.ts';
 
-/** What depends on whether one of other keys has a value, from whatever source. */
+/** A result that depends on whether one of some other keys is set, in any source. */
 interface Condition {
   readonly unless: readonly ConfigKey[];
   /** Counts then; undefined: nothing does. */

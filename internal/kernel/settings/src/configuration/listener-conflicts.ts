@@ -152,7 +152,7 @@ function findInsecure(config: BrokerConfig): readonly string[] {
     );
 }
 
-/** What a listener lacks to encrypt and to know its clients; undefined if it does both. */
+/** The protection that a listener lacks (TLS, authentication); undefined if it has both. */
 function missingSecurity(config: BrokerConfig, listener: ClientListener): string | undefined {
   const tls = tlsOfListener(config, listener);
   const hasLogin = listener.protocol.startsWith('SASL_');

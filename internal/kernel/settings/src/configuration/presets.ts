@@ -3,7 +3,10 @@ import type { ConfigKey } from '../registry/config-key.ts';
 /** Values that override the defaults and are overridden by the user. */
 export type Preset = Readonly<Partial<Record<ConfigKey, string | number | boolean>>>;
 
-/** For development and tests: topics on first use, a console without a login, no delay for consumer groups, readable log lines, and small segments. */
+/**
+ * For development and tests: topics on first use, a console without authentication, no delay for consumer groups,
+ * readable log lines, and small segments.
+ */
 export const developerPreset: Preset = {
   'auto.create.topics.enable': true,
   'admin.login': 'remote',

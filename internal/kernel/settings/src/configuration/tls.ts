@@ -6,7 +6,7 @@ import type { ClientListener } from './listeners.ts';
 /** The settings of a listener with TLS. */
 export interface ListenerTls {
   readonly config: BrokerConfig;
-  /** With a login, certificates are for single listeners only, as in Kafka (KIP-684). */
+  /** With SASL, client certificates can only be configured per listener, as in Kafka (KIP-684). */
   readonly clientAuth: BrokerConfig['sslClientAuth'];
   /** The key that has the listener's value of a setting, for messages. */
   keyOf(key: ConfigKey): string;
@@ -29,7 +29,7 @@ export function tlsOfListener(
   };
 }
 
-/** Where a store is, as `loadCredentials` of `@streambus/certificates` takes it. */
+/** The location of a key store or trust store, as `loadCredentials` of `@streambus/certificates` takes it. */
 interface StoreSource {
   readonly from: { readonly path: string } | { readonly text: string };
   readonly type: BrokerConfig['sslKeystoreType'];

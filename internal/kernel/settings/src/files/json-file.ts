@@ -27,7 +27,7 @@ class ConfigFileParser {
   readonly #path: string;
   readonly #text: string;
   #position = 0;
-  /** Where the latest token begins. */
+  /** The position at which the latest token begins. */
   #tokenStart = 0;
 
   constructor(path: string, text: string) {

@@ -13,11 +13,11 @@ import type { KafkaFile } from './kafka-file.ts';
 /** The port of controllers in the files that Kafka ships, and of brokers here. */
 const usualPeerPort = 9093;
 
-/** What other parts of the translation need to know about the listeners. */
+/** Facts about the listeners that other parts of the translation need. */
 export interface TranslatedListeners {
   /** All hosts by which this broker calls itself. */
   readonly ownHosts: ReadonlySet<string>;
-  /** Where other brokers can reach it, as far as the file says. */
+  /** The address at which other brokers can reach this one, if the file gives it. */
   readonly peerAdvertise: string | undefined;
   /** Whether clients log in. */
   readonly hasLogins: boolean;

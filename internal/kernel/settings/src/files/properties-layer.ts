@@ -59,7 +59,7 @@ function refuseUnknownTasks(path: string, file: KafkaFile): void {
   }
 }
 
-/** A broker has one data folder. */
+/** A broker has one data directory. */
 function translateFolders(file: KafkaFile): void {
   const name = ['log.dirs', 'log.dir'].find((each) => file.read(each) !== undefined);
   const folders = name === undefined ? [] : file.takeList(name);

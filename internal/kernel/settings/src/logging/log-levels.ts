@@ -23,7 +23,7 @@ export const loggerNames = {
   connections: 'kafka.network.SocketServer',
   /** Partitions and replication. */
   replicas: 'kafka.server.ReplicaManager',
-  /** Retention, the data folder and its disk. */
+  /** Retention, the data directory and its disk. */
   logs: 'org.apache.kafka.storage.internals.log.LogManager',
   /** Compaction. */
   cleaner: 'org.apache.kafka.storage.internals.log.LogCleaner',
@@ -132,7 +132,10 @@ export function createBrokerLoggers(levels: LogLevels, target: Logger, forClient
   };
 }
 
-/** Every change is logged; a client that is refused again and again does not fill the log. Whoever logs a change heeds the level. */
+/**
+ * Every change is logged, but a client that is refused repeatedly does not fill the log. Callers that log a change
+ * check the level.
+ */
 function auditLogger(changes: Logger, refusals: Logger): Logger {
   return {
     debug: (fields, message) => changes.debug(fields, message),

@@ -1,4 +1,4 @@
-/** Where the broker listens, and who may use it. */
+/** Settings for listeners, authentication and authorization. */
 export const accessSettings = {
   'kafka.listen': {
     section: 'Listeners',

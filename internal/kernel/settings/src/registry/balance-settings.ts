@@ -1,4 +1,4 @@
-/** Settings for partitions that the controller moves by itself. */
+/** Settings for partitions that the controller moves automatically. */
 export const balanceSettings = {
   'balance.enable': {
     section: 'Cluster',

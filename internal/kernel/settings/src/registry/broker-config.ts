@@ -13,27 +13,27 @@ type MetadataValues = { readonly [Key in keyof StartupSettings as CamelCase<Key>
 
 /**
  * The validated configuration of a broker, with a property for each setting: `log.segment.bytes` is `logSegmentBytes`.
- * The types are derived from the settings in `declared-settings.ts`, and from the topic settings of `@streambus/metadata`
- * for their defaults.
+ * The types are derived from the settings in `declared-settings.ts`, and from the topic settings of
+ * `@streambus/metadata` for their defaults.
  *
  * Invariants, which `resolveConfig` checks:
  * 1. Each value is in the range of its setting.
  * 2. `groupMinSessionTimeoutMs` <= `groupMaxSessionTimeoutMs`.
  * 3. `messageMaxBytes` < `socketRequestMaxBytes` <= `memoryMaxInflightBytes` and `memoryMaxBufferedBytes`.
  * 4. `minInsyncReplicas` <= `defaultReplicationFactor`.
- * 5. All listeners are on loopback, or have TLS and logins, unless `listenInsecure`.
+ * 5. All listeners are on loopback, or have TLS and authentication, unless `listenInsecure`.
  * 6. `peers` contains `nodeId` if there are any.
  * 7. With `join` there are no `peers`, and other brokers can connect to this one.
  * 8. In a cluster, also one of several processes, advertised addresses are addresses to which others can connect.
- * 9. Each `groupConsumer…`, `groupShare…` and `groupStreams…` value is within the lowest and the highest one for groups,
- *    and the session timeout is longer than the heartbeat interval.
+ * 9. Each `groupConsumer…`, `groupShare…` and `groupStreams…` value is within the lowest and the highest one for
+ *   groups, and the session timeout is longer than the heartbeat interval.
  */
 export interface BrokerConfig extends BrokerValues, MetadataValues {
   /** Settings of single listeners, by their names in upper case: `{ OUTSIDE: { sslClientAuth: 'required' } }`. */
   readonly listenerSettings?: Readonly<Record<string, Partial<BrokerValues>>>;
 }
 
-/** Where records and metadata are stored. */
+/** The storage for records and metadata. */
 export type StorageKind = BrokerConfig['storage'];
 
 /**
@@ -45,7 +45,7 @@ export type StorageKind = BrokerConfig['storage'];
  */
 export type FlushPolicy = BrokerConfig['flushPolicy'];
 
-/** What happens to old records: deleted by age and size, or replaced by newer ones with the same key. */
+/** Whether old records are deleted by age and size, or replaced by newer ones with the same key. */
 export type CleanupPolicy = BrokerConfig['logCleanupPolicy'][number];
 
 /** The timestamp of records: from the producer, or the time of the append. */

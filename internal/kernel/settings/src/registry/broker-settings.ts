@@ -1,4 +1,4 @@
-/** The identity and the data folder of a broker, its logging, and what it keeps of groups and producers. */
+/** The identity and the data directory of a broker, its logging, and what it keeps of groups and producers. */
 export const brokerSettings = {
   'node.id': {
     section: 'Broker',

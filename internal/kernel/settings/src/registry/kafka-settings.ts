@@ -21,8 +21,8 @@ export const settingsWithoutEffect: ReadonlyMap<string, ConfigType> = new Map([
 ]);
 
 /**
- * Settings of TLS and logins that Kafka's tools change on a single running broker. They are stored and shown too, and change no listener that is open, as in
- * Kafka. StreamBus reads those that it has from its configuration.
+ * Settings of TLS and authentication that Kafka's tools change on a single running broker. They are stored and shown
+ * too, and change no listener that is open, as in Kafka. StreamBus reads those that it has from its configuration.
  */
 const settingsOfOneBroker: ReadonlyMap<string, ConfigType> = new Map([
   ['principal.builder.class', 'string'],

@@ -1,4 +1,4 @@
-/** The settings of logins that Kafka has as well. */
+/** The authentication settings that Kafka has as well. */
 export const loginSettings = {
   'sasl.enabled.mechanisms': {
     section: 'Security',

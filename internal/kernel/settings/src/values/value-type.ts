@@ -103,7 +103,7 @@ type TextFormat =
   | 'hosts'
   | 'claim';
 
-/** What {@link isTagList} allows. */
+/** Describes the values that {@link isTagList} accepts. */
 export const tagListAllowed = 'a comma-separated list of names, each at most once, that begin with a letter';
 
 const textFormats = {

@@ -15,7 +15,7 @@ export interface CliContext {
   readonly stderr: TextOutput;
   readonly clock: Clock;
   readonly disk: Disk;
-  /** Start time of the process, in milliseconds since 1970. */
+  /** Start time of the process, as Unix time in milliseconds. */
   readonly startedAtMs: number;
   /** The version in package.json. */
   version(): string;

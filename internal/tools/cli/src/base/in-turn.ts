@@ -1,7 +1,7 @@
 import { toError } from '@streambus/runtime';
 import { CliError } from './errors.ts';
 
-/** What became of a change of several things. */
+/** The outcome of a change to several items. */
 export interface DoneInTurn<Item> {
   readonly done: readonly Item[];
   /** Throws the errors of the others. */

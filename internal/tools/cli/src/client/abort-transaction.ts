@@ -38,7 +38,7 @@ export async function fenceProducer(
   coordinator: number,
   { transactionalId }: OpenTransaction,
 ): Promise<void> {
-  // Nobody begins a transaction with it, and every `transaction.max.timeout.ms` allows it.
+  // This producer never begins a transaction, and every `transaction.max.timeout.ms` allows this timeout.
   const request = { transactionalId, transactionTimeoutMs: 1 };
   await cluster.callTo(coordinator)(apis.initProducerId, request, initVersion);
 }

@@ -15,7 +15,7 @@ export interface ClientConnection {
   readonly bootstrapBrokers: string[];
   readonly connectTimeout: number;
   readonly requestTimeout: number;
-  /** Default: neither TLS nor a login. */
+  /** Default: neither TLS nor authentication. */
   readonly security?: ClientSecurity;
 }
 
@@ -37,7 +37,7 @@ export function addConnectionOptions(command: Command): void {
   addSecurityOptions(command);
 }
 
-/** Adds the options for TLS and a login. */
+/** Adds the options for TLS and authentication. */
 export function addSecurityOptions(command: Command): void {
   addOption(command, '--user <NAME>', 'authenticate as this user (environment: STREAMBUS_USER)');
   addOption(

@@ -54,8 +54,8 @@ export async function readSettings(
 }
 
 /**
- * The names of settings that nobody has set. `min.insync.replicas` is always shown as set for all brokers, as in Kafka; only version 0 tells whether
- * it is.
+ * The names of settings that were never set. `min.insync.replicas` is always shown as set for all brokers, as in Kafka;
+ * only version 0 tells whether it is.
  */
 async function readDefaults(
   call: CallBroker,

@@ -57,7 +57,7 @@ export function exchange<A extends Api>(
 }
 
 /**
- * Connects to `HOST:PORT`, with TLS and a login where `connection` has them, and closes the connection after `use`.
+ * Connects to `HOST:PORT`, with TLS and authentication if `connection` has them, and closes the connection after `use`.
  *
  * @throws AccessError if the broker does not accept the connection; otherwise as {@link exchange}
  */
@@ -126,7 +126,7 @@ function obstacleOf(thrown: unknown, received: Uint8Array | undefined, security:
     if (problem !== undefined) return problem;
   }
   if (received?.[0] === tlsAlert && received[1] === 3) return expectsTls;
-  // Before a login, a broker only answers which APIs it has.
+  // Before authentication, a broker responds only to ApiVersions.
   if (!wasClosed(thrown)) return undefined;
   if (received !== undefined && security.credentials === undefined)
     return 'requires authentication: name a user with --user NAME';
@@ -141,7 +141,9 @@ function wasClosed(thrown: unknown): boolean {
   return thrown instanceof NetworkError && thrown.code !== 'NETWORK_TIMEOUT';
 }
 
-/** Whether a server that has closed a connection without an answer speaks TLS. Nothing is sent to it but the handshake. */
+/**
+ * Whether a server that has closed a connection without a response speaks TLS. Nothing is sent to it but the handshake.
+ */
 async function speaksTls(network: Network, address: string, connection: ClientConnection): Promise<boolean> {
   try {
     (await connect(network, address, { ...connection, security: { tls: { rejectUnauthorized: false } } })).destroy();

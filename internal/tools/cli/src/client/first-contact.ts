@@ -17,8 +17,9 @@ const answerWithinMs = 15_000;
 const metadataVersion = 1;
 
 /**
- * Connects to all addresses at once, logs in, and asks for APIs, which every Kafka broker answers. A client library would try a
- * web server, or a broker that refuses the login, again for half a minute, and could not say what is wrong.
+ * Connects to all addresses at once, authenticates, and sends ApiVersions, which every Kafka broker supports. A client
+ * library would retry a web server, or a broker that refuses the credentials, for half a minute, and could not say what
+ * is wrong.
  *
  * @param what - the beginning of the error message
  * @returns the connection with the mechanism that has worked
@@ -41,7 +42,7 @@ export async function requireBroker(connection: ClientConnection, what: string):
   }
 }
 
-/** @returns the mechanism of the login, if there is one */
+/** @returns the SASL mechanism, if the connection authenticates */
 async function contact(
   network: Network,
   address: string,
@@ -51,7 +52,7 @@ async function contact(
   if (security.credentials === undefined) {
     await withClient(network, address, connection, async (client) => {
       await client.call(apis.apiVersions, 0, {});
-      // Brokers that require a login answer the first request, and close the connection after this one.
+      // Brokers that require authentication respond to the first request, and close the connection after this one.
       await client.call(apis.metadata, metadataVersion, { topics: [] });
     });
     return undefined;
@@ -62,7 +63,7 @@ async function contact(
   });
 }
 
-/** Tries mechanisms until a login succeeds. */
+/** Tries mechanisms until authentication succeeds. */
 async function findMechanism(
   security: ClientSecurity,
   address: string,

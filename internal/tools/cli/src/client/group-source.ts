@@ -22,7 +22,7 @@ export interface GroupSourceOptions {
 
 /** Records are written together up to this number. */
 const maxTakenRecords = 2000;
-/** How long other members may wait for this one to give up a partition, when nobody reads what it writes. */
+/** How long other members may wait for this one to release a partition while its output is not being read. */
 const rebalanceTimeoutMs = 30_000;
 const lookEveryMs = 100;
 /** A new member gets its partitions when others have given them up. */

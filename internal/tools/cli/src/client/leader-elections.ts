@@ -86,8 +86,8 @@ export async function planUncleanElections(
 }
 
 /**
- * The replica that loses least: records of a later leader epoch go before a longer log, because a longer one may have been written by
- * a leader that nobody followed any more. Only active brokers can lead.
+ * The replica that loses least: a later leader epoch wins over a longer log, because the longer log may have been
+ * written by a deposed leader. Only active brokers can lead.
  */
 export function chooseLeader(replicas: readonly Replica[], brokerId?: number): Replica | undefined {
   const candidates = replicas.filter(

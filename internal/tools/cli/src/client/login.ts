@@ -5,7 +5,7 @@ import { exchangeClientMessages, type SaslCredentials, type SaslMechanism } from
 import { AccessError } from './access-error.ts';
 import { errorNameOf } from './error-name.ts';
 
-/** The broker has refused a login that may work with another mechanism. */
+/** The broker refused the authentication, but another mechanism may work. */
 export class MechanismError extends AccessError {
   /** The mechanisms of the broker, if it does not have the one that was tried. */
   readonly offered: readonly string[] | undefined;

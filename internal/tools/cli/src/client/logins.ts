@@ -20,7 +20,7 @@ export async function noteOnNewUser(call: CallBroker, user: string): Promise<str
   return `no listener for Kafka clients accepts passwords, so ${user} can log in at the console and the admin listener only; a listener with SASL_SSL accepts them`;
 }
 
-/** Says that access rules may be for nobody: the user of a certificate has a longer name. */
+/** Warns that ACLs may match no user, because the principal of a certificate is its whole subject. */
 export async function noteOnRules(call: CallBroker, principal: string): Promise<string | undefined> {
   const user = principal.replace(/^User:/, '');
   if (user === '*' || user === 'ANONYMOUS' || user.includes('=')) return undefined;

@@ -4,7 +4,7 @@ import { delaysTopicName, errorByCode } from '@streambus/kafka';
 import type { Operation, ResourceType } from '@streambus/security';
 import type { ClientConnection } from './connection.ts';
 
-/** A right that a request needs. */
+/** A permission that a request needs. */
 export interface NeededRight {
   readonly operation: Operation;
   readonly type: ResourceType;
@@ -36,7 +36,10 @@ export function userOf({ security = {} }: Pick<ClientConnection, 'security'>): s
   }
 }
 
-/** `TOPIC_AUTHORIZATION_FAILED: user billing lacks the right to read topic orders; "streambus acls add …" grants it`. */
+/**
+ * `TOPIC_AUTHORIZATION_FAILED: user billing has no "read" permission on topic orders; "streambus acls add …" grants
+ * it`.
+ */
 export function describeMissingRight(
   error: string,
   user: string | undefined,
@@ -53,7 +56,7 @@ export function describeMissingRight(
     : message;
 }
 
-/** The name of an error that stands for a missing right; undefined for other errors. */
+/** The name of an error that stands for a missing permission; undefined for other errors. */
 export function refusedAccess(errorCode: number): string | undefined {
   const name = errorByCode(errorCode)?.name;
   return name?.endsWith('_AUTHORIZATION_FAILED') === true ? name : undefined;

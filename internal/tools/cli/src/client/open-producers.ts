@@ -23,7 +23,7 @@ export interface OpenProducer extends TransactionPartition {
   readonly leader: number;
 }
 
-/** What the leaders have answered. */
+/** The combined responses of the leaders. */
 export interface OpenProducers {
   readonly found: readonly OpenProducer[];
   /** Partitions whose leader did not answer. */
@@ -35,7 +35,7 @@ export interface MissingPartition extends LedPartition {
   readonly reason: string;
 }
 
-/** The partitions of one request: their answers have all active producers. */
+/** The number of partitions per request is limited, because responses list all active producers. */
 const partitionsPerRequest = 500;
 
 interface LedPartition {

@@ -23,7 +23,7 @@ export interface CallBroker {
   readonly user?: string | undefined;
 }
 
-/** The rights on the cluster that other APIs than those for changes need. */
+/** The APIs that need Describe on the cluster instead of Alter. */
 const describing: ReadonlySet<string> = new Set([
   ...['DescribeAcls', 'DescribeBackup', 'DescribeBalance', 'DescribeKnownBrokers', 'DescribeLogDirs'],
   ...['DescribeQuorum', 'DescribeReplicas', 'DescribeUserScramCredentials', 'ListGroups'],
@@ -32,7 +32,7 @@ const describing: ReadonlySet<string> = new Set([
 const describingConfigs: ReadonlySet<string> = new Set(['DescribeClientQuotas', 'ListConfigResources']);
 const alteringConfigs: ReadonlySet<string> = new Set(['AlterClientQuotas', 'IncrementalAlterConfigs']);
 
-/** The right that a request needs which is refused as a whole. */
+/** The permission that was missing when a request is refused as a whole. */
 function clusterRight({ name }: Api, request: object): NeededRight {
   const actions: readonly unknown[] = name === manageMirrors.name ? [mirrorActions.indexOf('list')] : ['describe'];
   const isDescribing = describing.has(name) || ('action' in request && actions.includes(request.action));

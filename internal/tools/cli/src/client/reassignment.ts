@@ -31,7 +31,10 @@ export interface ReplicaCount {
   readonly topics: readonly string[] | undefined;
 }
 
-/** What is wanted: everything off some brokers, even over all of them, another number of replicas, or just this. */
+/**
+ * The goal of a reassignment: empty some brokers, spread evenly, change the number of replicas, or apply an explicit
+ * plan.
+ */
 export type Wish =
   | { readonly kind: 'leave'; readonly brokerIds: readonly number[] }
   | { readonly kind: 'spread'; readonly replicas?: ReplicaCount }
@@ -52,7 +55,7 @@ export async function listMoving(call: CallBroker): Promise<readonly MovingParti
   );
 }
 
-/** What has to be moved for a wish, as things are now; moves that are under way count as done. */
+/** Plans the moves from the current state to the goal. Moves in progress count as done. */
 export async function planMoves(call: CallBroker, wish: Wish): Promise<readonly PlannedMove[]> {
   const present = await presentReplicas(call);
   const wanted = wish.kind === 'explicit' ? wish.partitions : await plannedFor(call, wish, present);

@@ -13,7 +13,10 @@ export interface OutgoingRecord extends RecordContent {
 export interface RecordSender {
   /** Resolves when more records can be added. @throws UndeliveredError after a failure */
   add(record: OutgoingRecord): Promise<void>;
-  /** Resolves when all records are sent. @throws UndeliveredError when the others have their answers */
+  /**
+   * Resolves when all records are sent.
+   * @throws UndeliveredError after the other records have been acknowledged or have failed
+   */
   finish(): Promise<void>;
 }
 

@@ -115,7 +115,7 @@ export async function alterSettings(
 /**
  * An error of a response, for one topic or group.
  *
- * @param denial - the user and the right that the change needs
+ * @param denial - the user and the permission that the change needs
  */
 export function refusal(
   what: string,

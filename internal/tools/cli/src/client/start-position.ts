@@ -19,12 +19,12 @@ export function offsetOption(text: string): StartPosition {
 const unitsMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const dateTime = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:?\d\d)?)?$/;
 
-/** Reads `--since`: a duration, a date and time, or milliseconds since 1970. */
+/** Reads `--since`: a duration, a date and time, or Unix time in milliseconds. */
 export function timeOption(text: string, nowMs: number): StartPosition {
   return { kind: 'time', timestamp: BigInt(readTime(text, nowMs)) };
 }
 
-/** Reads a time like {@link timeOption}, as milliseconds since 1970. */
+/** Reads a time like {@link timeOption}, as Unix time in milliseconds. */
 export function readTime(text: string, nowMs: number): number {
   const ms = agoMs(text, nowMs) ?? dateMs(text) ?? epochMs(text);
   if (ms !== undefined) return Math.max(0, Math.round(ms));

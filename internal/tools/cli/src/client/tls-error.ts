@@ -1,4 +1,4 @@
-/** OpenSSL's codes for a certificate that no trusted authority has issued. */
+/** OpenSSL's codes for a certificate that no trusted CA has issued. */
 const untrusted: ReadonlySet<string> = new Set([
   'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
@@ -8,7 +8,7 @@ const untrusted: ReadonlySet<string> = new Set([
   'CERT_SIGNATURE_FAILURE',
 ]);
 
-/** What to do where a server accepts clients with a certificate only. */
+/** The advice for a server that requires a client certificate. */
 export const requiresCertificate =
   'requires a client certificate: "ssl.keystore.location" in a file for --command-config names it';
 

@@ -62,7 +62,7 @@ export function describeUnknownPartition(
   return `there is no partition ${topic}-${partition}${reason}`;
 }
 
-/** Names the right that is missing, if that is the error. */
+/** Names the permission that is missing, if that is the error. */
 function describeDenial(
   thrown: unknown,
   connection: ClientConnection,
@@ -71,7 +71,7 @@ function describeDenial(
   const denials = rights.map((right) => ({ right, error: `${right.type.toUpperCase()}_AUTHORIZATION_FAILED` }));
   const found = denials.find(({ error }) => wasAnswered(thrown, error));
   if (found !== undefined) return describeMissingRight(found.error, userOf(connection), found.right);
-  // An idempotent producer is refused by the cluster, though the right to write to a topic is what it lacks.
+  // The broker reports a cluster error to an idempotent producer, although it lacks only Write on a topic.
   const [first] = denials;
   const isOfProducer = first?.right.operation === 'write' && wasAnswered(thrown, 'CLUSTER_AUTHORIZATION_FAILED');
   return isOfProducer ? describeMissingRight(first.error, userOf(connection), first.right) : undefined;
@@ -80,7 +80,7 @@ function describeDenial(
 /**
  * Converts an error of a Kafka client about topics into one line with advice.
  *
- * @param rights - the rights that the client needs, one for each type of resource
+ * @param rights - the permissions that the client needs, one for each type of resource
  */
 export async function explain(
   thrown: unknown,

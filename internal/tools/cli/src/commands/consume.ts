@@ -130,7 +130,7 @@ async function consume(topic: string, options: ConsumeOptions, context: CliConte
   // A program that reads the records may write to the same terminal, so progress is only shown beside a file.
   const progress = createProgress(context, 'read', !(context.stdout instanceof Duplex));
   try {
-    // Connecting may take long and can be given up at any time: nothing was read yet.
+    // Connecting may take long, and can be cancelled at any time because nothing has been read yet.
     const opening = openSource(topic, { ...options, from }, connection, context, stop.signal);
     source = await Promise.race([opening, rejectionOf(stop.signal)]);
     if (options.decode === true) decoder = await openDecoder(options.registry, connection, context);
@@ -138,7 +138,7 @@ async function consume(topic: string, options: ConsumeOptions, context: CliConte
     const output = createRecordOutput(context.stdout, write, stop.signal);
     await copy({ source, decoder }, output, options, context, progress.add);
   } catch (thrown) {
-    // A connection that is being taken down complains; whoever asked for that knows.
+    // Errors are expected while the connection is being closed on request.
     if (stop.signal.aborted) return;
     const rights: readonly NeededRight[] = [
       { operation: 'read', type: 'topic', name: topic },
@@ -161,7 +161,7 @@ async function openDecoder(
   return createRecordDecoder(registry, connection, (text) => void stderr.write(`streambus: ${text}\n`));
 }
 
-/** Where to begin. @throws CliError for options that contradict each other */
+/** Reads the start position. @throws CliError for options that contradict each other */
 function readStart({ fromBeginning, offset, since, last, group, partition }: ConsumeOptions): StartPosition {
   if (group !== undefined && partition !== undefined) {
     throw new CliError('CLI_USAGE', '--group and --partition cannot be combined: the group assigns partitions');

@@ -185,7 +185,7 @@ function isTyped(files: readonly string[], { stdin }: CliContext): boolean {
   return stdin.isTTY === true && (files.length === 0 || files.includes('-'));
 }
 
-/** What is done with each line. */
+/** Options that apply to each line. */
 interface SendOptions extends ProduceOptions {
   readonly encode: EncodeRecord | undefined;
 }

@@ -8,7 +8,7 @@ export interface Candidate {
   readonly description?: string;
 }
 
-/** What the shell offers at the cursor. */
+/** The completions that the shell offers at the cursor. */
 export interface Completion {
   readonly candidates: readonly Candidate[];
   /** The shell knows files itself. */

@@ -1,7 +1,7 @@
 import type { Command, Option } from 'commander';
 import { readKafkaActions } from '../options/kafka-options.ts';
 
-/** What can stand at the cursor of a command line. */
+/** The parsed position of the cursor in a command line, which decides what can be completed. */
 export interface CommandPosition {
   /** The command that the words before have named. */
   readonly command: Command;

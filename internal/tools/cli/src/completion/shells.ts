@@ -4,7 +4,7 @@ import type { Candidate, Completion } from './candidates.ts';
 
 /** How a shell is told what to offer. */
 export interface Shell {
-  /** What a user adds to the configuration of the shell. */
+  /** The script that a user adds to the shell's configuration. */
   readonly script: string;
   /** The words of a query, the last one at the cursor. */
   words(query: readonly string[]): readonly string[];
@@ -88,7 +88,7 @@ complete -c streambus -f -a '(__streambus_complete)'
 /** The shells that `streambus completion` knows. */
 export const shells: Readonly<Record<string, Shell>> = { bash, zsh, fish };
 
-/** What a script reads: a line with the kind of the candidates, and a line for each. */
+/** Formats the output for the completion script: one line with the kind of the candidates, then one line for each. */
 export function formatCompletion(
   shell: Shell,
   query: readonly string[],

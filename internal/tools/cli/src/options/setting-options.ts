@@ -43,7 +43,7 @@ export function wantedSettings({ config = [], unset = [] }: SettingOptions): rea
   return changes;
 }
 
-/** What `--dry-run` prints. @param heading - of the names, such as `TOPIC` */
+/** Formats the output of `--dry-run`. @param heading - the column heading of the names, such as `TOPIC` */
 export function formatPlan(heading: string, plan: readonly PlannedChange[]): string {
   const rows = plan.map(({ name, setting, from, to }) => [name, setting, from ?? '-', to ?? 'the default']);
   return formatTable([heading, 'SETTING', 'FROM', 'TO'], rows);

@@ -29,7 +29,7 @@ export interface ConfirmOption {
 }
 
 /**
- * Asks before named things are deleted. Scripts, whose stdin is no terminal, are not asked.
+ * Asks before named things are deleted. Scripts, whose stdin is not a terminal, are not asked.
  *
  * @param question - about the names, or about their number where they are many
  * @throws CliError unless the answer is yes

@@ -1,6 +1,6 @@
-/** What a cluster has to do. */
+/** The load that a cluster must handle. */
 export interface Workload {
-  /** What producers write, as it is stored: after compression. */
+  /** The produce rate as stored, that is, after compression. */
   readonly megabytesPerSecond: number;
   /** How often consumers read every record. */
   readonly reads: number;
@@ -23,8 +23,8 @@ export interface ClusterSize {
 }
 
 /**
- * Measured on the two cores of testing/benchmarks/README.md: milliseconds of processor time for each megabyte that one replica stores, in records of 1 KiB, and
- * for each that a consumer reads.
+ * Measured on the two cores of testing/benchmarks/README.md: milliseconds of CPU time for each megabyte that one
+ * replica stores, in records of 1 KiB, and for each that a consumer reads.
  */
 const storeMsPerMegabyte = 7.5;
 const readMsPerMegabyte = 0.9;

@@ -7,7 +7,7 @@ export interface RecordContent {
   /** Null: a tombstone, which deletes the key of a compacted topic. */
   readonly value: Buffer | null;
   readonly headers: readonly RecordHeader[];
-  /** Milliseconds since 1970; undefined: when it is sent. */
+  /** Unix time in milliseconds; undefined: when it is sent. */
   readonly timestamp?: bigint;
   /** Undefined: chosen by the key, or round-robin. */
   readonly partition?: number;

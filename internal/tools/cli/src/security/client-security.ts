@@ -5,7 +5,7 @@ import type { SaslCredentials, SaslMechanism } from '@streambus/security';
 export interface ClientSecurity {
   /** Undefined: no TLS. */
   readonly tls?: ClientTlsOptions | undefined;
-  /** Undefined: no login. */
+  /** Undefined: no authentication. */
   readonly credentials?: SaslCredentials | undefined;
   /** Undefined: one that the broker offers and the user has. */
   readonly mechanism?: SaslMechanism | undefined;

@@ -40,7 +40,7 @@ const modules: Readonly<Record<SaslMechanism, string>> = {
 };
 const mechanisms = Object.keys(modules) as readonly SaslMechanism[];
 
-/** What a properties file says about connections. */
+/** The connection settings of a properties file. */
 export interface CommandConfig extends ClientSecurity {
   readonly bootstrap: string | undefined;
 }

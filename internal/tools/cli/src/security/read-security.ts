@@ -6,7 +6,7 @@ import { type CommandConfig, readCommandConfig } from './command-config.ts';
 import { askPassword, readPasswordFile } from './passwords.ts';
 import { readAuthorities } from './stores.ts';
 
-/** The options of TLS and logins. */
+/** The options for TLS and authentication. */
 export interface SecurityOptions {
   readonly user?: string;
   readonly passwordFile?: string;
@@ -24,7 +24,10 @@ const variables = {
   commandConfig: 'STREAMBUS_COMMAND_CONFIG',
 } as const;
 
-/** Reads TLS and the login from options, the environment and `--command-config`, in this order. @throws CliError */
+/**
+ * Reads TLS settings and credentials from options, the environment and `--command-config`, in this order.
+ * @throws CliError
+ */
 export async function readSecurity(options: SecurityOptions, context: SecurityContext): Promise<CommandConfig> {
   const given = (name: keyof typeof variables): string | undefined =>
     options[name] ?? (context.environment[variables[name]] || undefined);

@@ -22,7 +22,7 @@ export const storeProperties = [
 /** Reads a property, or undefined if it is missing or empty. */
 type GetProperty = (key: (typeof storeProperties)[number]) => string | undefined;
 
-/** The trusted authorities of `ssl.truststore.…`. @throws CredentialsError that names the property */
+/** The trusted CA certificates of `ssl.truststore.…`. @throws CredentialsError that names the property */
 export async function readTrustedAuthorities(files: Files, get: GetProperty): Promise<ClientTlsOptions> {
   const certificates = get('ssl.truststore.certificates');
   const source = sourceOf('truststore', get, certificates, 'ssl.truststore.certificates');
@@ -39,7 +39,7 @@ export async function readOwnCertificate(files: Files, get: GetProperty): Promis
   return { cert, key: privateKey };
 }
 
-/** Trusted authorities in a file of any format. @throws CredentialsError that names the option */
+/** Trusted CA certificates in a file of any format. @throws CredentialsError that names the option */
 export function readAuthorities(files: Files, option: string, path: string): Promise<string> {
   return loadTrustStore({ from: { path }, settings: { from: option } }, readFrom(files));
 }

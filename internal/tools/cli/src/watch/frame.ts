@@ -54,7 +54,7 @@ function balanceLine({ balance }: WatchReport, columns: number): readonly string
   return [balance.isEnabled && room >= leastColumns ? spread(fit(text, room), stopHint, columns) : text];
 }
 
-/** Whether partitions move by themselves, so that this can be stopped. */
+/** Whether automatic balancing is on, so that it can be stopped. */
 export function isBalancing({ balance }: Pick<WatchReport, 'balance'>): boolean {
   return balance?.isEnabled === true && balance.moves.length > 0;
 }

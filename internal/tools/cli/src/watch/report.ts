@@ -3,7 +3,7 @@ import type { Balance } from '../client/balance.ts';
 import { nameOf } from '../client/groups/end-offsets.ts';
 import type { Sample, SampledPartition } from './sample.ts';
 
-/** What `streambus cluster watch` shows; `--json` prints it as it is. Null: unknown, as rates are at first. */
+/** The report of `streambus cluster watch`; `--json` prints it unchanged. Null means unknown, as rates are at first. */
 export interface WatchReport {
   readonly time: string;
   readonly clusterId: string | null;
@@ -17,7 +17,7 @@ export interface WatchReport {
   readonly topics: readonly { readonly topic: string; readonly recordsPerSecond: number | null }[];
   /** Groups by their lag, the largest first. */
   readonly groups: readonly WatchedGroup[];
-  /** Partitions that the cluster moves by itself; null if unknown. */
+  /** Partitions that the cluster moves automatically; null if unknown. */
   readonly balance: Balance | null;
 }
 

@@ -5,7 +5,7 @@ import { get } from './request.ts';
 /** The consoles of the other brokers, for when this one does not answer. */
 export const otherConsoles = signal<readonly ConsoleAddress[]>([]);
 
-/** Asks where the other consoles are, while the broker still answers. A user without the right to know sees none. */
+/** Looks up the other consoles while this broker still responds. A user without the permission sees none. */
 export async function findOtherConsoles(): Promise<void> {
   const { consoles } = await get<ConsoleList>('/consoles').catch(() => ({ consoles: [] }));
   otherConsoles.value = consoles;

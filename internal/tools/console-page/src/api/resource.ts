@@ -2,7 +2,7 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import { get, type Parameters } from './request.ts';
 
-/** What a view knows of something that it reads. The last value stays while a newer one is read, and when that fails. */
+/** A value that a view loads. The last value stays while a newer one is loading, and when loading fails. */
 export interface Resource<Value> {
   readonly value: ReadonlySignal<Value | undefined>;
   readonly error: ReadonlySignal<Error | undefined>;

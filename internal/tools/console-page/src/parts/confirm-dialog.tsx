@@ -13,7 +13,7 @@ export function ConfirmDialog({
   onClose,
   children,
 }: {
-  /** What happens to the thing, and what the button says: `Delete topic`. */
+  /** The action, which is also the label of the button: `Delete topic`. */
   readonly action: string;
   /** The thing, such as a topic. */
   readonly name: string;
@@ -21,7 +21,7 @@ export function ConfirmDialog({
   readonly isTyped?: boolean;
   readonly onConfirm: () => Promise<void>;
   readonly onClose: () => void;
-  /** What is lost. */
+  /** Describes what will be lost. */
   readonly children: ComponentChildren;
 }) {
   const typed = useSignal('');

@@ -46,7 +46,7 @@ export function FormDialog({
   children,
 }: {
   readonly title: ComponentChildren;
-  /** What the button says. */
+  /** The label of the submit button. */
   readonly submit: string;
   readonly isDangerous?: boolean;
   readonly isWide?: boolean;

@@ -12,7 +12,7 @@ export function LineChart({
 }: {
   /** Says what the chart shows, also to a screen reader. */
   readonly title: string;
-  /** In seconds since 1970. */
+  /** Unix time in seconds. */
   readonly times: readonly number[];
   readonly values: readonly number[];
 }) {

@@ -4,9 +4,9 @@ import type { ComponentChildren } from 'preact';
 export interface Column<Row> {
   readonly title: string;
   readonly cell: (row: Row) => ComponentChildren;
-  /** Numbers stand at the right, one below the other. */
+  /** Numbers are right-aligned. */
   readonly isNumber?: boolean;
-  /** What {@link TableSort.onSort} is called with; without it the column cannot be sorted. */
+  /** The argument for {@link TableSort.onSort}; without it the column cannot be sorted. */
   readonly sort?: string;
 }
 

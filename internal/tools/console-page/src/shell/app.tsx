@@ -10,7 +10,7 @@ import { findView, linkTo, place } from './router.ts';
 import { logOut, openSession, session } from './session.ts';
 import { sections, views } from './views.ts';
 
-/** Whether the user of an open console wants other rights. */
+/** Whether the user of a console without required login wants to log in for more permissions. */
 const isLoggingIn = signal(false);
 
 /** The whole page: navigation, and the view of the current address. */

@@ -6,7 +6,7 @@ import { countUnread } from '../api/resource.ts';
 
 const known = signal<Session | undefined>(undefined);
 
-/** Who uses the console; undefined until the broker has answered. */
+/** The current user's session; undefined until the broker has responded. */
 export const session: ReadonlySignal<Session | undefined> = known;
 
 /** Asks the broker who the user is. @throws ApiError */
@@ -31,5 +31,5 @@ export async function logOut(): Promise<void> {
   await openSession();
 }
 
-// A session ends by itself, and when the broker restarts.
+// A session ends when it expires, and when the broker restarts.
 onLoginRequired(() => void openSession().catch(() => {}));

@@ -39,7 +39,7 @@ export const views: readonly View[] = [
   { path: ['connect'], component: ConnectView },
 ];
 
-/** What the navigation shows, in this order. */
+/** The entries of the navigation, in this order. */
 export const sections: readonly { readonly title: string; readonly path: readonly string[] }[] = [
   { title: 'Topics', path: ['topics'] },
   { title: 'Groups', path: ['groups'] },

@@ -15,7 +15,7 @@ import {
   userList,
 } from '../schemas/access.ts';
 
-/** The routes for users, access rules and quotas. */
+/** The routes for users, ACLs and quotas. */
 export const accessRoutes = {
   users: defineRoute({
     method: 'GET',
@@ -67,7 +67,7 @@ export const accessRoutes = {
   }),
 } as const;
 
-/** Adds the routes for users, access rules and quotas. */
+/** Adds the routes for users, ACLs and quotas. */
 export function addAccessRoutes(app: ConsoleApp, random: Pick<Random, 'bytes'>): void {
   serve(app, accessRoutes.users, async ({ context }) => ({ users: await listUsers(context.var.cluster, null) }));
   serve(app, accessRoutes.setPassword, ({ context, name, body }) =>

@@ -11,7 +11,7 @@ export interface CallOptions {
   readonly maxVersion?: number | undefined;
 }
 
-/** Sends requests to the brokers of the cluster as one user, with the rights of that user. */
+/** Sends requests to the brokers of the cluster as one user, with the permissions of that user. */
 export interface ClusterClient {
   /** The broker that serves the console. */
   readonly brokerId: number;
@@ -26,6 +26,6 @@ export interface ClusterClient {
 /**
  * Creates a {@link ClusterClient} for a user.
  *
- * @param closed - ends all its requests, when nobody waits for their responses any more
+ * @param closed - ends all its requests, when their responses are no longer needed
  */
 export type ConnectCluster = (client: AccessClient, closed: AbortSignal) => ClusterClient;

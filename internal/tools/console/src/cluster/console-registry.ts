@@ -19,7 +19,7 @@ export interface VersionProblem {
   readonly message: string;
 }
 
-/** The schema registry of the broker, with the rights of one user. */
+/** The schema registry of the broker, with the permissions of one user. */
 export interface ConsoleRegistry {
   /** Reads from the HTTP API of the registry. @param path - with the query */
   ask(path: string): Promise<{ readonly status: number; readonly body: string }>;

@@ -21,10 +21,10 @@ export interface ConsoleLogin {
   readonly signal: AbortSignal;
 }
 
-/** Checks a login. It delays and logs failures. `unavailable`: the broker is starting. */
+/** Authenticates a user. It delays and logs failures. `unavailable`: the broker is starting. */
 export type CheckConsoleLogin = (login: ConsoleLogin) => Promise<Principal | 'refused' | 'unavailable'>;
 
-/** What a proxy says of a request that it passes on. */
+/** Details that a proxy adds to a request that it forwards. */
 export interface ForwardedRequest {
   /** The address of the client. */
   readonly client: string;
@@ -37,7 +37,7 @@ export interface ConsoleAccess {
   readonly checkLogin: CheckConsoleLogin;
   /** Which requests need a login. The others are those of `User:ANONYMOUS`. */
   readonly login: RequiredLogin;
-  /** Whether users differ in their rights. */
+  /** Whether requests are authorized, so that users can have different permissions. */
   readonly hasRights: boolean;
   /** Returns another value when the password of a user has changed, and undefined when the user was removed. Sessions end then. */
   versionOf(principal: Principal): unknown;

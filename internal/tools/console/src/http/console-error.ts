@@ -16,7 +16,7 @@ export class ConsoleError extends Error {
   }
 }
 
-/** A user lacks a right. The client of the API is told which user. */
+/** A user lacks a permission. The message names the user. */
 export class AccessDenied extends ConsoleError {
   readonly #subject: string;
   readonly #right: string;
@@ -48,10 +48,10 @@ const statusByName: Readonly<Record<string, ErrorStatus>> = {
 };
 
 /**
- * Throws the error that a broker answered.
+ * Throws the error that a broker returned.
  *
- * @param subject - what it is about
- * @param right - what the user needs for it, such as `Read`
+ * @param subject - the resource that the message names
+ * @param right - the required permission, such as `Read`
  */
 export function requireSuccess(errorCode: number, subject: string, right: string, message?: string | null): void {
   if (errorCode === 0) return;

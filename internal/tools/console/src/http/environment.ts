@@ -4,13 +4,13 @@ import type { Context, Hono } from 'hono';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import type { ConsoleRegistry } from '../cluster/console-registry.ts';
 
-/** What the routes of the console get with a request. */
+/** The context that the console's routes get with each request. */
 export interface ConsoleEnvironment {
   readonly Bindings: HttpBindings;
   readonly Variables: {
-    /** Who sent the request. */
+    /** The sender of the request. */
     readonly client: AccessClient;
-    /** Sends requests with the rights of {@link client}. */
+    /** Sends requests with the permissions of {@link client}. */
     readonly cluster: ClusterClient;
     /** Undefined: the broker has none. */
     readonly registry: ConsoleRegistry | undefined;

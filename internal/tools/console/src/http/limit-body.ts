@@ -2,7 +2,7 @@ import type { MiddlewareHandler } from 'hono';
 import { ConsoleError } from './console-error.ts';
 import type { ConsoleEnvironment } from './environment.ts';
 
-/** A name and a password. Whoever reaches the console can send them. */
+/** Enough for a name and a password. The limit is small because unauthenticated clients can send this request. */
 export const maxLoginBytes: number = 64 * 1024;
 /** Of a user; the largest requests are records. */
 export const maxBodyBytes: number = 16 * 1024 * 1024;

@@ -11,7 +11,7 @@ export interface Route<
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** Below `/api/v1`; `:name` stands for any text. */
   readonly path: string;
-  /** What the route does, for the documentation. */
+  /** The description of the route in the documentation. */
   readonly summary: string;
   readonly query: Query;
   /** `z.void()`: none. */
@@ -20,7 +20,7 @@ export interface Route<
   readonly result: Result;
 }
 
-/** What a client sends with a request of a route, and gets. */
+/** The request and response types of a route. */
 export interface RouteTypes<Described extends Route> {
   readonly query: z.input<Described['query']>;
   readonly body: z.input<Described['body']>;
@@ -54,7 +54,7 @@ export interface RouteRequest<Query, Body> {
   readonly name: (key: string) => string;
 }
 
-/** A value that may be shared, so that nobody changes it. */
+/** A deeply read-only type, for values that may be shared. */
 type Unchanged<Value> = Value extends object ? { readonly [Key in keyof Value]: Unchanged<Value[Key]> } : Value;
 
 /** Serves a route. */

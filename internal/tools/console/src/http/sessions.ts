@@ -28,7 +28,7 @@ export class Sessions {
     this.#random = random;
   }
 
-  /** Returns the id of the new session, which nobody can guess. */
+  /** Returns the id of the new session, which cannot be guessed. */
   begin(principal: Principal): string {
     const id = Buffer.from(this.#random.bytes(idBytes)).toString('base64url');
     const [oldest] = this.#open.keys();

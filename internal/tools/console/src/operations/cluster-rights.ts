@@ -4,7 +4,7 @@ import type { ClusterClient } from '../cluster/cluster-client.ts';
 /** Codes of operations in Kafka's protocol (KIP-430). */
 const operations = { create: 5, describe: 8 } as const;
 
-/** Whether a user has a right on the cluster. */
+/** Whether a user has a permission on the cluster. */
 export async function hasClusterRight(cluster: ClusterClient, right: keyof typeof operations): Promise<boolean> {
   const { clusterAuthorizedOperations: rights } = await cluster.call(apis.describeCluster, {
     includeClusterAuthorizedOperations: true,

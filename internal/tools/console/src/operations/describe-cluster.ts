@@ -116,7 +116,7 @@ function metadataPart(group: Quorum | undefined, id: number): Pick<BrokerDescrip
   };
 }
 
-/** What only the broker itself knows. */
+/** Facts that only the broker itself knows. */
 type OwnFacts = Pick<BrokerDescription, 'backupProblem' | 'disk'>;
 
 const unknownOwn: OwnFacts = { disk: null, backupProblem: null };

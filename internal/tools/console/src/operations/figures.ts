@@ -79,7 +79,7 @@ function sumUp(
   };
 }
 
-/** Asks each broker for the partitions that it leads. @returns the answers by topic */
+/** Asks each broker for the partitions that it leads. @returns the responses by topic */
 async function readSizes(
   cluster: ClusterClient,
   brokerIds: readonly number[],

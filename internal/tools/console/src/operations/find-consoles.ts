@@ -8,7 +8,10 @@ import { resourceTypes } from './settings.ts';
 const withinMs = 2000;
 const keys = ['admin.listen', 'admin.console', 'admin.tls'];
 
-/** Finds the consoles of the other brokers that the user of this one can reach. Without the right to read settings of brokers there are none. */
+/**
+ * Finds the consoles of the other brokers that the user of this one can reach. Without permission to read settings of
+ * brokers there are none.
+ */
 export async function findConsoles(cluster: ClusterClient): Promise<readonly ConsoleAddress[]> {
   const { brokers } = await cluster.call(apis.metadata, { topics: [] });
   const ownHost = brokers.find(({ nodeId }) => nodeId === cluster.brokerId)?.host;

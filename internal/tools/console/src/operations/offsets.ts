@@ -10,9 +10,11 @@ export const logEnd = -1;
 const isolationLevels = { uncommitted: 0, committed: 1 } as const;
 
 /**
- * Finds the first offset at or after a time in each partition, by {@link nameOf}; -1: there is none. Partitions whose leader does not answer are left out.
+ * Finds the first offset at or after a time in each partition, by {@link nameOf}; -1: there is none. Partitions whose
+ * leader does not respond are left out.
  *
- * @param time - {@link logStart}, {@link logEnd}, milliseconds since 1970, or a function that returns one for each partition
+ * @param time - {@link logStart}, {@link logEnd}, Unix time in milliseconds, or a function that returns one for each
+ *   partition
  */
 export async function findOffsets<Partition extends PlacedPartition>(
   cluster: ClusterClient,
@@ -37,7 +39,9 @@ export async function findOffsets<Partition extends PlacedPartition>(
   return new Map(found);
 }
 
-/** Reads the sizes of partitions from the disks of their leaders. The user needs the right Describe on the cluster. */
+/**
+ * Reads the sizes of partitions from the disks of their leaders. The user needs the Describe permission on the cluster.
+ */
 export async function findSizes(
   cluster: ClusterClient,
   partitions: readonly PlacedPartition[],

@@ -5,7 +5,7 @@ import type { FoundRecord } from '../schemas/records.ts';
 import { type DecodeParts, type LocatedRecord, visitRecords } from './decode-batches.ts';
 import { type ReadPartition, readBatches } from './read-batches.ts';
 
-/** What all partitions of a search have in common. */
+/** Options shared by all partitions of a search. */
 export interface ScanOptions {
   readonly cluster: ClusterClient;
   readonly decode: DecodeParts;
@@ -23,7 +23,7 @@ export interface ScanRange {
   readonly position: number;
 }
 
-/** What is read at first: a page has few records, and large ones must not fill the memory. */
+/** The first read is small: a page has few records, and large records must not fill the memory. */
 const firstSpan = 8;
 const spanGrowth = 8;
 const firstBytes = 64 * 1024;
@@ -54,7 +54,7 @@ export class PartitionScan {
     this.#lastTimeMs = options.direction === 'older' ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
   }
 
-  /** Where to continue, after the records that were taken. */
+  /** The offset at which to continue after the records that were taken. */
   get position(): number {
     const [next] = this.#found;
     if (next === undefined) return this.#position;

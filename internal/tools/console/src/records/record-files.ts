@@ -5,7 +5,7 @@ export interface RecordFormat {
   readonly contentType: string;
   /** Also the end of the file's name. */
   readonly extension: string;
-  /** What the file begins with. */
+  /** The text at the start of the file. */
   readonly head: string;
   format(record: FoundRecord): string;
 }
@@ -60,7 +60,10 @@ function cellOf(content: RecordBytes): string {
   return quote(`${isChangedBySpreadsheets(text) ? "'" : ''}${text}`);
 }
 
-/** Where `;` separates columns, as in Germany, a spreadsheet takes what follows it for a cell, within quotes too. */
+/**
+ * In locales where `;` separates columns, such as German, a spreadsheet treats the text after it as a cell, even within
+ * quotes.
+ */
 const hiddenFormula = /([;\t\r\n])(?=[=+\-@＝＋－＠])/g;
 
 function quote(text: string): string {

@@ -70,7 +70,7 @@ export class SchemaDecoding {
     const texts = request.schemas.reduce((sum, { text, references }) => {
       return sum + text.length + references.reduce((inner, reference) => inner + reference.text.length, 0);
     }, 0);
-    // What is compressed goes to a thread, which has the codecs.
+    // Compressed batches go to a worker thread, which has the codecs.
     if (batch.length < length || length + texts > maxDirectBytes)
       return (await this.#processor.check(batch, decoder, request)) as readonly DecodedRecord[];
     const { check } = await import('./record-decoder.ts');

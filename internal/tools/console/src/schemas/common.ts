@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What every response with an error has. */
+/** The body of every error response. */
 export const failure = z.object({
   error: z.object({
     /** The name of an error of the Kafka protocol, or one of the console's own. */
@@ -16,7 +16,7 @@ export const session = z.object({
   broker: z.object({ version: z.string(), clusterId: z.string(), brokerId: z.number() }).nullable(),
   /** `User:alice`; null: a login is required. */
   user: z.string().nullable(),
-  /** Whether users log in at this console, or can do so to have other rights. */
+  /** Whether users log in at this console, or can do so to have other permissions. */
   hasLogin: z.boolean(),
   /** Whether the console needs no login where the browser reaches the broker as `localhost`. */
   isOpenAtLocalhost: z.boolean(),

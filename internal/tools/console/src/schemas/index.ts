@@ -1,5 +1,5 @@
 /**
- * What the console's HTTP API takes and returns. The page uses the types alone.
+ * The request and response schemas of the console's HTTP API. The page uses only their types.
  *
  * @packageDocumentation
  */

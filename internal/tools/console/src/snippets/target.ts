@@ -1,8 +1,8 @@
-/** What a client has to know. */
+/** The connection details that a client needs. */
 export interface SnippetTarget {
   /** Host and port. */
   readonly bootstrap: string;
-  /** Whether connections are encrypted; the authority of the broker's certificate is in `authority.pem`. */
+  /** Whether connections are encrypted; the CA of the broker's certificate is in `authority.pem`. */
   readonly hasTls: boolean;
   /** Whether the client shows the certificate in `client.pem`, which also has its key. */
   readonly hasCertificate: boolean;

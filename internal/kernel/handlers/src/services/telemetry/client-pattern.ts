@@ -6,7 +6,7 @@ const maxMatchMs = 100;
 const script = new Script('pattern.test(text)');
 const context = createContext({ pattern: /^$/, text: '' });
 
-/** On a busy machine the process may have had no processor in that time. Then the pattern gets another chance. */
+/** On a busy machine the process may not have been scheduled during that time, so the pattern is tried again. */
 const maxAttempts = 5;
 
 /** Patterns that have exceeded the time. */

@@ -1,7 +1,7 @@
 import type { RefusedRecords } from '@streambus/coordinator';
 import type { KafkaRecord, RecordInput } from '@streambus/kafka';
 
-/** Where a refused record comes from. */
+/** The origin of a dead-lettered record. */
 export interface DeadLetterSource {
   readonly groupId: string;
   readonly topic: string;

@@ -21,7 +21,8 @@ export function nameOf({ topic, partition }: NamedPartition): string {
 /**
  * Asks the leaders of partitions for the first offset at or after a time; -1: there is none.
  *
- * @param timestamp - {@link beginning}, {@link end}, milliseconds since 1970, or a function that returns one for each partition
+ * @param timestamp - {@link beginning}, {@link end}, Unix time in milliseconds, or a function that returns one for each
+ *   partition
  */
 export async function findOffsets<Partition extends NamedPartition>(
   cluster: ClusterBrokers,
@@ -50,7 +51,7 @@ export async function findOffsets<Partition extends NamedPartition>(
       }
     }
   };
-  // What a leader does not say stays unknown: the other partitions are worth showing.
+  // Offsets of leaders that fail stay unknown, because the other partitions are still worth showing.
   await Promise.allSettled(Array.from(byLeader, askLeader));
   return (partition) => found.get(nameOf(partition));
 }

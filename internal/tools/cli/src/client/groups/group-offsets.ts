@@ -17,7 +17,7 @@ export interface GroupOffset extends NamedPartition {
 
 type Committed = NamedPartition & { readonly committedOffset: number; readonly lag?: number };
 
-/** Groups in one request: their answers have every partition. */
+/** The number of groups per request is limited, because responses list every partition. */
 const groupsPerRequest = 200;
 /** OffsetFetch has several groups since version 8, and topic ids from version 10 on. */
 const offsetFetchVersions = { min: 8, max: 9 };

@@ -4,7 +4,7 @@ import { readDuration, type StartPosition } from '../start-position.ts';
 import type { NamedPartition } from './described-groups.ts';
 import { nameOf } from './end-offsets.ts';
 
-/** Where a reset moves a group to, in each partition. */
+/** The target position of a reset in each partition. */
 export type ResetTarget =
   | StartPosition
   /** Relative to the committed offset. Negative numbers go back. */

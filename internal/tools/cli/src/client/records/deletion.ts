@@ -96,7 +96,7 @@ async function withinRange(
 
 type Readers = (partition: NamedPartition, start: number, before: number) => PlannedDeletion['unread'];
 
-/** Looks up which groups have not read some records. Without the right to see groups, there are none. */
+/** Looks up which groups have not read some records. Without permission to see groups, there are none. */
 async function findReaders({ cluster, call }: GroupCluster): Promise<Readers> {
   const offsets: ReadonlyMap<string, readonly GroupOffset[]> = await listGroups(cluster, call)
     .then(({ groups }) => findGroupOffsets(cluster, call, groups))

@@ -4,7 +4,7 @@ import { RefusedRequest, type RegistryClient } from './registry-client.ts';
 
 const maxConcurrent = 16;
 
-/** What becomes of each version. */
+/** The outcome for each version. */
 export interface ImportResult {
   readonly imported: readonly RegisteredVersion[];
   /** With the same id and schema. */

@@ -14,7 +14,7 @@ export interface RegistryAccess {
   /** `http://HOST:PORT`, also with a path. The next one is asked if one does not answer. */
   readonly urls: readonly string[];
   readonly credentials?: SaslCredentials | undefined;
-  /** For `https`; default: the authorities of Node.js. */
+  /** For `https`; default: the CA certificates of Node.js. */
   readonly tls?: ClientTlsOptions | undefined;
 }
 
@@ -29,7 +29,7 @@ export class RefusedRequest extends Error {
   }
 }
 
-/** No answer has come. */
+/** A request that got no response. */
 class FailedRequest extends Error {
   /** Whether the request may have been carried out nevertheless. */
   readonly wasSent: boolean;

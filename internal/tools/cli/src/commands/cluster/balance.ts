@@ -25,7 +25,7 @@ interface BalanceOptions extends CommonOptions {
   readonly off?: true;
 }
 
-/** `streambus cluster balance`: what the controller moves by itself. */
+/** `streambus cluster balance`: shows and switches automatic balancing. */
 export function defineBalance(command: Command, context: CliContext): void {
   command
     .description('show which partitions move automatically, and turn balancing on or off')

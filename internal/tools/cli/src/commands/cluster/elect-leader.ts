@@ -125,7 +125,7 @@ function formatPlan(elections: readonly UncleanElection[]): string {
   return `${formatTable(headings, rows)}${adviceFor(elections)}`;
 }
 
-/** What is known to be lost: a replica that cannot be asked may have more. */
+/** Describes the known loss. A replica that cannot be reached may have more records. */
 function lossOf(leader: Replica, replicas: readonly Replica[]): string {
   if (leader.logEndOffset < 0) return 'would lead; what it has is not known';
   const known = Math.max(...replicas.map(({ highWatermark }) => highWatermark)) - leader.logEndOffset;

@@ -113,7 +113,7 @@ async function setThrottle(call: CallBroker, { throttle }: ReassignOptions): Pro
   if (throttle !== undefined) await throttleMoves(call, throttle === 'none' ? undefined : throttle);
 }
 
-/** What is asked for, if anything is to be moved. @throws CliError when that is two things at once */
+/** Reads the goal of the reassignment, if there is one. @throws CliError when the options give two goals */
 async function readWish(options: ReassignOptions, context: CliContext): Promise<Wish | undefined> {
   const { off, spread, replicas: count, topic: topics, plan, cancel } = options;
   const isResized = count !== undefined;

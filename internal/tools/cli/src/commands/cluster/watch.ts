@@ -62,7 +62,7 @@ async function watch(options: WatchOptions, context: CliContext): Promise<void> 
   await showOnScreen(updates, connection, context, () => quit.abort('q'));
 }
 
-/** Draws each update. While partitions move by themselves, s stops that. */
+/** Draws each update. While automatic balancing is on, the key s turns it off. */
 async function showOnScreen(
   updates: AsyncIterable<Update>,
   connection: ClientConnection,
@@ -133,7 +133,7 @@ async function* sampleUntil(
   }
 }
 
-/** Longer than the answers of a large cluster take. */
+/** This is longer than a large cluster takes to respond. */
 const slowMs = 3000;
 
 async function isSlow(work: Promise<unknown>, clock: Clock): Promise<boolean> {

@@ -25,7 +25,7 @@ function formatQuota(name: string, value: number): string {
   return name.endsWith('_byte_rate') ? `${title} ${formatBytes(value)}/s` : `${title} ${formatCount(value)} ${unit}`;
 }
 
-/** Whom a quota is for, in words. */
+/** Describes the entity that a quota applies to. */
 function Entity({ quota: { user, clientId, ip } }: { readonly quota: Quota }) {
   const parts = [
     ['user', user],

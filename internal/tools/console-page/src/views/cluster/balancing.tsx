@@ -31,7 +31,7 @@ const columns: readonly Column<Move>[] = [
   { title: 'Why', cell: ({ reason }) => reason },
 ];
 
-/** What the cluster moves by itself, and a button that stops or starts it. */
+/** The moves of the balancer, and a button that stops or starts it. */
 export function Balancing() {
   const { value, error, refresh } = useResource<Balance>('/cluster/balance', {}, refreshMs);
   const change = useAction<boolean>(async (isEnabled) => {

@@ -99,7 +99,7 @@ export function ConnectView({ parameters }: ViewProperties) {
   );
 }
 
-/** What the user has to have at hand. */
+/** Lists the files and credentials that the client needs. */
 function Needs({ listener: { protocol, host, port, clientCertificate } }: { readonly listener: ListenerDescription }) {
   const needs = [
     ...(protocol.endsWith('SSL')

@@ -27,7 +27,7 @@ export function Count({
 /**
  * A size; null: unknown.
  *
- * @param isLed - whether the leaders answer, so that only a right can be missing
+ * @param isLed - whether the leaders respond, so that only a permission can be missing
  */
 export function Bytes({ value, isLed }: { readonly value: number | null | undefined; readonly isLed: boolean }) {
   return value === null || value === undefined ? (

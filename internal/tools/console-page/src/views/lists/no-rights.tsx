@@ -2,7 +2,7 @@ import { EmptyState } from '../../parts/empty-state.tsx';
 import { Text } from '../../parts/text.tsx';
 import { session } from '../../shell/session.ts';
 
-/** Stands where a list is empty, maybe because the user lacks rights. */
+/** Replaces a list that may be empty because the user lacks permissions. */
 export function NoRights({ kind }: { readonly kind: 'topic' | 'group' | 'subject' }) {
   const user = session.value?.user ?? '';
   return (

@@ -35,7 +35,7 @@ export function Pager({
 }: {
   readonly pages: Pages;
   readonly total?: number;
-  /** What is counted, such as `topics`. */
+  /** The name of the counted items, such as `topics`. */
   readonly what: string;
   /** Undefined or null: this page is the last. */
   readonly next: string | null | undefined;

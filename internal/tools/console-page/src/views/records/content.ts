@@ -49,7 +49,7 @@ function dump(bytes: Uint8Array): string {
 }
 
 /**
- * Indents an object or a list. Its text is not written anew from values, as numbers above 2^53 would change.
+ * Indents a JSON object or array. The text is not parsed and serialized again, because numbers above 2^53 would change.
  *
  * @returns undefined for other text
  */

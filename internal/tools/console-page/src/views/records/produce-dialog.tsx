@@ -13,7 +13,7 @@ type PlainContent = NonNullable<NewRecord['headers']>[number]['value'];
 interface HeaderRow {
   readonly name: string;
   readonly value: string;
-  /** What the value was at first, which may be no text. */
+  /** The original value, which may be binary. */
   readonly content?: RecordBytes;
 }
 

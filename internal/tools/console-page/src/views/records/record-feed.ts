@@ -5,7 +5,7 @@ import { countUnread } from '../../api/resource.ts';
 import { timeZone } from '../../parts/time.tsx';
 import { type RecordQuery, startOf } from './record-query.ts';
 
-/** What a feed does at the moment. */
+/** The current activity of a feed. */
 export type FeedState = 'reading' | 'stopped' | 'done';
 
 const pageRecords = 50;
@@ -221,7 +221,7 @@ function delay(ms: number): Promise<void> {
   return new Promise((resolve) => window.setTimeout(resolve, ms));
 }
 
-/** Resolves when somebody can see the page. */
+/** Resolves when the page is visible. */
 function visible(): Promise<void> {
   if (document.visibilityState === 'visible') return Promise.resolve();
   return new Promise((resolve) => {

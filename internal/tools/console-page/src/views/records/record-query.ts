@@ -1,7 +1,7 @@
 import { timeZone } from '../../parts/time.tsx';
 import { linkTo } from '../../shell/router.ts';
 
-/** What the toolbar says about the records to show. It is kept in the address, so that it can be shared. */
+/** The toolbar's selection of records. It is kept in the URL, so that it can be shared. */
 export interface RecordQuery {
   readonly topic: string;
   readonly start: 'newest' | 'oldest' | 'offset' | 'time';

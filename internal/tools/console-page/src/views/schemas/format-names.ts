@@ -1,6 +1,6 @@
 import type { SubjectSummary } from '@streambus/console/schemas';
 
-/** What the formats of schemas are called. */
+/** The display names of the schema formats. */
 export const formatNames: Readonly<Record<SubjectSummary['type'], string>> = {
   AVRO: 'Avro',
   JSON: 'JSON Schema',

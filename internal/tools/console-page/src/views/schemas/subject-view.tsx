@@ -65,7 +65,7 @@ function VersionSelect({
   readonly label: string;
   readonly versions: readonly number[];
   readonly value: number;
-  /** What stands for 0. */
+  /** The label for the value 0. */
   readonly none?: string;
   readonly onChange: (version: number) => void;
 }) {
