@@ -202,6 +202,18 @@ describe('groups', () => {
     expect(await startOffsetHere('workers-2')).toMatchObject({ startOffset: 3, lag: 0 });
   });
 
+  it('does not apply the offsets of a recreated topic to the copy of its predecessor', async () => {
+    const { topic, mirror } = await mirrored({}, { groups: 'successor' });
+    await using there = connect(source.broker.bootstrap);
+    await using here = connect(target.broker.bootstrap);
+    await there.admin.deleteTopic(topic);
+    await createTopic(source.client, topic);
+    await produceValues(source.client, topic, ['c', 'd']);
+    await there.admin.setGroupOffsets('successor', [{ topic, partition: 0, offset: 1 }]);
+    expect(await mirror.stop({ acceptLoss: true })).toMatchObject({ isStopped: true });
+    expect(await here.admin.groupOffsets('successor')).toEqual([]);
+  });
+
   it('names a group whose members here keep it from getting its offsets', async () => {
     const { topic, mirror } = await mirrored({}, { groups: 'busy' });
     const member = { groupId: 'busy', memberId: 'one', memberEpoch: 0, rebalanceTimeoutMs: 60_000 };

@@ -17,7 +17,7 @@ Producers and consumers keep running. Afterwards, restart the brokers one at a
 time with the new backup.location: until then they save nothing and keep their
 segments. If the command is interrupted, run it again. It deletes nothing.
 
-Example:
+Examples:
   streambus backup move --from file:/mnt/backup --to s3://backups/main`;
 
 const progressEveryMs = 10_000;

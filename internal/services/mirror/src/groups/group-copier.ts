@@ -5,6 +5,7 @@ import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
 import type { MirrorDependencies, OffsetToCommit } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { isGroupDenied, readGroups, type SourceGroup } from '../source/source-groups.ts';
+import { identityProblem } from '../topics/plan-topics.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
 const maxConcurrent = 20;
@@ -47,6 +48,9 @@ export class GroupCopier {
     const isCopied = ({ topic: name, partition }: OffsetToCommit): boolean => {
       const topic = store.state.topics.get(name);
       const isOwn = topic?.configs.get(topicMarks.name) === this.#definition.name;
+      // The offsets of a recreated topic refer to other records.
+      const id = topic?.configs.get(topicMarks.topicId) ?? '';
+      if (identityProblem({ name, id }, this.#source.topics.get(name)) !== undefined) return false;
       return isOwn && topic?.partitions[partition] !== undefined && (selected.size === 0 || selected.has(name));
     };
     const copied = found.map((group) => ({ ...group, offsets: group.offsets.filter(isCopied) }));
