@@ -1,4 +1,4 @@
-/** Something that the code may not reach for, and what to use instead. */
+/** An API that the code must not use, and its replacement. */
 export interface Ban {
   /** A module (`node:fs`), a name of a module (`node:crypto#random*`), a global (`setTimeout`), or a member (`Date.now`). */
   readonly what: string;
@@ -14,8 +14,8 @@ const turn = 'clock.nextTurn of the Clock port of @streambus/runtime';
 const random = 'the Random port of @streambus/runtime';
 
 /**
- * The doors of the house: outside of runtime's Node adapters nobody takes time, chance, files, sockets or lines of log from
- * the machine itself. This is what lets a test, or a whole simulated cluster, hold all of it in one hand.
+ * Only the Node adapters of runtime may use the clock, randomness, files, sockets or the console directly. All other
+ * code uses the ports, so that a test or a simulated cluster can control every source of nondeterminism.
  */
 export const bans: readonly Ban[] = [
   { what: 'node:fs', instead: disk },
@@ -49,22 +49,22 @@ export const bans: readonly Ban[] = [
   { what: '@streambus/kafka#createProtocolClient', instead: '@streambus/client' },
 ];
 
-/** A place that a ban leaves alone, because nothing else does its work. */
+/** An exemption from a ban, for code that has no alternative. */
 export interface Allowance {
-  /** A file, or a folder ending in `/`. */
+  /** A file, or a directory ending in `/`. */
   readonly path: string;
   /** A {@link Ban.what}; `*` for all. */
   readonly what: string;
   readonly why: string;
 }
 
-/** One that nothing needs any more is a violation itself, so that this list only holds what is true. */
+/** An unused allowance is itself a violation, so that this list stays current. */
 export const allowances: readonly Allowance[] = [
-  { path: 'packages/runtime/src/node/', what: '*', why: 'the adapters are the door itself' },
+  { path: 'packages/runtime/src/node/', what: '*', why: 'the adapters implement the ports' },
   {
     path: 'apps/broker/src/cli/process-context.ts',
     what: 'performance.timeOrigin',
-    why: 'the moment at which the process began, before any port was there',
+    why: 'the start time of the process, which is read before any port exists',
   },
   {
     path: 'packages/kafkajs/src/logging/log-to-console.ts',

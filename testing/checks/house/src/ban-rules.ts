@@ -2,7 +2,7 @@ import type { Allowance, Ban } from './ban-list.ts';
 import { isTestFile, type Repository, type SourceFile, type Violation } from './repository.ts';
 import { isNode, nameOf, parse, type SyntaxNode, stringOf, type Visit } from './syntax.ts';
 
-/** Something a file reaches for: in the same words as {@link Ban.what}. */
+/** An API that a file uses, in the notation of {@link Ban.what}. */
 interface Use {
   readonly what: string;
   readonly line: number;
@@ -26,7 +26,7 @@ export function checkBans(repository: Repository, bans: readonly Ban[], allowanc
   );
   const stale = allowances
     .filter((allowance) => !used.has(allowance))
-    .map(({ path, what }) => violation(path, `the allowance of ${what} is no longer needed; take it off the list`));
+    .map(({ path, what }) => violation(path, `the allowance of ${what} is no longer needed; remove it from the list`));
   return [...violations, ...stale];
 }
 
@@ -61,7 +61,7 @@ function reachOf(visit: Visit): string[] {
   }
   const name = nameOf(node);
   if (name === undefined || parent === undefined || isOnlyAName(parent, field)) return [];
-  // `Date` is free except where it reads the clock.
+  // `Date` is allowed except where it reads the clock.
   return name === 'Date' && !readsClock(parent, field) ? [] : [name];
 }
 
@@ -81,7 +81,7 @@ function readsClock(parent: SyntaxNode | undefined, field: string): boolean {
   return parent.type === 'CallExpression' || (Array.isArray(args) && args.length === 0);
 }
 
-/** A name of a member, a property, a parameter or a type is no use of the global of that name. */
+/** A name of a member, a property, a parameter or a type is not a use of the global of that name. */
 function isOnlyAName(parent: SyntaxNode, field: string): boolean {
   if (parent.type.startsWith('TS')) return true;
   if (/^(Import|Export)/.test(parent.type)) return true;

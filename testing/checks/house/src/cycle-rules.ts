@@ -4,7 +4,7 @@ import { parse } from './syntax.ts';
 
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Refuses import cycles between the source files of a package, and between their folders. Imports of types count. */
+/** Rejects import cycles between a package's source files, and between their directories. Type imports count. */
 export function checkCycles(repository: Repository): Violation[] {
   return repository.packages.flatMap((pkg) => {
     const files = importsOf(pkg);
@@ -32,7 +32,7 @@ function targetsOf(file: SourceFile): readonly string[] {
     .map(({ specifier }) => posix.join(posix.dirname(file.path), specifier));
 }
 
-/** An index file only names what others have, so it is a place of its own and not part of its folder. */
+/** An index file only re-exports, so it is a separate node of the graph and not part of its directory. */
 function placeOf(path: string): string {
   return posix.basename(path) === 'index.ts' ? path : posix.dirname(path);
 }

@@ -4,11 +4,11 @@ import { nameOf, parse, type SyntaxNode } from './syntax.ts';
 const suites = new Set(['describe', 'it', 'test']);
 const switchesOff = new Set(['skip', 'only', 'todo', 'fails']);
 const waits = new Set(['waitFor', 'waitUntil']);
-/** That of `vitest.config.ts`, which leaves room for a busy machine. */
+/** The test timeout of `vitest.config.ts`, which allows for a busy machine. */
 const usualLimitMs = 300_000;
 const mark = /\b(TODO|FIXME|XXX|HACK)\b/;
 
-/** Checks that no test is switched off or gives up early, and no comment promises work: what is not built is left out. */
+/** Checks that no test is skipped or has a short timeout, and that no comment promises future work. */
 export function checkHonesty(repository: Repository): Violation[] {
   return repository.packages
     .flatMap((pkg) => pkg.files)
@@ -22,11 +22,13 @@ function checkTests(file: SourceFile): Violation[] {
     const member = nameOf(node['property']);
     const owner = ownerName(node['object']);
     if (member === undefined || owner === undefined || !suites.has(owner) || !switchesOff.has(member)) return [];
-    return [violation(`${file.path}:${lineOf(node.start)}`, `${owner}.${member}: a test runs, or it is not there`)];
+    return [
+      violation(`${file.path}:${lineOf(node.start)}`, `${owner}.${member}: tests must not be skipped or focused`),
+    ];
   });
 }
 
-/** A test may have a longer time limit than the usual one, but no shorter one. */
+/** A test may have a longer timeout than the default, but not a shorter one. */
 function checkLimits(file: SourceFile): Violation[] {
   const { visits, lineOf } = parse(file);
   return visits.flatMap(({ node }) => {
@@ -35,7 +37,7 @@ function checkLimits(file: SourceFile): Violation[] {
     if (type !== 'CallExpression' || !hasBody || !suites.has(ownerName(callee) ?? '')) return [];
     const limits = given.flatMap((argument) => [argument, timeoutIn(argument)]).map(numberOf);
     if (!limits.some((limitMs) => limitMs < usualLimitMs)) return [];
-    return [violation(`${file.path}:${lineOf(node.start)}`, 'a shorter time limit than others have; leave it out')];
+    return [violation(`${file.path}:${lineOf(node.start)}`, 'the timeout is shorter than the default; remove it')];
   });
 }
 
@@ -50,7 +52,7 @@ function numberOf(node: unknown): number {
   return typeof value === 'number' ? value : Number.POSITIVE_INFINITY;
 }
 
-/** `vi.waitFor` and `vi.waitUntil` give up after a second unless they are given more, and a busy machine takes longer. */
+/** `vi.waitFor` and `vi.waitUntil` time out after one second by default, which is too short on a busy machine. */
 function checkWaits(file: SourceFile): Violation[] {
   const { visits, lineOf } = parse(file);
   return visits.flatMap(({ node }) => {
@@ -59,7 +61,12 @@ function checkWaits(file: SourceFile): Violation[] {
       return [];
     const name = nameOf(callee['property']) ?? '';
     if (!waits.has(name) || given?.length !== 1) return [];
-    return [violation(`${file.path}:${lineOf(node.start)}`, `vi.${name} waits for a second only; give it a time`)];
+    return [
+      violation(
+        `${file.path}:${lineOf(node.start)}`,
+        `vi.${name} times out after one second by default; pass a timeout`,
+      ),
+    ];
   });
 }
 

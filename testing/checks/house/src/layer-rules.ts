@@ -10,10 +10,10 @@ import {
 } from './repository.ts';
 import { parse } from './syntax.ts';
 
-/** The one file outside of its package that a package's tests may reach for. */
+/** The one file outside of its package that a package's tests may import. */
 const sharedTestHelper = 'scripts/readme-example.ts';
 
-/** Checks package.json, tsconfig references and every import against the table of rooms. */
+/** Checks package.json, tsconfig references and every import against the table of layers. */
 export function checkLayers(repository: Repository, rooms: readonly Room[]): Violation[] {
   const byName = new Map(rooms.map((room) => [room.name, room]));
   return [
@@ -38,13 +38,13 @@ export function checkLayers(repository: Repository, rooms: readonly Room[]): Vio
   ];
 }
 
-/** That every arrow goes down is also what forbids cycles. */
+/** Every dependency must point to a lower layer, which also rules out cycles. */
 function checkRoom(room: Room, byName: ReadonlyMap<string, Room>): Violation[] {
   return room.uses.flatMap((used) => {
     const below = byName.get(used);
     if (below === undefined) return [violation('the table of layers', `${room.name} uses ${used}, which is not in it`)];
     if (below.layer < room.layer) return [];
-    const why = `${room.name} (layer ${room.layer}) uses ${used} (layer ${below.layer}); arrows go down`;
+    const why = `${room.name} (layer ${room.layer}) uses ${used} (layer ${below.layer}); dependencies must point to a lower layer`;
     return [violation('the table of layers', why)];
   });
 }
@@ -58,7 +58,7 @@ function checkManifest(pkg: WorkspacePackage, room: Room, byName: ReadonlyMap<st
     );
 }
 
-/** Whoever installs a published package cannot install a private one with it. */
+/** A published package cannot depend on a private one, because users could not install it. */
 function checkPublished({ folder, manifest }: WorkspacePackage, repository: Repository): Violation[] {
   if (manifest.private === true) return [];
   const { dependencies, peerDependencies } = manifest;
@@ -130,7 +130,7 @@ function bareProblem(
 ): string | undefined {
   if (specifier.startsWith('node:')) return undefined;
   const name = packageNameOf(specifier);
-  // A package may import itself by its published name: its tests enter by the front door.
+  // A package may import itself by its published name: its tests use the public entry point.
   if (name === pkg.manifest.name) return undefined;
   const { dependencies, optionalDependencies, peerDependencies, devDependencies } = pkg.manifest;
   const ofUsers = { ...dependencies, ...optionalDependencies, ...peerDependencies };

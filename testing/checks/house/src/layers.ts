@@ -1,8 +1,8 @@
-/** A room of the house: where it stands and whom it may ask. */
+/** A package, its layer and the packages that it may depend on. */
 export interface Room {
   /** The package's name. */
   readonly name: string;
-  /** 0 is the ground, and below it is what the tests of any package use. Every arrow goes down by at least one. */
+  /** 0 is the lowest product layer; below it are test libraries. Dependencies point to lower layers. */
   readonly layer: number;
   /** The packages of this repository that it may import, depend on and reference; nothing else. */
   readonly uses: readonly string[];
@@ -42,8 +42,8 @@ const everyPackage = [
 ] as const;
 
 /**
- * The house, from the ground up. A new arrow is a new word in this table, and a change of the architecture. Packages of one
- * layer never import each other, not even types: whoever needs two of them is a layer above.
+ * The packages, lowest layer first. A new dependency needs an entry here, and changes the architecture. Packages of one
+ * layer never import each other, not even types: code that needs two of them belongs in a higher layer.
  */
 export const rooms: readonly Room[] = [
   { name: '@streambus/certificates', layer: -2, uses: [] },

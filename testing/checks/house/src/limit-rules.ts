@@ -8,7 +8,7 @@ import {
 } from './repository.ts';
 import { isNode, nameOf, parse } from './syntax.ts';
 
-/** An option that bounds something. Durations are no queues. */
+/** Matches options that set a size limit. Durations do not count. */
 const boundName = /^max[A-Z]\w*(?<!Ms|Ticks)$/;
 
 /** Checks that docs/limits.md lists every bound that a package lets its users set, and no other. */

@@ -28,7 +28,7 @@ function checkManualPages(repository: Repository): Violation[] {
     );
 }
 
-/** What GitHub makes of headings. */
+/** Returns the anchors that GitHub derives from headings. */
 function anchorsOf(text: string): ReadonlySet<string> {
   const headings = [...text.replaceAll(/^ *```[\s\S]*?^ *```/gm, '').matchAll(/^#+ (.*)$/gm)];
   const anchors = headings.map(([, heading = '']) =>

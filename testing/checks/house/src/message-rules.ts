@@ -49,7 +49,7 @@ function shapeOf(text: string): string {
   return text.replace(/\d+/g, '#');
 }
 
-/** Short ones, such as names of settings, are no quotes of messages. */
+/** Short ones, such as names of settings, do not count as quoted messages. */
 const minQuoteLength = 10;
 
 function quotesIn(text: string): readonly string[] {
@@ -67,7 +67,7 @@ function headingsOf({ text }: SourceFile): readonly { readonly quote: string; re
     );
 }
 
-/** Every text that a file can put together by itself; names of errors are keys. */
+/** Every string that a file can build from its own literals; names of errors are keys. */
 function textsIn(file: SourceFile): readonly string[] {
   return parse(file).visits.flatMap(({ node, field }) => {
     const text = textOf(node) ?? (field === 'key' ? nameOf(node) : undefined);
@@ -99,7 +99,7 @@ function problemsIn(file: SourceFile): readonly LoggedProblem[] {
     if (callee.type !== 'MemberExpression' || !isNode(given[1])) return [];
     const level = nameOf(callee['property']);
     const message = textOf(given[1]);
-    // A message of values alone comes from elsewhere.
+    // A message that consists only of inserted values is defined elsewhere.
     if (message === undefined || !/[a-z]/.test(message) || (level !== 'error' && level !== 'warn')) return [];
     const isClear = level === 'warn' && (!broker.test(file.path) || explainsItself.test(message));
     return isClear ? [] : [{ message, where: `${file.path}:${lineOf(node.start)}` }];

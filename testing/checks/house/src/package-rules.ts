@@ -128,7 +128,7 @@ function checkPeers({ folder, manifest }: WorkspacePackage, { packages }: Reposi
       .map(([name, range]) => violation(where, `has the peer ${name} ${range}; the range has the form >=0.1.0 <1`)),
     ...peers
       .filter(([name]) => devDependencies[name] === undefined)
-      .map(([name]) => violation(where, `${name} is a peer and no devDependency, so it is not built first`)),
+      .map(([name]) => violation(where, `${name} is a peer but not a devDependency, so it is not built first`)),
   ];
 }
 

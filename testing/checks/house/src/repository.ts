@@ -5,7 +5,7 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** What the rules read of a package.json. */
+/** The fields of a package.json that the rules read. */
 export interface Manifest {
   readonly name: string;
   readonly version?: string;
@@ -33,10 +33,10 @@ export interface Manifest {
 
 /** One workspace package. */
 export interface WorkspacePackage {
-  /** Its folder from the root, such as `packages/log`. */
+  /** Its directory relative to the root, such as `packages/log`. */
   readonly folder: string;
   readonly manifest: Manifest;
-  /** Folders that its tsconfig files reference, from the root; those of its own folder left out. */
+  /** Directories that its tsconfig files reference, relative to the root, except its own. */
   readonly references: readonly string[];
   /** Names of its tsconfig files. */
   readonly tsconfigs: readonly string[];
@@ -47,11 +47,11 @@ export interface WorkspacePackage {
 /** Everything that the rules look at. Tests make small ones by hand and plant violations in them. */
 export interface Repository {
   readonly packages: readonly WorkspacePackage[];
-  /** What npm installs when it is given the URL of the repository. */
+  /** The root manifest, which npm installs when it is given the URL of the repository. */
   readonly rootManifest: Manifest;
   /** The tools that every package finds at the root. */
   readonly toolsManifest: Manifest;
-  /** What the solution files at the root reference, by file name, as written. */
+  /** The references of the solution files at the root, by file name, as written. */
   readonly rootReferences: Readonly<Record<string, readonly string[]>>;
   /** The decision records. */
   readonly decisions: readonly SourceFile[];
@@ -61,7 +61,7 @@ export interface Repository {
   readonly limits: SourceFile;
   /** The paths of all committed files, from the root; none outside a clone. */
   readonly committedFiles: readonly string[];
-  /** Whether a file or folder is there, by its path from the root. */
+  /** Whether a file or directory exists, by its path from the root. */
   exists(path: string): boolean;
 }
 

@@ -9,7 +9,7 @@ export interface SyntaxNode {
   readonly [field: string]: unknown;
 }
 
-/** A node with the one above it. */
+/** A node with its parent. */
 export interface Visit {
   readonly node: SyntaxNode;
   readonly parent: SyntaxNode | undefined;
@@ -21,7 +21,7 @@ export interface Visit {
 export interface Syntax {
   readonly visits: readonly Visit[];
   readonly comments: readonly Comment[];
-  /** What the file imports or re-exports from, statically or by `import()`, types included. */
+  /** The modules that the file imports or re-exports from, statically or by `import()`, types included. */
   readonly imports: readonly {
     readonly specifier: string;
     readonly names: readonly string[];

@@ -139,7 +139,7 @@ describe('layers, planted', () => {
   it('a cycle, or an arrow upwards, in the table itself', () => {
     const [ground, left, right] = smallRooms as [Room, Room, Room];
     expect(layersOf({}, [{ ...ground, uses: ['@house/left'] }, left, right])).toEqual([
-      'the table of layers: @house/ground (layer 0) uses @house/left (layer 1); arrows go down [layers]',
+      'the table of layers: @house/ground (layer 0) uses @house/left (layer 1); dependencies must point to a lower layer [layers]',
     ]);
   });
 
