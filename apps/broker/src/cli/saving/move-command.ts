@@ -26,10 +26,10 @@ const progressEveryMs = 10_000;
 export function defineMove(command: Command, context: CliContext): void {
   command
     .description('move the backup and the remote storage to another location')
-    .requiredOption('--from <LOCATION>', 'the present backup.location')
+    .requiredOption('--from <LOCATION>', 'the current backup.location')
     .requiredOption('--to <LOCATION>', 'the new one: s3://BUCKET/PREFIX or file:/DIRECTORY')
     .option('--cluster <ID>', 'which cluster, if the location has several')
-    .option('--accept-loss', 'move although objects are missing or damaged')
+    .option('--accept-loss', 'move even if objects are missing or damaged')
     .option('--json', 'print JSON')
     .addHelpText('after', help)
     .action((options: MoveCommandOptions) => run(options, context));
