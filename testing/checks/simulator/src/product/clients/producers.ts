@@ -12,7 +12,6 @@ type Sender = Pick<Cluster, 'send'> | { send(topic: string, record: OutgoingReco
 
 /** More than any topic takes. */
 const oversizeBytes = 10_000;
-const transactionTimeoutMs = 12_000;
 
 /** Sends records until faults have ended and one more is acknowledged. */
 export async function produce(program: Program): Promise<void> {
@@ -50,7 +49,7 @@ export async function produceImitations(program: Program): Promise<void> {
 export async function produceInTransactions(program: Program): Promise<void> {
   const { stage, ledger } = program;
   const sessions = new Map<Site, Session>();
-  for (let isDone = false; !isDone; await program.think(2)) {
+  for (let isDone = false; !isDone; await program.think()) {
     const { isHealed } = stage;
     const site = program.anyOf(ledger.used)?.site;
     isDone = isHealed;
@@ -91,7 +90,7 @@ function openSession(program: Program, site: Site): Session {
     },
   });
   // Under the same id it aborts what its predecessor has left; under another one that stays open until its timeout.
-  const id = chance(random, 50) ? process.name : `${process.name}-${ledger.nextNumber()}`;
+  const id = chance(random, 30) ? process.name : `${process.name}-${ledger.nextNumber()}`;
   const end = (): void => {
     isEnded = true;
     for (const connection of connections) connection.destroy();
@@ -111,18 +110,20 @@ async function runTransaction(
   const abandoned = Promise.withResolvers<'abandoned'>();
   const work = async (sender: Sender): Promise<void> => {
     for (let left = 1 + random.below(3); left > 0; left--) {
-      const topic = program.anyOf(ledger.used.filter((one) => one.site === site));
+      // Transactions meet in the first partition of the first topic, where they overlap.
+      const topics = ledger.used.filter((one) => one.site === site);
+      const topic = chance(random, 50) ? topics[0] : program.anyOf(topics);
       const value = ending === 'oversize' ? (prefix: string) => Buffer.from(prefix.padEnd(oversizeBytes)) : undefined;
       if (topic !== undefined) await send(program, sender, topic, transaction, value);
     }
-    if (chance(random, 50)) await program.think();
+    if (chance(random, 70)) await program.think(2);
     program.note(`${ending}: ${transaction.name}`);
     if (ending === 'abort') throw new Abort();
     if (ending === 'abandon') await new Promise<never>(() => abandoned.resolve('abandoned'));
     transaction.state = 'committing';
   };
   try {
-    const running = client.transaction(id, work, { timeoutMs: transactionTimeoutMs });
+    const running = client.transaction(id, work, { timeoutMs: stage.traits.transactionTimeoutMs });
     if ((await Promise.race([running, abandoned.promise])) === 'abandoned') {
       stage.count('transactions abandoned');
       return 'broken';
@@ -193,7 +194,7 @@ function drawRecord(
   isUsual: boolean,
 ): SentRecord {
   const { random, ledger, process } = program;
-  const partition = random.below(topic.partitions);
+  const partition = transaction !== undefined && chance(random, 50) ? 0 : random.below(topic.partitions);
   const common = { partition, timestampMs: process.clock.wallTimeMs(), transaction };
   const id = `r${ledger.nextNumber()}`;
   if (topic.kind !== 'compacted') {

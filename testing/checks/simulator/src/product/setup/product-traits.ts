@@ -36,6 +36,7 @@ export interface ProductTraits {
   readonly faultEveryMs: number;
   /** The longest time between two operations of a client. */
   readonly thinkMs: number;
+  readonly transactionTimeoutMs: number;
   readonly config: Partial<BrokerConfig>;
 }
 
@@ -69,9 +70,12 @@ export function drawProductTraits(seed: number): ProductTraits {
     linkMs: variations.has('slow network') ? pick(random, [70, 150, 300]) : pick(random, [0.1, 1, 5]),
     syncMs: variations.has('slow disks') ? pick(random, [50, 200]) : pick(random, [0.1, 2]),
     storeMs: variations.has('slow store') ? 2000 : pick(random, [2, 50]),
-    breakMs: first + second > 2 ? 8000 : pick(random, [10_000, 20_000]),
+    // It takes several seconds until records are only in the store.
+    breakMs: (first + second > 2 ? 8000 : pick(random, [8000, 14_000])) + (used.has('remote storage') ? 8000 : 0),
     faultEveryMs: pick(random, [3000, 8000]),
     thinkMs: pick(random, [600, 1500]),
+    // A transaction that is left open may outlast the attempts to stop a mirror.
+    transactionTimeoutMs: used.has('mirrors') ? 30_000 : 12_000,
     config: drawConfig(random, variations),
   } satisfies ProductTraits;
   // Some promises hold only where nothing goes wrong but speed.

@@ -37,7 +37,11 @@ export class StageFaults {
 
   injectAny(): void {
     if (this.#kinds.length === 0) return;
-    const kind = pick(this.#random, this.#kinds);
+    // With more than one, the store misbehaves in several ways at once, or right after a suspension.
+    for (let left = 1 + this.#random.below(2); left > 0; left--) this.#inject(pick(this.#random, this.#kinds));
+  }
+
+  #inject(kind: StageFaultKind): void {
     if (kind === 'clusters cut off') this.#cutClusters();
     else if (kind === 'clock jump of days') this.#passTime(kind, (1 + this.#random.below(8)) * dayMs);
     else if (kind === 'suspension') this.suspend(pick(this.#random, [hourMs / 4, 7 * hourMs]));
