@@ -77,9 +77,15 @@ export async function saveRecent(
     signal.throwIfAborted();
     const tried = await saveObject(waiting, dependencies);
     // Partitions that did not fit in this object come first in the next.
-    waiting = [...waiting.slice(tried), ...waiting.slice(0, tried)].filter(isWaiting);
+    waiting = [...waiting.slice(tried), ...waiting.slice(0, tried)].filter(
+      (one) => isWaiting(one) && !hasNewEpoch(one.partition, state),
+    );
   }
   return { isComplete: !all.some(isWaiting), written };
+}
+
+function hasNewEpoch(partition: LedPartition, state: SavedState): boolean {
+  return partition.log.leaderEpoch > (state.positionOf(partition)?.epoch ?? Number.POSITIVE_INFINITY);
 }
 
 /** @returns the number of partitions visited before the object was full */
@@ -98,6 +104,8 @@ async function saveObject(
     const position = state.positionOf(partition);
     if (position === undefined) continue;
     const read = await readRecords(partition, position);
+    // The records may be those of a later epoch than the object would declare. The next pass takes the partition again.
+    if (hasNewEpoch(partition, state)) continue;
     records.push({ partition: key, epoch: position.epoch, ...read });
     sizeBytes += read.chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     changes.set(key, {

@@ -107,6 +107,8 @@ async function saveSegment(
   const fromOffset = Math.max(position.segmentsEndOffset, log.logStartOffset);
   const before = state.positionOf(partition);
   const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, dependencies);
+  // The records may be those of a later epoch than the name would declare.
+  if (log.leaderEpoch > position.epoch) return;
   const end = await describeEnd(position, log, toOffset);
   const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs: nowMs };
   await pace.take(bytes.length, signal);

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { verifyBackup } from '../src/index.ts';
+import { startBackup, World } from './running-backup.ts';
+
+it('saves no records under an earlier leader epoch when that rises while the store responds', async () => {
+  const world = new World();
+  let left = 0;
+  const raiseEpoch = (): void => {
+    if (left-- <= 0) return;
+    Object.assign(world.log, { leaderEpoch: world.log.leaderEpoch + 1 });
+    world.append('record', 2);
+  };
+  const backup = startBackup(world, { isController: true, before: raiseEpoch });
+  await backup.advance();
+  left = 20;
+  raiseEpoch();
+  for (let pass = 0; pass < 15; pass++) await backup.advance();
+  await backup.stop();
+  expect(left).toBeLessThan(0);
+  expect((await verifyBackup({}, { store: world.mounted, clock: world.clock })).problems).toEqual([]);
+});
