@@ -139,7 +139,8 @@ export class PartitionCopy {
     if (records !== null && records.length > 0) {
       if (!this.#append(records, answer)) return 'fetch';
     } else if (this.#startOffset > this.partition.logEndOffset && this.#startOffset === this.#stableOffset) {
-      this.#skipTo(this.#startOffset);
+      // Behind an open transaction the start may lie inside a batch, which has to be appended whole later.
+      if (this.#startOffset === this.#sourceEndOffset) this.#skipTo(this.#startOffset);
     } else if (isFirst && !this.isCaughtUp) {
       this.#noteSilence(askedMs);
     } else if (this.isCaughtUp || this.#silentSinceMs === undefined) {
