@@ -168,6 +168,21 @@ describe('a partition with remote storage', () => {
     expect(partition).toMatchObject({ logStartOffset: 21, earliestOffset: 0 });
   });
 
+  it('keeps expired segments while the remote storage is turned off, so that no gap follows the older records', async () => {
+    const remote = new FakeRemote();
+    remote.startOffset = 0;
+    let aheadMs = 0;
+    const clock = { ...nodeClock, wallTimeMs: () => Date.now() + aheadMs };
+    await using partition = await open(remote, { ...bySize, hasStorage: false }, clock);
+    await write(partition, 20);
+    aheadMs = 2e12;
+    await partition.maintain();
+    expect(partition.logStartOffset).toBe(0);
+    remote.startOffset = undefined;
+    await partition.maintain();
+    expect(partition.logStartOffset).toBeGreaterThan(0);
+  });
+
   it('gives followers only what it has on the disk', async () => {
     const remote = new FakeRemote();
     await using partition = await open(remote);

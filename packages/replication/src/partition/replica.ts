@@ -424,10 +424,11 @@ export class Replica implements Partition {
   async maintain(): Promise<void> {
     const { startOffset: from } = this.#log;
     const now = { highWatermark: this.highWatermark, nowMs: this.#dependencies.clock.wallTimeMs() };
+    // Without the remote storage its records cannot expire, and removing later ones would leave a gap behind them.
     const isCut =
       this.#settings.local?.hasStorage === true
         ? await this.#remote.retain()
-        : await applyRetention(this.#log, this.#settings, now);
+        : !this.#remote.isAnnounced && (await applyRetention(this.#log, this.#settings, now));
     if (isCut) {
       this.#trimmed();
       this.#logger.info({ from, to: this.#log.startOffset }, 'retention removed old segments');

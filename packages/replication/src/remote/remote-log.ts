@@ -50,6 +50,11 @@ export class RemoteLog {
     return this.#records?.copiedEndOffset;
   }
 
+  /** Whether the metadata says where the partition begins, so that readers look for older records in the remote storage. */
+  get isAnnounced(): boolean {
+    return this.#records?.startOffset !== undefined;
+  }
+
   /** See {@link Partition.awaitedCopyOffset}. */
   get awaitedCopyOffset(): number {
     return this.#parts.leaderEpoch() < 0 ? 0 : this.#awaitedCopyOffset;
