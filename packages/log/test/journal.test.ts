@@ -259,6 +259,16 @@ it('uses everything of a damaged journal but the damaged part', async () => {
   expect(await bench.offsets(await bench.open('other'))).toEqual([0, 1, 2, 3]);
 });
 
+it('a start loses nothing to a single I/O error while it writes the journal back', async () => {
+  const bench = await new Bench().start();
+  await bench.append(await bench.open('one'), 2);
+  bench.disk.crash('unsynced');
+  bench.disk.failNext({ operation: 'write', code: 'DISK_IO', pathIncludes: '/data/logs/one/0' });
+  await bench.start();
+  expect(bench.recovery).toMatchObject({ logs: 1, failedLogs: 0 });
+  expect(await bench.offsets(await bench.open('one'))).toEqual([0, 1]);
+});
+
 it('a start on a full disk fails and loses nothing; one with an unwritable log keeps the journal aside', async () => {
   const bench = await new Bench().start();
   const [one, other] = [await bench.open('one'), await bench.open('other')];

@@ -65,7 +65,12 @@ export async function restoreJournal(
       return 0;
     }
     try {
-      return await restoreLog(disk, `${root}/${name}`, ofLog);
+      const restore = (): Promise<number> => restoreLog(disk, `${root}/${name}`, ofLog);
+      // Giving up loses acknowledged records, and an I/O error may be transient. All bytes are written again.
+      return await restore().catch((thrown: unknown) => {
+        if (thrown instanceof DiskError && thrown.code === 'DISK_IO') return restore();
+        throw thrown;
+      });
     } catch (thrown) {
       const error = toError(thrown);
       if (!(error instanceof DiskError) || error.retriable) throw error;
