@@ -15,7 +15,7 @@ const firstSeeds: Readonly<Record<string, number>> = {
   'cleaning-by-old-metadata': 1,
   'marker-repeated': 489,
   'journal-trusts-values': 9,
-  'stop-aborts-committed': 1,
+  'stop-aborts-committed': 32,
 };
 const withinSeeds = 1000;
 const common = { maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;

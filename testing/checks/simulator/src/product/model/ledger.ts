@@ -42,7 +42,7 @@ export interface Topic {
   readonly topicId: string;
   readonly kind: TopicKind;
   readonly records: Map<string, SentRecord>;
-  /** Sent to an earlier topic of this name, and perhaps still on their way. */
+  /** Sent to an earlier topic of this name, or to the one that it was copied from. They may turn up, and need not. */
   readonly strays: Map<string, SentRecord>;
   /** By partition: records below this offset may be deleted. */
   readonly deletableBelow: number[];

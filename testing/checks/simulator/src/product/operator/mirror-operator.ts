@@ -193,16 +193,13 @@ export class MirrorOperator {
   async #adopt(copy: Copy, report: string): Promise<void> {
     const program = this.#program;
     const { site, name, topicId, source, partitions } = copy;
-    // What was waiting in this cluster before it followed the other one is delivered once the topic is writable again.
-    const earlier = program.ledger.topics.find((one) => one.topicId === topicId);
-    const waiting = [...(earlier?.records ?? [])].filter(([, { isDelayed }]) => isDelayed);
     const topic: Topic = {
       ...source,
       site,
       topicId,
       partitions,
       records: new Map(),
-      strays: new Map([...source.strays, ...waiting]),
+      strays: new Map(source.strays),
       deletableBelow: [],
       deletedBelow: [],
       state: 'used',
@@ -212,6 +209,11 @@ export class MirrorOperator {
       if (reading === undefined || source.state === 'gone') return await deleteTopic(program, copy);
       for (const record of seeAll(program.ledger, source, reading)) topic.records.set(record.id, record);
       topic.deletableBelow[partition] = reading.startOffset;
+      // A source that follows this copy later keeps what the copy has missed below its end, and its waiting records.
+      for (const [id, record] of source.records) {
+        const isKept = record.isDelayed || (record.offset ?? reading.endOffset) < reading.endOffset;
+        if (record.partition === partition && isKept && !topic.records.has(id)) topic.strays.set(id, record);
+      }
       const aborted = reading.hidden.flatMap(({ key, value }) => source.records.get(idOf(key, value)) ?? []);
       const lost = aborted.filter((record) => promisedSince(record) !== undefined);
       if (lost.length > 0 && !(report.includes(name) && report.includes('is unknown, so a stop aborts'))) {
