@@ -101,13 +101,6 @@ export function decodeRecentObject(key: string, bytes: Uint8Array): Promise<Rece
   return decodeIndex(key, bytes, indexSize(key, bytes));
 }
 
-/** The batches of a part. @throws BackupError `BACKUP_DAMAGED` */
-export function partBytes(key: string, object: Uint8Array, part: RecentPart): Uint8Array {
-  const bytes = object.subarray(part.position, part.position + part.sizeBytes);
-  if (crc32(bytes) === part.checksum) return bytes;
-  throw damaged(key, `the checksum of ${part.partition} from offset ${part.fromOffset} is wrong`);
-}
-
 function indexSize(key: string, tail: Uint8Array): number {
   if (tail.length < footerBytes) throw damaged(key, 'it is too short');
   const footer = Buffer.from(tail.buffer, tail.byteOffset + tail.length - footerBytes, footerBytes);
