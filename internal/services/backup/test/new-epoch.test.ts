@@ -19,3 +19,22 @@ it('saves no records under an earlier leader epoch when that rises while the sto
   expect(left).toBeLessThan(0);
   expect((await verifyBackup({}, { store: world.mounted, clock: world.clock })).problems).toEqual([]);
 });
+
+it('saves nothing of a partition whose leadership is lost while the store responds', async () => {
+  const world = new World();
+  let isArmed = false;
+  const before = (request: string): void => {
+    if (isArmed && request === 'list') Object.assign(world.log, { leaderEpoch: -1 });
+  };
+  Object.assign(world.log, { leaderEpoch: -1 });
+  const backup = startBackup(world, { isController: true, before });
+  await backup.advance();
+  Object.assign(world.log, { leaderEpoch: 1 });
+  world.append('record', 2);
+  isArmed = true;
+  await backup.advance();
+  await backup.stop();
+  expect(world.log.leaderEpoch).toBe(-1);
+  const { problems } = await verifyBackup({}, { store: world.mounted, clock: world.clock });
+  expect(problems.filter((problem) => problem.includes('damaged'))).toEqual([]);
+});

@@ -85,7 +85,7 @@ export async function saveRecent(
 }
 
 function hasNewEpoch(partition: LedPartition, state: SavedState): boolean {
-  return partition.log.leaderEpoch > (state.positionOf(partition)?.epoch ?? Number.POSITIVE_INFINITY);
+  return partition.log.leaderEpoch !== state.positionOf(partition)?.epoch;
 }
 
 /** @returns the number of partitions visited before the object was full */

@@ -108,7 +108,7 @@ async function saveSegment(
   const before = state.positionOf(partition);
   const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, dependencies);
   // The records may be those of a later epoch than the name would declare.
-  if (log.leaderEpoch > position.epoch) return;
+  if (log.leaderEpoch !== position.epoch) return;
   const end = await describeEnd(position, log, toOffset);
   const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs: nowMs };
   await pace.take(bytes.length, signal);

@@ -94,6 +94,8 @@ export class SavedState {
     for (const partition of partitions) {
       const { log } = partition;
       const { leaderEpoch } = log;
+      // The broker may have lost the leadership while it waited for the store.
+      if (leaderEpoch < 0) continue;
       const key = keyOf(partition);
       const isNew = this.#compared.get(key)?.epoch !== leaderEpoch;
       const saved = known(partition);
