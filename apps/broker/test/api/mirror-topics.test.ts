@@ -123,6 +123,20 @@ describe('the way back', () => {
     expect((await valuesFrom(client, 'clicks')).filter((value) => value !== null)).toEqual(['copied', 'new']);
   });
 
+  it('is refused for a compacted topic with records that were never copied, which may have replaced copied ones', async () => {
+    await using here = connect(source.broker.bootstrap);
+    await here.admin.createTopic('prices', { partitions: 1, config: { 'cleanup.policy': 'compact' } });
+    await here.send('prices', { key: 'tea', value: 'copied' });
+    const spare = mirrorCalls(target.client, 'prices');
+    await spare.create(source.broker.bootstrap, 'prices');
+    expect(await spare.stop()).toMatchObject({ isStopped: true });
+    await here.send('prices', { key: 'tea', value: 'never copied' });
+    const settings = { 'bootstrap.servers': target.broker.bootstrap, topics: 'prices', truncate: 'true' };
+    expect((await mirrorCalls(source.client, 'prices-back').call('create', settings)).errorMessage).toContain(
+      'prices has compaction, and records that were never copied, in partition 0 from offset 1 on',
+    );
+  });
+
   it('sets back a share group that has finished removed records, also if the topic has grown', async () => {
     await createTopic(source.client, 'jobs');
     await produceValues(source.client, 'jobs', ['copied']);

@@ -33,26 +33,31 @@ export async function findReturning(
     const topic = store.state.topics.get(name);
     if (topic === undefined) continue;
     const ends = copiedOffsetsOf(there)?.ends ?? [];
-    const problem = problemOf(topic, there) ?? (await remoteProblemOf(topic, ends, highWatermarks));
+    const problem = problemOf(topic, there) ?? (await truncationProblemOf(topic, ends, highWatermarks));
     if (problem !== undefined) problems.set(name, problem);
     else returning.push({ topic, sourceId: source.topics.get(name)?.id ?? '', ends });
   }
   return { returning, problems };
 }
 
-/** Records in the remote storage cannot be truncated, so such a topic can follow only if it has nothing to remove. */
-async function remoteProblemOf(
+/**
+ * Records in the remote storage cannot be truncated, and compaction may have removed shared records in favor of those that
+ * would be. Such a topic can follow only if it has nothing to remove.
+ */
+async function truncationProblemOf(
   { name, configs, partitions }: Topic,
   ends: readonly number[],
   highWatermarks: MirrorDependencies['highWatermarks'],
 ): Promise<string | undefined> {
-  if (!hasRemoteStorage(configs)) return undefined;
+  const isCompacted = configs.get('cleanup.policy')?.includes('compact') === true;
+  if (!hasRemoteStorage(configs) && !isCompacted) return undefined;
+  const kind = isCompacted ? 'compaction' : 'remote storage';
   const present = await highWatermarks(partitions.map((_, partition) => ({ name, partition })));
   for (const partition of partitions.keys()) {
     const [end, shared = 0] = [present.get(`${name}-${partition}`), ends[partition]];
-    if (end === undefined) return `has remote storage, and its partition ${partition} has no leader that responds`;
+    if (end === undefined) return `has ${kind}, and its partition ${partition} has no leader that responds`;
     if (end > shared)
-      return `has remote storage, and records that were never copied, in partition ${partition} from offset ${shared} on (save them, and delete the topic here to copy it again)`;
+      return `has ${kind}, and records that were never copied, in partition ${partition} from offset ${shared} on (save them, and delete the topic here to copy it again)`;
   }
   return undefined;
 }
