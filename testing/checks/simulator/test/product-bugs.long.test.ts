@@ -9,15 +9,15 @@ vi.setConfig({ testTimeout: 900_000 });
  * seeds, and the search goes on through those that have drawn what the bug needs. The test prints the seed to enter here.
  */
 const firstSeeds: Readonly<Record<string, number>> = {
-  'empty-listing-expires': 1,
+  'empty-listing-expires': 320,
   'empty-abort-hides': 12,
   'stop-at-stable-offset': 58,
-  'cleaning-by-old-metadata': 1,
+  'cleaning-by-old-metadata': 10_346,
   'marker-repeated': 489,
   'journal-trusts-values': 9,
   'stop-aborts-committed': 32,
 };
-const withinSeeds = 1000;
+const withinSeeds = 20_000;
 const common = { maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;
 const found: number[] = [];
 

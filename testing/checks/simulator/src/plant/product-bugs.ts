@@ -1,5 +1,5 @@
 import type { PlantedBug as Edit } from '@streambus-testing/harness';
-import type { Counted } from '../product/setup/kinds.ts';
+import { type Counted, disturbances } from '../product/setup/kinds.ts';
 
 /** A fault that the product has had, as the edits that revert its fix. */
 export interface ProductBug {
@@ -7,6 +7,8 @@ export interface ProductBug {
   readonly edits: readonly Edit[];
   /** What a seed must have drawn for it to show. A swarm skips other seeds. */
   readonly needs: readonly Counted[];
+  /** What mostly keeps it from showing. */
+  readonly avoids?: readonly Counted[];
 }
 
 const remotePartition = 'internal/services/backup/src/reading/remote-partition.ts';
@@ -49,7 +51,9 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
   },
   'cleaning-by-old-metadata': {
     what: 'the backup removes the objects of a topic that was created during an earlier cleaning',
-    needs: ['remote storage', 'slow store', 'suspension', 'create a topic'],
+    needs: ['remote storage', 'slow store', 'suspension'],
+    // A restart ends the cleaning, which takes half a minute with a slow store.
+    avoids: disturbances.filter((kind) => kind !== 'suspension'),
     edits: [
       {
         file: cleanBackup,

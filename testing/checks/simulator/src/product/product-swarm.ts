@@ -2,7 +2,7 @@ import { productBugs } from '../plant/product-bugs.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
 import type { ProductReport } from './run/run-product.ts';
 import { type Counted, countedKinds } from './setup/kinds.ts';
-import { hasDrawn } from './setup/product-traits.ts';
+import { drawnBy } from './setup/product-traits.ts';
 
 /** What a worker is told at its beginning. */
 export interface ProductWorkerSettings {
@@ -62,9 +62,12 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
 
 /** Whether a seed is worth running with a planted bug. Larger clusters than the bug needs only cost time. */
 function suits(seed: number, planted: string | undefined): boolean {
-  const needs = productBugs[planted ?? '']?.needs;
-  if (needs === undefined) return true;
-  return hasDrawn(seed, needs) && hasDrawn(seed, ['several brokers']) === needs.includes('several brokers');
+  const bug = productBugs[planted ?? ''];
+  if (bug === undefined) return true;
+  const { needs, avoids = [] } = bug;
+  const drawn = drawnBy(seed);
+  const isSized = drawn.has('several brokers') === needs.includes('several brokers');
+  return isSized && needs.every((one) => drawn.has(one)) && !avoids.some((one) => drawn.has(one));
 }
 
 /** The features, faults, actions and outcomes that no run has had. */

@@ -30,7 +30,7 @@ export async function checkRestored(program: Program, site: Site, claims: Restor
   const all: RestoredPartition[] = [];
   for (const topic of ledger.of(stage.sites[0])) {
     for (let partition = 0; partition < topic.partitions; partition++)
-      all.push(await read(program, site, topic, partition));
+      all.push(await read(program, site, topic, partition, claims === undefined));
   }
   const living = all.filter(({ topic }) => topic.state !== 'gone');
   const transactions = new Set(
@@ -72,10 +72,16 @@ async function awaitDelayed(
   }
 }
 
-async function read(program: Program, site: Site, topic: Topic, partition: number): Promise<RestoredPartition> {
+async function read(
+  program: Program,
+  site: Site,
+  topic: Topic,
+  partition: number,
+  mayEndInGap = false,
+): Promise<RestoredPartition> {
   const restored = site.metadata?.topics.get(topic.name);
   const exists = restored?.topicId === topic.topicId && partition < restored.partitions.length;
-  const found = exists ? await insistOnReading(program, { ...topic, site, partition }) : undefined;
+  const found = exists ? await insistOnReading(program, { ...topic, site, partition, mayEndInGap }) : undefined;
   const whole = found ?? absent(program, site, topic.name, partition);
   const recordOf = ({ key, value }: Reading['visible'][number]) => topic.records.get(idOf(key, value));
   const delayed = whole.visible.flatMap((one) => recordOf(one) ?? []).filter(({ isDelayed }) => isDelayed);

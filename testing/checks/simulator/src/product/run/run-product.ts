@@ -72,10 +72,20 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   for (const { cluster } of sites) cluster.boot();
   const trouble = (): string | undefined => sites.map(findTrouble).find(Boolean);
   await complete(stage, () => trouble() === undefined, trouble);
+  const faults = new StageFaults(stage);
+  const isAging = traits.stageFaults.has('suspension') && traits.features.has('backup');
+  if (isAging && chance(random, 50)) {
+    // The applications come to a cluster that has run for a while, so that its periodic work is due.
+    await complete(
+      stage,
+      () => stage.hasSaved,
+      () => 'nothing is saved',
+    );
+    faults.suspend(hourMs / 4);
+  }
   const cast = new Cast(stage);
   const busy = (): string => cast.busy.map(({ process, doing }) => `${process.name}: ${doing}`).join('; ');
   const nemeses = sites.map((site) => createNemesis(stage, site, cast));
-  const faults = new StageFaults(stage);
   await complete(stage, () => cast.ledger.topics.length > 0, busy);
   for (const nemesis of nemeses) nemesis.start();
   for (let leftMs = traits.breakMs; leftMs > 0; ) {
@@ -94,7 +104,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   cast.resetStaleConnections();
   stage.isHealed = true;
   await complete(stage, () => cast.isIdle, busy);
-  if (traits.stageFaults.has('suspension') && traits.features.has('backup') && chance(random, 70)) {
+  if (isAging && chance(random, 70)) {
     // The backup removes old objects long after it has chosen them.
     for (let left = 2; left > 0; left--) {
       faults.suspend(7 * hourMs);

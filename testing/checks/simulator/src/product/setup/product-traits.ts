@@ -87,11 +87,10 @@ export function drawProductTraits(seed: number): ProductTraits {
   return traits;
 }
 
-/** Whether a seed has all of these features, variations, faults and actions. */
-export function hasDrawn(seed: number, wanted: readonly Counted[]): boolean {
+/** The features, variations, faults and actions of a seed. */
+export function drawnBy(seed: number): ReadonlySet<Counted> {
   const { features: used, variations, siteFaults, stageFaults, actions } = drawProductTraits(seed);
-  const drawn = new Set<Counted>([...used, ...variations, ...siteFaults, ...stageFaults, ...actions]);
-  return wanted.every((one) => drawn.has(one));
+  return new Set<Counted>([...used, ...variations, ...siteFaults, ...stageFaults, ...actions]);
 }
 
 function drawFeatures(random: SeededRandom): ReadonlySet<Feature> {
