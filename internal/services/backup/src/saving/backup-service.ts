@@ -57,6 +57,8 @@ interface Session {
 
 /** How often to check whether cleanup is due, since the controller may have changed. */
 const mayCleanEveryMs = 10 * 60_000;
+/** A failure is reported until the work succeeds, so rare work is retried early. */
+const maxRetryDelayMs = 60_000;
 const segmentIntervalMs = 5_000;
 const auditIntervalMs = 5_000;
 const minIntervalMs = 100;
@@ -341,14 +343,16 @@ export class BackupService {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       const beganMs = clock.monotonicMs();
+      let intervalMs = everyMs;
       try {
         await work();
         this.#failures.succeeded(what);
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (!signal.aborted) this.#failures.failed(what, toError(thrown));
+        intervalMs = Math.min(everyMs, maxRetryDelayMs);
       }
-      const restMs = everyMs - (clock.monotonicMs() - beganMs);
+      const restMs = intervalMs - (clock.monotonicMs() - beganMs);
       await delay(clock, Math.max(minIntervalMs, restMs), signal).catch(() => {});
     }
   }
