@@ -10,12 +10,12 @@ vi.setConfig({ testTimeout: 900_000 });
  */
 const firstSeeds: Readonly<Record<string, number>> = {
   'empty-listing-expires': 320,
-  'empty-abort-hides': 12,
+  'empty-abort-hides': 20,
   'stop-at-stable-offset': 58,
   'cleaning-by-old-metadata': 10_346,
   'marker-repeated': 489,
-  'journal-trusts-values': 9,
-  'stop-aborts-committed': 32,
+  'journal-trusts-values': 18,
+  'stop-aborts-committed': 58,
 };
 const withinSeeds = 20_000;
 const common = { maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;

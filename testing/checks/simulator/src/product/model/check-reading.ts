@@ -82,9 +82,12 @@ export function lackedBy(
   isDue: (record: SentRecord, since: Moment) => boolean,
 ): readonly SentRecord[] {
   const seen = seeAll(ledger, topic, reading);
+  // A topic that follows its former copy does not get back what it has deleted itself.
+  const own = ledger.topics.filter(({ site, handled }) => site === reading.site && handled === topic.handled);
   return [...topic.records.values()].filter((record) => {
     const since = promisedSince(record);
     if (record.partition !== reading.partition || since === undefined || seen.has(record)) return false;
+    if ((record.offset ?? -1) < reading.startOffset && own.some((one) => ledger.isDeletable(one, record))) return false;
     // A copy may have begun after records were deleted in its source.
     const mayBeDeleted = (record.offset ?? -1) < reading.startOffset || reading.site !== topic.site;
     if ((mayBeDeleted && ledger.isDeletable(topic, record)) || isSuperseded(topic, record)) return false;
@@ -108,8 +111,17 @@ export function checkReading(ledger: Ledger, topic: Topic, reading: Reading): vo
   }
 }
 
-/** Checks that no record is older than a committed tombstone of its key which compaction has removed. */
-export function checkDeletedKeys(ledger: Ledger, topic: Topic, reading: Reading): void {
+/**
+ * Checks that no record is older than a committed tombstone of its key which compaction has removed.
+ *
+ * @param isDue - whether the reading must reflect a tombstone after its last record
+ */
+export function checkDeletedKeys(
+  ledger: Ledger,
+  topic: Topic,
+  reading: Reading,
+  isDue: (record: SentRecord, since: Moment) => boolean = () => true,
+): void {
   const seen = seeAll(ledger, topic, reading);
   for (const record of seen) {
     const tombstone = topic.records.get(`-${record.key}`);
@@ -117,8 +129,9 @@ export function checkDeletedKeys(ledger: Ledger, topic: Topic, reading: Reading)
     const { offset = -1 } = tombstone;
     // A restore aborts the newest transactions.
     if (reading.hidden.some((one) => one.offset === offset)) continue;
-    if (promisedSince(tombstone) === undefined || offset < (record.offset ?? 0) || offset >= reading.endOffset)
-      continue;
+    const since = promisedSince(tombstone);
+    if (since === undefined || offset < (record.offset ?? 0) || offset >= reading.endOffset) continue;
+    if (offset > (reading.visible.at(-1)?.offset ?? 0) && !isDue(tombstone, since)) continue;
     throw new Violation(
       onlyCommitted,
       `${reading.label} has ${describe([record])}, whose key was deleted at ${offset}`,

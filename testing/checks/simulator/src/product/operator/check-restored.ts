@@ -48,7 +48,7 @@ export async function checkRestored(program: Program, site: Site, claims: Restor
     });
     if (lacked.length > 0)
       throw new Violation(trueSuccess, `restore succeeded, and ${reading.label} lacks ${describe(lacked)}`);
-    checkDeletedKeys(ledger, topic, reading);
+    checkDeletedKeys(ledger, topic, reading, isDue);
   }
   for (const partition of living) await awaitDelayed(program, site, partition, isDue);
   await checkSchemas(program, site, isSaved);
