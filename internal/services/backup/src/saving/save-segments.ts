@@ -60,7 +60,7 @@ export async function saveNextSegment(
   for (const partition of led) {
     const known = state.positionOf(partition);
     const untilOffset = partition.log.latestOffset;
-    if (known === undefined || untilOffset === undefined) continue;
+    if (known?.epoch !== partition.log.leaderEpoch || untilOffset === undefined) continue;
     const { log } = partition;
     const key = keyOf(partition);
     // Saving again takes several segments, and must not start over with each.
