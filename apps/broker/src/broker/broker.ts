@@ -96,6 +96,7 @@ import { startMaintenanceTasks } from './maintenance.ts';
 import { observeReplicas, type ShownReplication, showBroker } from './observation.ts';
 import type { BrokerObserver } from './observer.ts';
 import { openRemoteStorage, type RemoteSource, type RemoteStorageLink } from './open-remote-storage.ts';
+import { producerIdBlocks } from './producer-ids.ts';
 import { watchProgrammingErrors } from './programming-errors.ts';
 import { readinessOfStart } from './readiness.ts';
 import { servePeers } from './serve-peers.ts';
@@ -123,9 +124,6 @@ export interface RunningBroker extends AsyncDisposable {
   /** Answers requests in progress, syncs acknowledged records to disk, and releases all resources. Further calls have no effect. */
   close(): Promise<void>;
 }
-
-/** Producer ids that are allocated from the metadata at once. */
-const producerIdBlockLength = 1000;
 
 /**
  * Time for clients to connect to the new leaders; librdkafka takes a little more than 100 ms. A client that loses its connection earlier tries to reconnect
@@ -583,7 +581,7 @@ export class Broker implements RunningBroker {
     await session.activate();
     const contact = new ControllerContact(config.brokerSessionTimeoutMs, { ...quorum, clock });
     this.#closers.add(() => contact.stop());
-    const producerIds = this.#createProducerIds(store, session);
+    const producerIds = this.#createProducerIds(store, session, folder.identity.clusterId);
     const live = this.#live.config;
     const authorizer = createBrokerAuthorizer(config, store);
     const coordinators = await startCoordinators(
@@ -665,21 +663,12 @@ export class Broker implements RunningBroker {
     return new ClientTelemetry({ clock, logger: this.#loggers.requests, compression, subscriptions });
   }
 
-  #createProducerIds(store: MetadataStore, session: BrokerSession): ProducerIdAllocator {
+  #createProducerIds(store: MetadataStore, session: BrokerSession, clusterId: string): ProducerIdAllocator {
     const { nodeId: brokerId } = this.#config;
     const producerIds = createProducerIdAllocator({
       clock: this.#ports.clock,
       logger: this.#loggers.requests,
-      blockSource: {
-        async allocateBlock() {
-          const { firstProducerId, count: length } = await store.allocateProducerIds({
-            brokerId,
-            count: producerIdBlockLength,
-            incarnation: session.incarnation,
-          });
-          return { firstProducerId, length };
-        },
-      },
+      blockSource: producerIdBlocks(store, session, { clusterId, brokerId }),
     });
     this.#closers.add(() => producerIds.close());
     return producerIds;
