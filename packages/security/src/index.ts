@@ -12,6 +12,7 @@ export {
   createAuthorizer,
   type RuleChange,
 } from './access/rule-authorizer.ts';
+export { parseSubnet } from './access/subnet.ts';
 export { anonymous, formatPrincipal, type Principal, parsePrincipal } from './principal/principal.ts';
 export {
   type PrincipalMapping,

@@ -35,7 +35,7 @@ export interface AccessRule {
   readonly resourceName: string;
   /** Such as `User:alice`; `User:*` matches all users. */
   readonly principal: string;
-  /** An IP address, or `*`. */
+  /** An IP address, a subnet such as `10.0.0.0/8`, or `*`. */
   readonly host: string;
   readonly operation: Operation;
   readonly permission: 'allow' | 'deny';

@@ -123,3 +123,32 @@ describe('the authorizer', () => {
     },
   );
 });
+
+it.each([
+  ['10.1.0.0/17', ['10.1.0.0', '10.1.127.255', '::ffff:10.1.2.3'], ['10.1.128.0', '10.0.255.255', 'a01::']],
+  ['10.1.2.3/8', ['10.200.0.1'], ['11.1.2.3']],
+  ['10.1.2.3/32', ['10.1.2.3'], ['10.1.2.2']],
+  ['0.0.0.0/0', ['255.255.255.255'], ['::1']],
+  ['FE80:0::/10', ['fe80::1%eth0', 'febf:1:2:3:4:5:6:7'], ['fec0::', '254.128.0.0']],
+  ['::1:0/112', ['0:0:0:0:0:0:1:ffff'], ['::2:0', '1::']],
+  ['10.0.0.0/33', [], ['10.0.0.0']],
+])('applies ACLs for the subnet %s to its addresses only', (host, inside, outside) => {
+  const principal = { type: 'User', name: 'alice' };
+  const base = { resourceType: 'topic', pattern: 'literal', resourceName: 'a', principal: 'User:*' } as const;
+  const all: readonly (readonly [string, AccessRule])[] = [
+    ['1', { ...base, host: '*', operation: 'write', permission: 'allow' }],
+    ['2', { ...base, host, operation: 'write', permission: 'deny' }],
+    ['3', { ...base, host, operation: 'read', permission: 'allow' }],
+  ];
+  let rules = all;
+  const authorizer = createAuthorizer({ rules: () => rules, superUsers: new Set(), allowsWithoutRule: false });
+  const allowed = (operation: Operation): readonly string[] =>
+    [...inside, ...outside].filter((address) =>
+      authorizer.allows({ principal, remoteAddress: { host: address } }, operation, 'topic', 'a'),
+    );
+  expect(allowed('read')).toEqual(inside);
+  expect(allowed('write')).toEqual(outside);
+  rules = all.slice(0, 2);
+  expect(allowed('read')).toEqual([]);
+  expect(allowed('write')).toEqual(outside);
+});

@@ -2,6 +2,7 @@ import { canonicalAddress } from '../quotas/address.ts';
 import type { AccessRule, Operation, ResourceType } from './access-rule.ts';
 import { allows, denies, type Verdict, verdictOf } from './operations.ts';
 import { PatternMap } from './pattern-map.ts';
+import { parseSubnet } from './subnet.ts';
 
 /** The principal of rules for everybody, whatever the type of a client's principal. */
 const everybody = 'User:*';
@@ -31,6 +32,8 @@ export class RuleIndex {
   readonly #counts = new Map<ResourceType, PatternMap<number>>();
   /** Hosts of rules that are IPv6 addresses, which have several spellings, by the plain one. */
   readonly #spellings = new Map<string, Set<string>>();
+  /** Hosts of rules that are subnets, each with the number of its rules. */
+  readonly #subnets = new Map<string, { readonly includes: (address: string) => boolean; rules: number }>();
 
   add(rule: AccessRule): void {
     const { principal, resourceType, host } = rule;
@@ -39,7 +42,9 @@ export class RuleIndex {
     const hosts = patterns.get(rule) ?? new Map<string, Verdict>();
     patterns.set(rule, hosts);
     hosts.set(host, (hosts.get(host) ?? 0) | verdictOf(rule));
-    if (host.includes(':')) getOrSet(this.#spellings, plainAddress(host), () => new Set()).add(host);
+    const includes = parseSubnet(host);
+    if (includes !== undefined) getOrSet(this.#subnets, host, () => ({ includes, rules: 0 })).rules++;
+    else if (host.includes(':')) getOrSet(this.#spellings, plainAddress(host), () => new Set()).add(host);
     const counts = getOrSet(this.#counts, resourceType, () => new PatternMap<number>());
     counts.set(rule, (counts.get(rule) ?? 0) + 1);
   }
@@ -53,6 +58,8 @@ export class RuleIndex {
     const rest = (hosts.get(host) ?? 0) & ~verdictOf(rule);
     if (rest !== 0) hosts.set(host, rest);
     else hosts.delete(host);
+    const subnet = this.#subnets.get(host);
+    if (subnet !== undefined && --subnet.rules === 0) this.#subnets.delete(host);
     if (hosts.size === 0) patterns.delete(rule);
     if (patterns.isEmpty) resources.delete(resourceType);
     if (resources.size === 0) this.#byPrincipal.delete(principal);
@@ -66,9 +73,10 @@ export class RuleIndex {
   clientOf(principal: string, host: string): IndexedClient {
     const plain = plainAddress(host);
     const resources = [this.#byPrincipal.get(everybody), this.#byPrincipal.get(principal)];
+    const subnets = [...this.#subnets].filter(([, { includes }]) => includes(host)).map(([subnet]) => subnet);
     return {
       resources: resources.filter((each) => each !== undefined),
-      hosts: [...new Set([everyHost, plain, ...(this.#spellings.get(plain) ?? [])])],
+      hosts: [...new Set([everyHost, plain, ...(this.#spellings.get(plain) ?? []), ...subnets])],
     };
   }
 

@@ -12,7 +12,7 @@ import {
   maxSecurityChanges,
 } from '@streambus/metadata';
 import { mapInTurns, runInTurns } from '@streambus/runtime';
-import { type AccessClient, clusterResource, parsePrincipal, registryResource } from '@streambus/security';
+import { type AccessClient, clusterResource, parsePrincipal, parseSubnet, registryResource } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import { metadataErrorName } from '../responses/metadata-errors.ts';
 import type { BrokerServices } from '../services/services.ts';
@@ -150,7 +150,7 @@ function deletedAcl(rule: AccessRule, result: Failure | typeof success): Deleted
   };
 }
 
-/** The requested rule, or why it is invalid. Kafka accepts any host, and operations that the resource does not have. */
+/** The requested rule, or why it is invalid. Kafka accepts host names, and operations that the resource does not have. */
 function ruleOf(creation: CreateAclsRequest['creations'][number]): AccessRule | Failure {
   const { resourceName, principal, host } = creation;
   const resourceType = resourceTypeCodes.nameOf(creation.resourceType);
@@ -180,6 +180,9 @@ function ruleOf(creation: CreateAclsRequest['creations'][number]): AccessRule | 
   }
   if (parsePrincipal(principal) === undefined) {
     return invalid(`the principal ${JSON.stringify(principal.slice(0, 100))} has no type; write User:alice`);
+  }
+  if (host.includes('/') && parseSubnet(host) === undefined) {
+    return invalid(`the host ${JSON.stringify(host.slice(0, 100))} is not a subnet, such as 10.0.0.0/8 or fd00::/8`);
   }
   const rule: AccessRule = { resourceType, pattern, resourceName, principal, host, operation, permission };
   const problem = accessRuleProblem(rule);

@@ -77,6 +77,7 @@ describe('access rules', () => {
       [{ resourceName: '' }, 'has 0 characters'],
       [{ principal: 'alice' }, 'the principal "alice" has no type'],
       [{ host: 'h'.repeat(1_001) }, 'the host of an access rule has 1001 characters'],
+      [{ host: '10.0.0.0/33' }, 'the host "10.0.0.0/33" is not a subnet'],
       [{ resourceType: 4 }, 'its only name is kafka-cluster'],
     ] as const;
     const creations = [rule, ...wrong.map(([change]) => ({ ...rule, ...change }))];
