@@ -1,6 +1,13 @@
-import { encodeRecordBatch, stampBatch } from '@streambus/kafka';
-import { expect, it } from 'vitest';
-import { receivedEpochs } from './last-batch.ts';
+import {
+  batchHeaderBytes,
+  encodeEmptyBatch,
+  encodeRecordBatch,
+  retainRecordsInSteps,
+  stampBatch,
+} from '@streambus/kafka';
+import type { Partition } from '@streambus/replication';
+import { assert, expect, it } from 'vitest';
+import { isOtherBatch, readLastBatch, receivedEpochs } from './last-batch.ts';
 
 function batch(firstOffset: number, epoch: number): Buffer {
   const bytes = Buffer.from(encodeRecordBatch([{ value: 'a' }], { timestamp: 5 }));
@@ -18,5 +25,40 @@ it('finds where epochs end, up to a batch with a damaged size', () => {
   for (const size of [-2_000_000_000, -12, 0, 2_000_000_000]) {
     batches[1]?.writeInt32BE(size, 8);
     expect(receivedEpochs(Buffer.concat(batches))).toEqual(epochs.slice(0, 1));
+  }
+});
+
+it('tells another batch of a compacted topic from one that compaction has changed', async () => {
+  const original = (value: string, producerId = 7): Uint8Array =>
+    encodeRecordBatch(
+      [
+        { key: 'a', value },
+        { key: 'a', value: null },
+      ],
+      { timestamp: 5, producerId, producerEpoch: 0, baseSequence: 0 },
+    );
+  const compact = (bytes: Uint8Array, fromDelta: number): Uint8Array => {
+    const section = bytes.subarray(batchHeaderBytes);
+    const { value } = retainRecordsInSteps(bytes, section, ({ offsetDelta }) => offsetDelta >= fromDelta, {
+      deleteHorizonMs: 99,
+    }).next();
+    assert(value !== undefined && !(value instanceof Uint8Array));
+    return value.intoBatch(value.records);
+  };
+  const isOther = async (here: Uint8Array, there: Uint8Array): Promise<boolean> => {
+    const read = async () => ({ chunks: [here] });
+    const partition = { highWatermark: 2, logStartOffset: 0, settings: { compacted: true }, read };
+    const last = await readLastBatch(partition as unknown as Partition);
+    return last !== undefined && isOtherBatch(last, there);
+  };
+  const forms = [original('x'), compact(original('x'), 0), compact(original('x'), 1)];
+  expect(await isOther(original('x'), original('y'))).toBe(true);
+  for (const here of forms) {
+    for (const there of forms) expect(await isOther(here, there)).toBe(false);
+    expect(await isOther(here, encodeEmptyBatch({ firstOffset: 0, lastOffset: 5, partitionLeaderEpoch: 0 }))).toBe(
+      false,
+    );
+    expect(await isOther(here, batch(2, 0))).toBe(false);
+    expect(await isOther(here, compact(original('x', 8), 1))).toBe(true);
   }
 });

@@ -2,9 +2,11 @@ import {
   batchBaseOffset,
   batchBytes,
   batchCrc,
+  batchDeleteHorizon,
   batchHeaderBytes,
   batchLastOffset,
   batchPartitionLeaderEpoch,
+  batchProducerId,
   batchRecordCount,
 } from '@streambus/kafka';
 import { type Partition, PartitionError } from '@streambus/replication';
@@ -14,21 +16,22 @@ export interface LastBatch {
   /** One of its offsets. */
   readonly offset: number;
   readonly crc: number;
+  /** Set if compaction may have changed the batch in one of the clusters. */
+  readonly compacted?: { readonly origin: string; readonly isOriginal: boolean };
 }
 
-/**
- * Reads the last batch of a copy; undefined if there is none, or if compaction may have changed it in one of the
- * clusters.
- */
+/** Reads the last batch of a copy; undefined if there is none. */
 export async function readLastBatch(partition: Partition): Promise<LastBatch | undefined> {
   const { highWatermark: endOffset, logStartOffset, settings } = partition;
-  if (endOffset <= logStartOffset || settings.compacted) return undefined;
+  if (endOffset <= logStartOffset) return undefined;
   const offset = endOffset - 1;
   try {
     const { chunks } = await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true });
     const [batch] = chunks;
     // An empty batch fills offsets that are absent in the source cluster.
-    return batch === undefined || batchRecordCount(batch) === 0 ? undefined : { offset, crc: batchCrc(batch) };
+    if (batch === undefined || batchRecordCount(batch) === 0) return undefined;
+    const compacted = { origin: originOf(batch), isOriginal: isOriginal(batch) };
+    return { offset, crc: batchCrc(batch), ...(settings.compacted && { compacted }) };
   } catch (thrown) {
     if (thrown instanceof PartitionError) return undefined;
     throw thrown;
@@ -36,8 +39,21 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
 }
 
 /** Whether the source cluster has another batch at the same offset. */
-export function isOtherBatch({ offset, crc }: LastBatch, records: Uint8Array): boolean {
-  return records.length >= batchHeaderBytes && batchBaseOffset(records) <= offset && batchCrc(records) !== crc;
+export function isOtherBatch({ offset, crc, compacted }: LastBatch, records: Uint8Array): boolean {
+  if (records.length < batchHeaderBytes || batchBaseOffset(records) > offset) return false;
+  if (compacted === undefined || (compacted.isOriginal && isOriginal(records))) return batchCrc(records) !== crc;
+  return batchRecordCount(records) > 0 && originOf(records) !== compacted.origin;
+}
+
+/** Compaction rewrites a batch only to remove records or to set its delete horizon. */
+function isOriginal(batch: Uint8Array): boolean {
+  const offsets = batchLastOffset(batch) - batchBaseOffset(batch) + 1;
+  return batchRecordCount(batch) === offsets && batchDeleteHorizon(batch) === undefined;
+}
+
+/** Header fields that compaction preserves. */
+function originOf(batch: Uint8Array): string {
+  return `${batchBaseOffset(batch)} ${batchLastOffset(batch)} ${batchProducerId(batch)}`;
 }
 
 /** The start offsets of the leader epochs in received batches. Call it before appending, which rewrites the epochs. */
