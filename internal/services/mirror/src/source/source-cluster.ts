@@ -35,6 +35,8 @@ export type FetchedPartition = FetchResponse['responses'][number]['partitions'][
 export interface SourceSettings {
   /** Set for the topic, or for its brokers. */
   readonly configured: ReadonlyMap<string, string>;
+  /** Set for the topic itself. */
+  readonly own: ReadonlyMap<string, string>;
   /** With the built-in defaults. */
   readonly effective: ReadonlyMap<string, string>;
 }
@@ -49,8 +51,9 @@ export interface SettingsResult {
 /** Later Fetch versions identify topics only by topic id. */
 const lastFetchWithNames = 12;
 const settingsAtOnce = 500;
-/** Kafka's code for the settings of a topic, and for a default value. */
+/** Kafka's codes for the settings of a topic, and for the sources of a value. */
 const topicResource = 2;
+const topicSource = 1;
 const defaultSource = 5;
 const earliest = -2;
 const latest = -1;
@@ -198,7 +201,8 @@ export class SourceCluster {
           const all = configs.filter(({ value }) => value !== null);
           const toMap = (some: typeof all) => new Map(some.map(({ name, value }) => [name, value ?? '']));
           const configured = toMap(all.filter(({ configSource }) => configSource !== defaultSource));
-          settings.set(resourceName, { configured, effective: toMap(all) });
+          const own = toMap(all.filter(({ configSource }) => configSource === topicSource));
+          settings.set(resourceName, { configured, own, effective: toMap(all) });
           problems.delete(resourceName);
         }
       }

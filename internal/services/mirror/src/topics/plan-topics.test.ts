@@ -1,6 +1,6 @@
 import type { Topic } from '@streambus/metadata';
 import { expect, it } from 'vitest';
-import { changedSettings, copiedSettings, planTopics } from './plan-topics.ts';
+import { changedSettings, copiedSettings, planTopics, withoutLowerMinIsr } from './plan-topics.ts';
 
 const there = (name: string, partitionCount: number, id = 'a') => ({ name, id, partitionCount, replicationFactor: 1 });
 const here = (name: string, partitionCount: number, configs: Readonly<Record<string, string>>): Topic => ({
@@ -43,4 +43,12 @@ it('copies settings that fit, and changes only what differs beside the marks of 
     { operation: 'set', key: 'retention.ms', value: '5' },
     { operation: 'delete', key: 'segment.ms' },
   ]);
+});
+
+it('does not lower min.insync.replicas to a default of the source cluster', () => {
+  const configured = new Map([['min.insync.replicas', '1']]);
+  const inherited = { configured, own: new Map() };
+  expect(withoutLowerMinIsr(inherited, 2, 3).size).toBe(0);
+  expect(withoutLowerMinIsr({ configured, own: configured }, 2, 3)).toEqual(configured);
+  expect(withoutLowerMinIsr(inherited, 2, 1)).toEqual(configured);
 });

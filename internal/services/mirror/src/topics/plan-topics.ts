@@ -1,5 +1,5 @@
 import type { ConfigureTopicCommand, Topic } from '@streambus/metadata';
-import type { SourceTopic } from '../source/source-cluster.ts';
+import type { SourceSettings, SourceTopic } from '../source/source-cluster.ts';
 import { topicMarks } from './topic-marks.ts';
 
 /** The changes that give this cluster the topics of the source cluster. */
@@ -70,6 +70,20 @@ export function copiedSettings(
     return isAllowed(name, value);
   });
   return Object.fromEntries(own);
+}
+
+/**
+ * The configured settings of a source topic, without a `min.insync.replicas` of its brokers that is lower than the
+ * default here. Kafka's controller sets one for the cluster (KIP-966), even if no operator has.
+ */
+export function withoutLowerMinIsr(
+  { configured, own }: Pick<SourceSettings, 'configured' | 'own'>,
+  defaultHere: number,
+  replicationFactor: number,
+): ReadonlyMap<string, string> {
+  const name = 'min.insync.replicas';
+  const isLower = !own.has(name) && Number(configured.get(name)) < defaultHere && defaultHere <= replicationFactor;
+  return isLower ? new Map([...configured].filter(([key]) => key !== name)) : configured;
 }
 
 /** The changes that give a topic these settings, apart from those of its mirror. */

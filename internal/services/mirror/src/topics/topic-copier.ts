@@ -5,7 +5,7 @@ import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster, SourceSettings, SourceTopic } from '../source/source-cluster.ts';
 import { nameSome } from './name-some.ts';
-import { changedSettings, copiedSettings, identityProblem, planTopics } from './plan-topics.ts';
+import { changedSettings, copiedSettings, identityProblem, planTopics, withoutLowerMinIsr } from './plan-topics.ts';
 import { keepingMore } from './retention.ts';
 import { topicMarks } from './topic-marks.ts';
 
@@ -82,9 +82,11 @@ export class TopicCopier {
   }
 
   /** Defaults of the source cluster are copied only where those of this one would remove more records. */
-  #settingsFor({ configured, effective }: SourceSettings, replicationFactor: number): Readonly<Record<string, string>> {
+  #settingsFor(there: SourceSettings, replicationFactor: number): Readonly<Record<string, string>> {
     const { isSetting, effectiveSetting } = this.#dependencies;
-    const defaults = keepingMore(effective, (name) => effectiveSetting(new Map(), name));
+    const defaultOf = (name: string): string | undefined => effectiveSetting(new Map(), name);
+    const defaults = keepingMore(there.effective, defaultOf);
+    const configured = withoutLowerMinIsr(there, Number(defaultOf('min.insync.replicas')), replicationFactor);
     return copiedSettings(new Map([...defaults, ...configured]), replicationFactor, isSetting);
   }
 
