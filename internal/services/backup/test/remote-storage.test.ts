@@ -346,6 +346,9 @@ describe('old records', () => {
     expect(await kept(100_000, 10_000)).toBe(40);
     expect(await kept(0, undefined, 2 * sizeBytes)).toBe(20);
     expect(await kept(0, undefined, 0)).toBe(40);
+    // Most of the last object is still on the disks, and must not count twice.
+    const overlapping = { nowMs: 0, retentionMs: undefined, retentionBytes: 2 * sizeBytes, endOffset: 31 };
+    expect(await records.firstRetained(overlapping)).toBe(10);
   });
 
   it('are refused with a retriable error while the store is away, and read again afterwards', async () => {

@@ -146,7 +146,9 @@ export class RemotePartition {
     const { nowMs, retentionMs = Number.POSITIVE_INFINITY, retentionBytes, endOffset } = retention;
     const pieces = await this.#list(endOffset);
     const later = pieces.slice(pieceIndexAt(pieces, fromOffset));
-    const remoteBytes = (piece: Piece): number => (piece.fromOffset < endOffset ? sizeOf(piece) : 0);
+    // The caller has counted the records that are still on the disks.
+    const remoteBytes = (piece: Piece): number =>
+      piece.fromOffset < endOffset ? sizeOf({ ...piece, toOffset: Math.min(piece.toOffset, endOffset) }) : 0;
     let remainingBytes = later.reduce((sum, piece) => sum + remoteBytes(piece), 0);
     let startOffset = fromOffset;
     for (const piece of later) {
