@@ -15,7 +15,17 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import type { CheckedBatch, Partition } from '@streambus/replication';
-import { type Clock, defer, type Logger, type Random, rethrowProgrammingError } from '@streambus/runtime';
+import {
+  Backoff,
+  type Clock,
+  defer,
+  delay,
+  fallbackTo,
+  type Logger,
+  type Random,
+  rethrowProgrammingError,
+  SerialQueue,
+} from '@streambus/runtime';
 import { ClusterClock } from './clock/cluster-clock.ts';
 import { DelayedRecordRequests } from './delayed-record-requests.ts';
 import { maxWaitingBytes } from './headers/find-delayed.ts';
@@ -33,6 +43,8 @@ const defaultMaxDelayMs = 365 * 24 * 60 * 60 * 1000;
 
 /** The timeout for a queue on another broker to store records. */
 const forwardTimeoutMs = 10_000;
+
+const lookupRetry = { minMs: 20, maxMs: 1000 };
 
 const request = { api: collectDelays, version: 0 };
 
@@ -71,6 +83,9 @@ export class DelayService {
   readonly clock: ClusterClock;
   /** One collector for each partition that this broker leads and that has delayed records. */
   readonly #collectors = new Map<string, Collector>();
+  /** Asks queues for their positions one at a time, because a broker may take over thousands of partitions. */
+  readonly #lookups = new SerialQueue();
+  readonly #stopping = new AbortController();
   readonly #unsubscribe: () => void;
   #processor: RecordProcessor | undefined;
 
@@ -100,6 +115,9 @@ export class DelayService {
     });
     this.#unsubscribe = store.subscribe((delta) => this.#follow(delta));
     void this.clock.compare();
+    // The service is loaded lazily, so this broker may be a leader already.
+    for (const { name, partitions } of store.state.topics.values())
+      for (const [index, { leader }] of partitions.entries()) if (leader === given.nodeId) this.#takeOver(name, index);
   }
 
   /**
@@ -165,6 +183,7 @@ export class DelayService {
   }
 
   async stop(): Promise<void> {
+    this.#stopping.abort();
     this.clock.stop();
     this.#unsubscribe();
     for (const collector of this.#collectors.values()) collector.end();
@@ -211,19 +230,48 @@ export class DelayService {
       }
       this.queues.forgetDeleted();
     }
-    if (!store.state.topics.has(delaysTopicName)) return;
-    for (const { name, partition, after } of partitions) {
-      if (after?.leader === nodeId && mayHaveDelayed(store.state, name)) void this.takeOver(name, partition);
+    for (const { name, partition, before, after } of partitions) {
+      if (after?.leader !== nodeId) continue;
+      if (before?.leaderEpoch !== after.leaderEpoch || mayHaveDelayed(store.state, name))
+        this.#takeOver(name, partition);
     }
   }
 
   /** Forwards the delayed records that the previous leader of a partition left behind. */
-  async takeOver(name: string, index: number): Promise<void> {
+  #takeOver(name: string, index: number): void {
+    const { state } = this.#dependencies.store;
+    if (!state.topics.has(delaysTopicName) || name === delaysTopicName) return;
+    if (mayHaveDelayed(state, name)) void this.#startCollector(name, index);
+    else {
+      // The setting may have been deleted while records waited for a transaction.
+      void this.#lookups.run(async () => {
+        if (await this.#hasPosition(name, index)) await this.#startCollector(name, index);
+      });
+    }
+  }
+
+  /** Whether a partition that this broker leads has ever had delayed records. Retries until its queue responds. */
+  async #hasPosition(name: string, partition: number): Promise<boolean> {
+    const { store, nodeId, clock, random } = this.#dependencies;
+    const { signal } = this.#stopping;
+    const backoff = new Backoff(lookupRetry, random);
+    while (!signal.aborted && store.state.topics.has(delaysTopicName)) {
+      const topic = store.state.topics.get(name);
+      if (topic?.partitions[partition]?.leader !== nodeId) break;
+      const query = { leaderEpoch: -1, from: undefined, to: { offset: 0, count: 0 }, records: [] };
+      const { error, position } = await this.#forward({ ...query, topicId: topic.topicId, partition }, signal);
+      if (error === 'NONE') return position !== undefined;
+      await delay(clock, backoff.next(), signal).catch(fallbackTo(undefined));
+    }
+    return false;
+  }
+
+  async #startCollector(name: string, index: number): Promise<void> {
     const { store, settled, leading } = this.#dependencies;
     await settled(name);
     const topic = store.state.topics.get(name);
     const partition = leading(name, index);
-    if (topic !== undefined && partition !== undefined)
+    if (topic !== undefined && partition !== undefined && !this.#stopping.signal.aborted)
       this.#collectorOf({ topicId: topic.topicId, partition: index }, partition);
   }
 
@@ -233,11 +281,13 @@ export class DelayService {
   async #isCollected(name: string): Promise<boolean> {
     const { store, leading, clock } = this.#dependencies;
     const topic = store.state.topics.get(name);
-    if (topic === undefined || !store.state.topics.has(delaysTopicName) || !mayHaveDelayed(store.state, name))
-      return true;
+    if (topic === undefined || !store.state.topics.has(delaysTopicName)) return true;
+    const hasSetting = mayHaveDelayed(store.state, name);
+    if (!hasSetting && !(await isReadySoon({ ready: this.#lookups.run(async () => {}) }, clock))) return false;
     const collectors = topic.partitions.flatMap((_, index) => {
       const partition = leading(name, index);
-      return partition === undefined ? [] : this.#collectorOf({ topicId: topic.topicId, partition: index }, partition);
+      if (partition === undefined || (!hasSetting && this.#find(partition) === undefined)) return [];
+      return this.#collectorOf({ topicId: topic.topicId, partition: index }, partition);
     });
     const ready = Promise.all(collectors.map((collector) => collector.whenCaughtUp()));
     return (await isReadySoon({ ready }, clock)) && collectors.every(({ isOver }) => !isOver);

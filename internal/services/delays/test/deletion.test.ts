@@ -87,3 +87,28 @@ it('reports delayed records that are deleted from their topic while they wait fo
   expect(errors).toMatchObject([{ message: 'delayed records were deleted before they were queued' }]);
   await clock.until(world.close());
 });
+
+it('delivers records that waited for a transaction when the setting was deleted and the leader changed', async () => {
+  const world = await createWorld(1);
+  const { clock, jobs } = world;
+  await clock.advance(100);
+  const timestamp = clock.wallTimeMs();
+  const producer = { producerId: 9, producerEpoch: 0 };
+  const open = encodeRecordBatch([{ value: 'open' }], {
+    ...producer,
+    timestamp,
+    baseSequence: 0,
+    isTransactional: true,
+  });
+  const guard = jobs.verifyTransaction(9, 0, 0);
+  await clock.until(world.produce(open, guard && { guard }));
+  await clock.until(
+    world.produce(batchOf([{ value: 'later', headers: { 'streambus.delay-ms': '500' } }], timestamp, 0)),
+  );
+  world.deleteSetting();
+  await clock.until(world.crash());
+  jobs.endTransaction({ ...producer, coordinatorEpoch: 0, committed: true }, { transactionVersion: 0 });
+  await clock.advance(minuteMs);
+  expect((await clock.until(world.read())).map(({ value }) => value)).toEqual(['open', 'later']);
+  await clock.until(world.close());
+});

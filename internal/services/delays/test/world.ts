@@ -174,8 +174,6 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
         keeping = isOne ? delays : create(keeper);
         void keeping.queues.load(0, epochs.queue);
       }
-      // As the metadata names it as the leader.
-      if (hitsLeader) void delays.takeOver('jobs', 0);
     },
     /** The broker's metadata lacks the topic, and has these denials, until it next asks the quorum. */
     lag({ lacksTopic = false, denies = '' }): void {
@@ -185,6 +183,9 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1) {
         state.topicNamesById.set(topicId, 'jobs');
         denied.delete(denies);
       };
+    },
+    deleteSetting(): void {
+      state.topics.set('jobs', { ...topic, configs: new Map() });
     },
     /** The topic is deleted, and one with the same name is created. */
     recreateTopic(newId: string): void {

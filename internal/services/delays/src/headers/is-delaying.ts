@@ -11,7 +11,7 @@ export function isDelaying({ topics }: Topics, topic: string): boolean {
 }
 
 /**
- * Whether a topic may still have delayed records. Those of an open transaction remain after the setting is disabled.
+ * Whether a topic is likely to have delayed records. Those of an open transaction remain after the setting is disabled.
  */
 export function mayHaveDelayed({ topics }: Topics, topic: string): boolean {
   return topics.get(topic)?.configs.has(enableKey) === true;
