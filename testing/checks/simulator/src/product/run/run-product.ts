@@ -102,6 +102,9 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   stage.correctClocks();
   for (const site of sites) site.restartAfterDiskErrors();
   cast.resetStaleConnections();
+  // After a clock was set back, verify and restore take the backup for outdated until that time has come again.
+  const aheadMs = stage.latestWallMs - stage.wallMs;
+  if (aheadMs > 1000 && traits.features.has('backup')) faults.suspend(aheadMs);
   stage.isHealed = true;
   await complete(stage, () => cast.isIdle, busy);
   if (isAging && chance(random, 70)) {
@@ -111,9 +114,6 @@ async function breakAndHeal(stage: Stage): Promise<void> {
       await world.run(traits.storeMs * 15_000 + 1_000_000);
     }
   }
-  // After a clock was set back, verify and restore take the backup for outdated until that time has come again.
-  const aheadMs = stage.latestWallMs - stage.wallMs;
-  if (aheadMs > 1000 && traits.features.has('backup')) faults.suspend(aheadMs);
   const isUndisturbed = !traits.features.has('balancing') && disturbances.every((kind) => !stage.counts[kind]);
   for (const _step of cast.audits(({ site }) => isUndisturbed && site === sites[0]))
     await complete(stage, () => cast.isIdle, busy);
