@@ -15,7 +15,7 @@ export function mirroredGroups(parts: MirroredGroupsParts): MirroredGroups {
     ready: () => offsetsTopic.ensure(),
     coordinates: (groupId) => coordinates(parts, groupId),
     async committed({ groupId, type }, topic, partition) {
-      if (type === 'share') return startOffsetOf(parts, groupId, topic, partition);
+      if (type === 'share') return (await progressOf(parts, groupId, topic, partition))?.startOffset;
       const { error, topics } = coordinator.fetchOffsets({
         groupId,
         topics: [{ name: topic, partitionIndexes: [partition] }],
@@ -23,9 +23,12 @@ export function mirroredGroups(parts: MirroredGroupsParts): MirroredGroups {
       return error === 'NONE' ? (topics[0]?.partitions[0]?.offset ?? -1) : undefined;
     },
     commit: (group, offsets) => commit(parts, group, offsets),
-    async move(topics, newOffset) {
+    async move(topics, newOffset, options) {
       const consumerGroups = await moveConsumerGroups(parts, topics, newOffset);
-      return [...consumerGroups, ...(await moveShareGroups(parts, topics, newOffset))];
+      return [
+        ...consumerGroups,
+        ...(await moveShareGroups(parts, topics, newOffset, options?.forgetFinished === true)),
+      ];
     },
   };
 }
@@ -37,20 +40,22 @@ function coordinates({ store, coordinator, config }: MirroredGroupsParts, groupI
   return partitions?.[coordinator.partitionFor(groupId)]?.leader === config.nodeId;
 }
 
-/** @returns -1 if the group has not started in the partition; undefined if its state cannot be read */
-async function startOffsetOf(
+const notStarted = { startOffset: -1, deliveryCompleteCount: 0 };
+
+/** @returns undefined if the state of the share group cannot be read */
+async function progressOf(
   { coordinator, store }: MirroredGroupsParts,
   groupId: string,
   topic: string,
   partition: number,
-): Promise<number | undefined> {
+): Promise<typeof notStarted | undefined> {
   const { error, topics } = coordinator.shareGroups.topicsOf(groupId);
   if (error !== 'NONE') return undefined;
   const topicId = store.state.topics.get(topic)?.topicId;
   const started = topics.find((one) => one.topicId === topicId);
-  if (started?.partitions.includes(partition) !== true) return -1;
+  if (started?.partitions.includes(partition) !== true) return notStarted;
   try {
-    return (await coordinator.shareGroups.progressOf(groupId, started.topicId, partition))?.startOffset ?? -1;
+    return (await coordinator.shareGroups.progressOf(groupId, started.topicId, partition)) ?? notStarted;
   } catch (thrown) {
     rethrowProgrammingError(thrown);
     return undefined;
@@ -113,6 +118,7 @@ async function moveShareGroups(
   parts: MirroredGroupsParts,
   topics: ReadonlySet<string>,
   newOffset: NewOffset,
+  forgetFinished: boolean,
 ): Promise<readonly string[]> {
   const { coordinator, clock } = parts;
   const { groups } = coordinator.listGroups({ states: [], types: ['share'] });
@@ -120,12 +126,13 @@ async function moveShareGroups(
     const offsets: OffsetToCommit[] = [];
     for (const { topicName: topic, partitions } of coordinator.shareGroups.topicsOf(groupId).topics) {
       if (!topics.has(topic)) continue;
-      const starts = await Promise.all(partitions.map((partition) => startOffsetOf(parts, groupId, topic, partition)));
+      const states = await Promise.all(partitions.map((partition) => progressOf(parts, groupId, topic, partition)));
       for (const [index, partition] of partitions.entries()) {
-        const before = starts[index];
+        const before = states[index];
         if (before === undefined) return [groupId];
-        const offset = newOffset(topic, partition, before);
-        if (offset !== before) offsets.push({ topic, partition, offset, metadata: '' });
+        const offset = newOffset(topic, partition, before.startOffset);
+        const mustForget = forgetFinished && before.deliveryCompleteCount !== 0;
+        if (offset !== before.startOffset || mustForget) offsets.push({ topic, partition, offset, metadata: '' });
       }
     }
     const error = offsets.length === 0 ? undefined : await commit(parts, { groupId, type: 'share' }, offsets);

@@ -158,7 +158,7 @@ export class DelayQueue {
       for (const [key, { target }] of this.#outboxes) if (gone.has(target.topicId)) this.#outboxes.delete(key);
       await this.#seen.sweep(
         (tombstones) => log.append(tombstones),
-        (topicId) => gone.has(topicId),
+        ({ topicId }) => gone.has(topicId),
       );
     } catch (thrown) {
       reportIfProgrammingError(thrown);
@@ -212,8 +212,15 @@ export class DelayQueue {
     }
     const { topicId, partition } = source;
     const next = { leaderEpoch, ...to };
-    const { kept, duplicates, added } = this.#seen.check(source, records);
     try {
+      // The partition was truncated. A producer that sends a removed record again is not sending a duplicate.
+      if (to.offset < from.offset) {
+        await this.#seen.sweep(
+          (tombstones) => this.#dependencies.log.append(tombstones),
+          (other, offset) => offset >= to.offset && keyOfPartition(other) === key,
+        );
+      }
+      const { kept, duplicates, added } = this.#seen.check(source, records);
       const firstOffset = await this.#dependencies.log.append([
         ...kept.map((record) => waitingRecord({ topicId, partition }, record)),
         ...added.map((seen) => seenRecord({ topicId, partition }, seen)),

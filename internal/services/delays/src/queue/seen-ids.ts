@@ -79,16 +79,15 @@ export class SeenIds {
     for (const seen of added) ids.set(seen.id, seen);
   }
 
-  /** Forgets expired ids, and those of topics that were deleted. */
+  /** Forgets expired ids, and those whose records are gone. */
   async sweep(
     append: (tombstones: readonly RecordInput[]) => Promise<unknown>,
-    isGone: (topicId: string) => boolean = () => false,
+    isGone: (source: TargetPartition, offset: number) => boolean = () => false,
   ): Promise<void> {
     const nowMs = this.#clock.wallTimeMs();
     this.#sweepAtMs = nowMs + sweepEveryMs;
     const turns = createTurns(this.#clock);
     for (const [key, { ids, ...source }] of this.#sources) {
-      const isOver = isGone(source.topicId);
       let over: SeenId[] = [];
       const forget = async (): Promise<void> => {
         const forgotten = over;
@@ -98,7 +97,7 @@ export class SeenIds {
         if (forgotten.length > 0) await append(forgotten.map((seen) => seenRecord(source, seen, false)));
       };
       for (const seen of ids.values()) {
-        if (isOver || seen.untilMs <= nowMs) over.push(seen);
+        if (seen.untilMs <= nowMs || isGone(source, seen.offset)) over.push(seen);
         if (over.length === maxTombstones) await forget();
         if (turns.isOver()) await turns.next();
       }

@@ -36,11 +36,13 @@ export interface MirroredGroups {
   /**
    * Changes the positions in these topics, of all groups that this broker coordinates.
    *
+   * @param options - `forgetFinished` makes share groups forget the records that they have finished after their position
    * @returns the groups whose positions could not be changed, such as those with members
    */
   move(
     topics: ReadonlySet<string>,
     newOffset: (topic: string, partition: number, offset: number) => number,
+    options?: { readonly forgetFinished: boolean },
   ): Promise<readonly string[]>;
 }
 

@@ -10,7 +10,10 @@ import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { Refusal } from './refusal.ts';
 
-type Dependencies = Pick<MirrorDependencies, 'clock' | 'random' | 'logger' | 'store' | 'clusterId' | 'highWatermarks'>;
+type Dependencies = Pick<
+  MirrorDependencies,
+  'clock' | 'random' | 'logger' | 'store' | 'clusterId' | 'highWatermarks' | 'effectiveSetting'
+>;
 
 /**
  * Opens a temporary connection to the source cluster of a new or changed mirror.

@@ -23,17 +23,17 @@ export interface PresentTopics {
 export async function findReturning(
   source: SourceCluster,
   names: readonly string[],
-  { store, highWatermarks }: Pick<MirrorDependencies, 'store' | 'highWatermarks'>,
+  dependencies: Pick<MirrorDependencies, 'store' | 'highWatermarks' | 'effectiveSetting'>,
 ): Promise<PresentTopics> {
   const keys = [topicMarks.name, topicMarks.topicId, topicMarks.copied];
   const { settings, problems: unreadable } = await source.settingsOf(names, keys);
   const returning: ReturningTopic[] = [];
   const problems = new Map(Array.from(unreadable, ([name, problem]) => [name, `cannot be compared (${problem})`]));
   for (const [name, { configured: there }] of settings) {
-    const topic = store.state.topics.get(name);
+    const topic = dependencies.store.state.topics.get(name);
     if (topic === undefined) continue;
     const ends = copiedOffsetsOf(there)?.ends ?? [];
-    const problem = problemOf(topic, there) ?? (await truncationProblemOf(topic, ends, highWatermarks));
+    const problem = problemOf(topic, there) ?? (await truncationProblemOf(topic, ends, dependencies));
     if (problem !== undefined) problems.set(name, problem);
     else returning.push({ topic, sourceId: source.topics.get(name)?.id ?? '', ends });
   }
@@ -47,9 +47,9 @@ export async function findReturning(
 async function truncationProblemOf(
   { name, configs, partitions }: Topic,
   ends: readonly number[],
-  highWatermarks: MirrorDependencies['highWatermarks'],
+  { highWatermarks, effectiveSetting }: Pick<MirrorDependencies, 'highWatermarks' | 'effectiveSetting'>,
 ): Promise<string | undefined> {
-  const isCompacted = configs.get('cleanup.policy')?.includes('compact') === true;
+  const isCompacted = effectiveSetting(configs, 'cleanup.policy')?.includes('compact') === true;
   if (!hasRemoteStorage(configs) && !isCompacted) return undefined;
   const kind = isCompacted ? 'compaction' : 'remote storage';
   const present = await highWatermarks(partitions.map((_, partition) => ({ name, partition })));

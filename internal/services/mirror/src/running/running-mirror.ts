@@ -171,8 +171,11 @@ export class RunningMirror {
     const { groups } = this.#dependencies;
     await groups.ready();
     const ends = endsOf(topics);
-    const busy = await groups.move(new Set(ends.keys()), (topic, partition, offset) =>
-      Math.min(offset, ends.get(topic)?.[partition] ?? offset),
+    const busy = await groups.move(
+      new Set(ends.keys()),
+      (topic, partition, offset) => Math.min(offset, ends.get(topic)?.[partition] ?? offset),
+      // New records get the offsets of the truncated ones, and would count as finished.
+      { forgetFinished: true },
     );
     if (busy.length === 0) return '';
     return `stop the consumers of ${busy.slice(0, 5).join(', ')} in this cluster: the groups have read records that are removed`;

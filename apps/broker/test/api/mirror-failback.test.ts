@@ -1,0 +1,105 @@
+import { connect } from '@streambus/client';
+import { apis } from '@streambus/kafka';
+import { ShareConsumer, startBroker } from 'streambus';
+import { expect, it } from 'vitest';
+import { patience } from '../patience.ts';
+import { mirrorCalls } from './mirror-calls.ts';
+import { connectClient } from './protocol-client.ts';
+import { createTopic, produceValues, useBroker, valuesFrom } from './test-broker.ts';
+
+const config = { offsetsTopicNumPartitions: 1 };
+const first = useBroker({ config });
+const second = useBroker({ config });
+
+async function failOver(topic: string, from = first.broker.bootstrap): Promise<void> {
+  const mirror = mirrorCalls(second.client, topic);
+  await mirror.create(from, topic);
+  expect(await mirror.stop()).toMatchObject({ isStopped: true });
+}
+
+async function failBack(topic: string): Promise<void> {
+  const mirror = mirrorCalls(first.client, topic);
+  await mirror.create(second.broker.bootstrap, topic, { truncate: 'true' });
+  await mirror.whenMissing();
+  expect(await mirror.stop()).toMatchObject({ isStopped: true });
+}
+
+/** Accepts `count` records in one acknowledgement, except that the one with the value `postponed` is retried much later. */
+async function work(topic: string, count: number): Promise<void> {
+  const worker = new ShareConsumer({
+    brokers: [first.broker.bootstrap],
+    groupId: topic,
+    topics: [topic],
+    fromBeginning: true,
+  });
+  const all = Promise.withResolvers<void>();
+  let taken = 0;
+  await worker.run(
+    async (record) => {
+      if (++taken === count) all.resolve();
+      await all.promise;
+      if (String(record.value) === 'postponed') record.retryLater({ delayMs: 3_600_000 });
+      void worker.stop();
+    },
+    { concurrency: count },
+  );
+}
+
+async function progressOf(groupId: string) {
+  const { groups } = await first.client.call(apis.describeShareGroupOffsets, 1, {
+    groups: [{ groupId, topics: null }],
+  });
+  return groups[0]?.topics[0]?.partitions[0];
+}
+
+it.each([
+  { topic: 'finished', copied: 'done', startOffset: 1 },
+  { topic: 'unfinished', copied: 'postponed', startOffset: 0 },
+])('rewinds a share group that has accepted truncated records: $topic', async ({ topic, copied, startOffset }) => {
+  await createTopic(first.client, topic);
+  await produceValues(first.client, topic, [copied]);
+  await failOver(topic);
+  await produceValues(first.client, topic, ['lost', 'lost too']);
+  await work(topic, 3);
+  await produceValues(second.client, topic, ['new', 'newer']);
+  await failBack(topic);
+  // The end is 5: three records, and the control batches of both mirrors.
+  expect(await progressOf(topic)).toMatchObject({ startOffset, lag: 5 - startOffset });
+});
+
+it('reports the first incomplete record as the start of a share group', async () => {
+  await createTopic(first.client, 'started');
+  await produceValues(first.client, 'started', ['a', 'b', 'c']);
+  await work('started', 3);
+  await produceValues(first.client, 'started', ['d']);
+  expect(await progressOf('started')).toMatchObject({ startOffset: 3, lag: 1 });
+});
+
+it('forgets the deduplication ids of truncated records, and keeps the others', async () => {
+  await createTopic(first.client, 'mails', 1, { 'streambus.delay.enable': 'true' });
+  await using client = connect(first.broker.bootstrap);
+  const send = (value: string) => client.send('mails', { value, headers: { 'streambus.deduplicate': value } });
+  const delivered = async () => (await valuesFrom(first.client, 'mails')).filter((value) => value?.startsWith('to '));
+  await send('to ann');
+  await expect.poll(delivered, patience).toEqual(['to ann']);
+  await failOver('mails');
+  await send('to bob');
+  await expect.poll(delivered, patience).toEqual(['to ann', 'to bob']);
+  await failBack('mails');
+  expect(await delivered()).toEqual(['to ann']);
+  await send('to ann');
+  await send('to bob');
+  await expect.poll(delivered, patience).toEqual(['to ann', 'to bob']);
+});
+
+it('does not truncate a topic that is compacted by the default of its cluster', async () => {
+  await using broker = await startBroker({ config: { ...config, logCleanupPolicy: 'compact' } });
+  await using client = connect(broker.bootstrap);
+  await client.admin.createTopic('prices', { partitions: 1 });
+  await client.send('prices', { key: 'tea', value: 'copied' });
+  await failOver('prices', broker.bootstrap);
+  await client.send('prices', { key: 'tea', value: 'never copied' });
+  await using protocol = await connectClient(broker.bootstrap);
+  const settings = { 'bootstrap.servers': second.broker.bootstrap, topics: 'prices', truncate: 'true' };
+  expect((await mirrorCalls(protocol, 'back').call('create', settings)).errorMessage).toContain('has compaction');
+});
