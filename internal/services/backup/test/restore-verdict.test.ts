@@ -1,7 +1,14 @@
 import { encodeRecordBatch } from '@streambus/kafka';
-import { contentOf, emptySortedMap, metadataVersion } from '@streambus/metadata';
+import {
+  contentOf,
+  effectiveTopicConfig,
+  emptySortedMap,
+  metadataVersion,
+  stateFromContent,
+} from '@streambus/metadata';
 import { type ListOptions, type ListPage, ObjectStoreError } from '@streambus/object-store';
 import { describe, expect, it, vi } from 'vitest';
+import { restoredMetadata } from '../src/restoring/restored-metadata.ts';
 import { metadataOf, topicId } from './simulated-metadata.ts';
 import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
 
@@ -406,6 +413,23 @@ describe('the startup settings of the saved brokers', () => {
     expect((await restoredWith([{ 'log.retention.ms': '-1' }, {}], { 'log.retention.ms': '5' })).clusterWide).toEqual(
       {},
     );
+  });
+
+  it('keep the retention of a single broker whose startup settings are unknown', async () => {
+    const backup = new WrittenBackup();
+    const other = { ...broker, brokerId: 2, epoch: metadataVersion(1), configs: new Map([['log.retention.ms', '-1']]) };
+    await backup.metadata(0, 5, { brokers: [broker, other] });
+    await backup.recent(0, {}, { brokerId: 1, settings: {} });
+    expect((await backup.restore()).settings.clusterWide).toEqual({ 'log.retention.ms': '-1' });
+  });
+
+  it('are not overridden by a dynamic setting of the broker whose id is reused', () => {
+    const configs = new Map(Object.entries({ 'log.retention.ms': '1000', 'message.max.bytes': '5000000' }));
+    const saved = stateFromContent({ ...contentOf(metadataOf()), brokers: [{ ...broker, configs }] });
+    const bounds = { epochOf: () => -1, nextProducerId: 0, clusterConfigs: { 'log.retention.ms': '-1' } };
+    const restored = restoredMetadata(saved, { brokerId: 1, incarnation: 'new' }, bounds);
+    expect(effectiveTopicConfig(restored, new Map(), 'retention.ms', { brokerId: 1 })).toBe(-1);
+    expect(effectiveTopicConfig(restored, new Map(), 'max.message.bytes', { brokerId: 1 })).toBe(5_000_000);
   });
 
   it('switch the default retention off if the backup lacks them', async () => {

@@ -9,6 +9,7 @@ import {
   stateFromContent,
   supportedFeatures,
 } from '@streambus/metadata';
+import { isDeletionSetting } from './saved-settings.ts';
 
 /** The only broker of a restored cluster. */
 export interface RestoredBroker {
@@ -51,7 +52,8 @@ export function restoredMetadata(
     endpoints: [{ listener: 'kafka', host: 'restored', port: 1 }],
     rack: undefined,
     supportedFeatures,
-    configs: saved.brokers.get(brokerId)?.configs ?? new Map(),
+    // This broker now has the partitions of all others, and its own retention would override the cluster-wide one.
+    configs: new Map([...(saved.brokers.get(brokerId)?.configs ?? [])].filter(([key]) => !isDeletionSetting(key))),
   };
   const restorePartition = (topicId: string, partition: Partition, index: number): Partition => {
     const epoch = Math.max(partition.leaderEpoch, epochOf(topicId, index)) + unsavedEpochs;

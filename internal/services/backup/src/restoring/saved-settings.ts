@@ -33,11 +33,20 @@ const deletionSettings = [
   { name: 'min.compaction.lag.ms', brokerName: 'log.cleaner.min.compaction.lag.ms', rank: size },
 ] as const;
 
+/** Whether a broker setting is among those that {@link RestoredSettings.clusterWide} replaces. */
+export function isDeletionSetting(key: string): boolean {
+  return key.startsWith('log.retention.') || deletionSettings.some(({ brokerName }) => brokerName === key);
+}
+
 /** If the saved brokers disagree, the value that keeps the most records wins. */
 export function restoredSettings(contents: BackupContents): RestoredSettings {
   const known = currentBrokers(contents).filter(({ settings }) => settings !== undefined);
   const areKnown = known.length > 0 || contents.metadata.topics.size === 0;
-  const defaults = defaultsOfBrokers(contents, new Map());
+  // The metadata has the dynamic settings of a broker even if its startup settings are unknown.
+  const dynamic = [...contents.metadata.brokers.keys()]
+    .flatMap((brokerId) => effectiveTopicConfigs(contents.metadata, new Map(), { brokerId }))
+    .filter(({ source }) => source === 'dynamicBroker');
+  const defaults = [...defaultsOfBrokers(contents, new Map()), ...dynamic];
   const clusterWide: Record<string, string> = {};
   for (const { name, brokerName, rank } of deletionSettings) {
     const values = defaults.filter((config) => config.name === name);
@@ -48,9 +57,9 @@ export function restoredSettings(contents: BackupContents): RestoredSettings {
     if (!areKnown && name === 'retention.ms' && widest.source === 'default') clusterWide[brokerName] = '-1';
     else if (values.some(({ source }) => source !== 'default')) clusterWide[brokerName] = widest.value;
   }
-  const isDeletion = (key: string): boolean =>
-    key.startsWith('log.retention.') || deletionSettings.some(({ brokerName }) => brokerName === key);
-  const others = known.flatMap(({ settings = {} }) => Object.entries(settings)).filter(([key]) => !isDeletion(key));
+  const others = known
+    .flatMap(({ settings = {} }) => Object.entries(settings))
+    .filter(([key]) => !isDeletionSetting(key));
   return { areKnown, clusterWide, startup: Object.fromEntries(others) };
 }
 
