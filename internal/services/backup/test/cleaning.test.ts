@@ -3,8 +3,9 @@ import { createMemoryStore, type ObjectStore } from '@streambus/object-store';
 import { nodeClock } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
 import { cleanBackup } from '../src/cleaning/clean-backup.ts';
-import { recentKey, removedKey, segmentKey } from '../src/format/keys.ts';
+import { metadataKey, recentKey, removedKey, segmentKey } from '../src/format/keys.ts';
 import { firstObject } from '../src/format/listing.ts';
+import { encodeMetadataObject } from '../src/format/metadata-object.ts';
 import type { SavedPosition } from '../src/format/positions.ts';
 import { encodeRecentObject } from '../src/format/recent-object.ts';
 import { SavedState } from '../src/saving/saved-state.ts';
@@ -85,6 +86,20 @@ it('keeps a listed segment that the current metadata needs', async () => {
   await store.put(removedKey(clusterId, startMs), Buffer.from(segment));
   await clean(store, 8, () => withTopic);
   expect(await keysIn(store)).toEqual([segment]);
+});
+
+it('keeps the newest old metadata in a store that does not list keys in order', async () => {
+  const store = createMemoryStore();
+  const keys = [0, 1, 2].map((day) => metadataKey(clusterId, startMs + day * dayMs, day));
+  for (const key of keys) await store.put(key, await encodeMetadataObject(withoutTopic, nodeClock));
+  const reversed: ObjectStore = {
+    ...store,
+    async *list(options) {
+      for await (const page of store.list(options)) yield { ...page, objects: page.objects.toReversed() };
+    },
+  };
+  await clean(reversed, 20, () => withoutTopic);
+  expect(await keysIn(store)).toEqual(keys.slice(2));
 });
 
 it('removes nothing without current metadata', async () => {

@@ -1,7 +1,7 @@
 import { applyCommand, backupIdentitySetting, contentOf, leaderEpoch, stateFromContent } from '@streambus/metadata';
 import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
 import { describe, expect, it } from 'vitest';
-import { readIdentity } from '../src/format/identity-object.ts';
+import { encodeIdentity, readIdentity } from '../src/format/identity-object.ts';
 import { identityKey, parseSegmentKey, segmentsPrefix } from '../src/format/keys.ts';
 import { moveBackup, verifyBackup } from '../src/index.ts';
 import { recordedIdentity } from '../src/location/recorded-identity.ts';
@@ -368,6 +368,16 @@ describe('a move', () => {
     };
     await moveBackup({}, { source: flipping, target, clock: world.clock });
     expect((await target.get(key)).bytes).toEqual((await source.get(key)).bytes);
+  });
+
+  it('refuses the same place also after an interrupted attempt', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const { mounted: source, clock } = world;
+    const { id = '' } = (await readIdentity(source, 'c')) ?? {};
+    await source.put(identityKey('c'), encodeIdentity({ id, movedTo: source.location }));
+    await expect(moveBackup({}, { source, target: source, clock })).rejects.toThrow('are the same place');
+    expect((await readIdentity(source, 'c'))?.movedTo).toBeUndefined();
   });
 
   it('refuses the same place under another name, and a second target', async () => {

@@ -69,8 +69,8 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   constructor(options: ShareConsumerOptions, ports?: ClientPorts) {
     checkShareOptions(options);
     const { retryDelayMs = 1000, onError = warn } = options;
-    const { clientId, tls, sasl } = options as ConnectOptions;
-    const client = readOptions({ clientId, tls, sasl } as ConnectOptions);
+    const { clientId, tls, sasl, requestTimeoutMs } = options as ConnectOptions;
+    const client = readOptions({ clientId, tls, sasl, requestTimeoutMs } as ConnectOptions);
     const own = ports ?? nodePorts(client.tls);
     this.#clock = own.clock;
     this.#store = new RecordStore(own.clock);

@@ -25,6 +25,8 @@ export interface ShareConsumerOptions {
   readonly tls?: boolean | ShareTlsOptions;
   /** Default: no authentication. */
   readonly sasl?: ShareLogin;
+  /** The timeout of a single request, in milliseconds, after which the consumer reconnects. Default 30,000. */
+  readonly requestTimeoutMs?: number;
   /**
    * The backoff before a record whose handler threw is redelivered, in milliseconds. It doubles with each delivery, up
    * to 5 minutes. Default 1000; 0 redelivers at once.
@@ -51,6 +53,7 @@ const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
   clientId: unchecked,
   tls: unchecked,
   sasl: unchecked,
+  requestTimeoutMs: unchecked,
   groupId: { allowed: 'a non-empty string', isAllowed: isText },
   topics: {
     allowed: "an array of names such as ['orders']",

@@ -2,7 +2,7 @@ import { InvariantError } from './assert.ts';
 import { toError } from './errors.ts';
 
 /** The message of the log line that reports a programming error. */
-export const programmingErrorMessage = 'programming error: this is a bug in StreamBus, please report it';
+export const programmingErrorMessage: string = 'programming error: this is a bug in StreamBus, please report it';
 
 const languageErrors = new Set(['TypeError', 'RangeError', 'ReferenceError']);
 

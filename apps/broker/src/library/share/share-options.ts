@@ -39,6 +39,10 @@ const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
     isAllowed: isLogin,
     isSecret: true,
   },
+  requestTimeoutMs: {
+    allowed: 'a positive number of milliseconds',
+    isAllowed: (value) => typeof value === 'number' && value > 0 && Number.isFinite(value),
+  },
   retryDelayMs: {
     allowed: 'a number of milliseconds, 0 or more',
     isAllowed: (value) => typeof value === 'number' && value >= 0 && Number.isFinite(value),

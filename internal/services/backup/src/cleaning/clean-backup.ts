@@ -119,11 +119,13 @@ function neededSince({ topics, positions }: SavedTopics, latestMs: number): numb
 
 /** Removes the objects before a time, except the newest of them: it is the state at that time. */
 async function removeOlder(store: ObjectStore, prefix: string, beforeMs: number): Promise<void> {
-  let isKept = false;
+  let kept: readonly string[] = [];
   for await (const { objects } of store.list({ prefix, after: beforeTime(prefix, beforeMs) })) {
     const older = objects.filter(({ key }) => (timeOf(key) ?? beforeMs) < beforeMs).map(({ key }) => key);
-    await store.remove(isKept ? older : older.slice(1));
-    isKept ||= older.length > 0;
+    // Times count backwards, so the newest key sorts first. Not every store lists keys in order.
+    const newestFirst = [...kept, ...older].sort();
+    kept = newestFirst.slice(0, 1);
+    await store.remove(newestFirst.slice(1));
   }
 }
 

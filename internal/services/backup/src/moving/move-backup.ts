@@ -85,9 +85,15 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
       throw thrown;
     }
   }
-  if (isAccepted()) await mark(target, { id });
-  else await giveBack();
-  return report(isAccepted(), problems);
+  if (!isAccepted()) {
+    await giveBack();
+    return report(false, problems);
+  }
+  await mark(target, { id });
+  // After an interrupted attempt, the check above cannot tell that both names lead to one place.
+  if ((await readIdentity(source, clusterId))?.movedTo === undefined)
+    throw refused(`${source.location} and ${target.location} are the same place`);
+  return report(true, problems);
 }
 
 /** Whether an interrupted move has written the target's metadata. That copy may be damaged, so its name decides. */

@@ -40,7 +40,11 @@ export class Mailer {
     const { signal } = leaveWithin(isCalm() ? 2 ** 32 : maxStayMs, this.#parts);
     const options = { brokers: brokersOf(client), groupId, topics: [topic], fromBeginning: true, retryDelayMs: 0 };
     const consumer = new ShareConsumer(
-      { ...options, onError: ({ message }) => note(() => message) },
+      {
+        ...options,
+        requestTimeoutMs: client.parts.traits.requestTimeoutMs,
+        onError: ({ message }) => note(() => message),
+      },
       portsOf(this.#parts),
     );
     note(() => `takes records of ${topic}`);
