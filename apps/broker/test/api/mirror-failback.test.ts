@@ -93,7 +93,7 @@ it('forgets the deduplication ids of truncated records, and keeps the others', a
 });
 
 it('does not truncate a topic that is compacted by the default of its cluster', async () => {
-  await using broker = await startBroker({ config: { ...config, logCleanupPolicy: 'compact' } });
+  await using broker = await startBroker({ config: { ...config, logCleanupPolicy: ['compact'] } });
   await using client = connect(broker.bootstrap);
   await client.admin.createTopic('prices', { partitions: 1 });
   await client.send('prices', { key: 'tea', value: 'copied' });
