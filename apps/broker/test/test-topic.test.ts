@@ -56,7 +56,7 @@ it.each<[label: string, record: unknown, message: string]>([
   [
     'an object as value',
     { value: { id: 1 } },
-    'value of send is {"id":1}; allowed: a string, bytes or null; JSON.stringify',
+    'value of send is {"id":1}; allowed: a string, bytes or null; use JSON.stringify',
   ],
   ['a number in a header', { headers: { trace: 7 } }, 'headers of send is {"trace":7}; allowed: an object of strings'],
   ['a list', ['a', 'b'], 'send was given ["a","b"]; allowed: a string, or { key, value, headers }'],

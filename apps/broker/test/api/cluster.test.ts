@@ -71,7 +71,8 @@ describe('InitProducerId', () => {
         given.add(answer.producerId);
       }
       expect(given.size).toBe(1 + named.length);
-      expect(Math.max(...given)).toBeLessThan(7e12);
+      // The named id is not taken over, and does not move the counter.
+      expect(Math.max(...given) - Math.min(...given)).toBeLessThan(2000);
     },
   );
 

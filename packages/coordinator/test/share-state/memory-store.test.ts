@@ -15,7 +15,7 @@ it('fences the leader before the last one, and one that has read an earlier stat
   expect(await store.read(key, 4)).toEqual({ ...change, startOffset: 5 });
   await expect(store.write(key, 3, change)).rejects.toMatchObject({ code: 'FENCED_LEADER_EPOCH' });
   await store.initialize(key, { stateEpoch: 0, startOffset: -1 });
-  expect(await store.summarize(key)).toMatchObject({ startOffset: 7, leaderEpoch: 4 });
+  expect(await store.summarize(key)).toMatchObject({ startOffset: 5, leaderEpoch: 4 });
   await store.initialize(key, { stateEpoch: stateEpoch + 1, startOffset: 0 });
   await expect(store.write(key, 4, change)).rejects.toMatchObject({ code: 'FENCED_STATE_EPOCH' });
   expect(await store.read(key, 4)).toMatchObject({ startOffset: 0, batches: [] });

@@ -49,15 +49,7 @@ export function stateOf({ stateEpoch, startOffset, deliveryCompleteCount, batche
   return { stateEpoch, startOffset, deliveryCompleteCount, batches: [...batches] };
 }
 
-/** The stored start offset is one write behind, so the summary moves it past the finished records that follow it. */
 export function summaryOf(partition: SharePartition): ShareStateSummary {
-  const { stateEpoch, leaderEpoch } = partition;
-  let { startOffset, deliveryCompleteCount } = partition;
-  for (const { firstOffset, lastOffset, deliveryState } of partition.batches) {
-    if (firstOffset !== startOffset || deliveryState === 0) break;
-    startOffset = lastOffset + 1;
-    if (deliveryCompleteCount > 0)
-      deliveryCompleteCount = Math.max(0, deliveryCompleteCount - (startOffset - firstOffset));
-  }
+  const { stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount } = partition;
   return { stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount };
 }
