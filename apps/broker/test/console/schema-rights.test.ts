@@ -55,7 +55,8 @@ describe('rights on schemas, at each of three brokers', () => {
       await vi.waitFor(async () => expect(await registering()).toMatchObject({ version: 1 }), patience);
       await callApi(broker, topics.create, { body: { name, partitions: 1 } });
       const value = { subject: `${name}-value`, json: '{"sum": 7}' };
-      await callApi(broker, records.produce, { names: { topic: name }, body: { value } });
+      // The leader may not know the new topic yet.
+      await vi.waitFor(() => callApi(broker, records.produce, { names: { topic: name }, body: { value } }), patience);
       await allow('topic', name, 'read');
       await allow('topic', name, 'write');
     }

@@ -162,7 +162,7 @@ replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector`
   });
 
   it.each([
-    ['log.dirs=/data1,/data2', /^log\.dirs \(file server\.properties\) names 2 folders/, 'data.dir', '/data'],
+    ['log.dirs=/data1,/data2', /^log\.dirs \(file server\.properties\) names 2 directories/, 'data.dir', '/data'],
     ['zookeeper.connect=zk1:2181,zk2:2181/kafka', /names ZooKeeper/, 'peers', 'none'],
     [
       'node.id=2\nadvertised.listeners=PLAINTEXT://b:9092\ncontroller.quorum.bootstrap.servers=a:1,b:1',
