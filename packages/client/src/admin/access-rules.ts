@@ -1,5 +1,4 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { requireKnownFields } from './known-fields.ts';
 import { type Acl, type AclFilter, createAcls, deleteAcls, describeAcls } from './operations/acls.ts';
 import { withRetries } from './with-retries.ts';
 
@@ -38,12 +37,9 @@ export async function addAccessRules(link: ClusterLink, rules: readonly AccessRu
 }
 
 export async function deleteAccessRules(link: ClusterLink, filter: AccessRuleFilter): Promise<readonly AccessRule[]> {
-  requireKnownFields('a field of an ACL filter', filter, filterFields);
   const deleted = await withRetries(link, 'delete ACLs', (transport) => deleteAcls(transport, [toFilter(filter)]));
   return deleted.flat().map(toRule);
 }
-
-const filterFields = ['principal', 'permission', 'operation', 'resource', 'name', 'pattern', 'host'] as const;
 
 function toFilter({ resource, name, ...rest }: AccessRuleFilter): AclFilter {
   return { ...rest, resourceType: resource, resourceName: name };

@@ -40,7 +40,10 @@ export interface Admin {
   /** Deletes the records before these offsets. */
   deleteRecords(offsets: readonly WithTopicRef<PartitionOffset>[]): Promise<void>;
 
-  /** All groups of the cluster, by id. */
+  /**
+   * The groups that the user may describe, by id. Without Describe on the topic `__consumer_offsets`, groups that have
+   * no coordinator are left out.
+   */
   groups(): Promise<readonly GroupSummary[]>;
   /** The state and the members of a group. */
   group(id: string): Promise<DescribedGroup>;

@@ -69,8 +69,8 @@ const partitionList = arrayOf('the list of partitions', (item, call) => {
 });
 const resource = is(
   'the resource',
-  '{ topic }, { group } or { broker }',
-  (value) => isRecord(value) && ['topic', 'group', 'broker'].some((type) => value[type] !== undefined),
+  'one of { topic }, { group } and { broker }',
+  (value) => isRecord(value) && ['topic', 'group', 'broker'].filter((type) => value[type] !== undefined).length === 1,
 );
 const changes = object('the argument changes');
 const topicOptions = withFields(
@@ -96,6 +96,22 @@ const aclFields = {
   name: any,
   pattern: any,
   host: any,
+};
+
+/** The defaults of `host` and `pattern` can grant more than was meant, so a misspelling of them is not ignored. */
+const newAcl: Check = (acl, call) => {
+  const isMisspelling = (field: string): boolean =>
+    !Object.hasOwn(aclFields, field) && /host|pattern|prefix/i.test(field);
+  withFields('an ACL', aclFields, Object.keys(acl ?? {}).some(isMisspelling) ? 'reject' : 'warn')(acl, call);
+};
+
+/** An omitted field selects another entity, so an undefined variable must not count as omitted. */
+const changedEntity: Check = (entity, call) => {
+  quotaEntity(entity, call);
+  for (const [field, value] of Object.entries(entity as object)) {
+    if (value === undefined)
+      throw invalid(`${field} in the entity`, call, value, 'a name, null for the default, or omitted');
+  }
 };
 
 /** An omitted filter field matches every ACL, so a typo or an undefined variable must not count as omitted. */
@@ -125,13 +141,13 @@ const checks: { readonly [Method in keyof Admin]: readonly Check[] } = {
   resetGroupOffsets: [group, any, optional(resetOptions)],
   lag: [group],
   accessRules: [optional(withFields('the filter', aclFields, 'warn'))],
-  addAccessRules: [arrayOf('the list of ACLs', withFields('an ACL', aclFields, 'warn'))],
+  addAccessRules: [arrayOf('the list of ACLs', newAcl)],
   deleteAccessRules: [deletionFilter],
   users: [],
   setPassword: [user, any, optional(passwordOptions)],
   deleteUser: [user],
   quotas: [optional(quotaEntity)],
-  setQuotas: [quotaEntity, changes],
+  setQuotas: [changedEntity, changes],
   reassignments: [],
   reassign: [partitionList],
   electLeaders: [optional(partitionList)],

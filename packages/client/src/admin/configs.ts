@@ -1,5 +1,4 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
 import { alterConfigs, type ConfigType, configSources, describeConfig } from './operations/configs.ts';
 import { throwIfAny } from './operations/results.ts';
 import { type TopicRef, topicName } from './topic-name.ts';
@@ -49,23 +48,15 @@ export function toEntries(changes: ConfigChanges): readonly (readonly [string, s
 }
 
 function resolve(resource: ConfigResource): { type: ConfigType; name: string; ownSource: number; label: string } {
-  if (
-    typeof resource !== 'object' ||
-    resource === null ||
-    !['topic', 'group', 'broker'].some((key) => key in resource)
-  ) {
-    const message = `the resource is ${JSON.stringify(resource)}; it must be { topic }, { group } or { broker }`;
-    throw new ClientError('CLIENT_INVALID', message);
-  }
-  if ('topic' in resource) {
+  if ('topic' in resource && resource.topic !== undefined) {
     const name = topicName(resource.topic);
     return { type: 'topic', name, ownSource: configSources.topic, label: `the topic ${name}` };
   }
-  if ('group' in resource) {
+  if ('group' in resource && resource.group !== undefined) {
     const name = resource.group;
     return { type: 'group', name, ownSource: configSources.group, label: `the group ${name}` };
   }
-  const { broker } = resource;
+  const { broker } = resource as { readonly broker: number | 'all' };
   if (broker === 'all') return { type: 'broker', name: '', ownSource: configSources.cluster, label: 'the brokers' };
   return { type: 'broker', name: String(broker), ownSource: configSources.broker, label: `broker ${broker}` };
 }

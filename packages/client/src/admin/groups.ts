@@ -1,6 +1,5 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
-import { requireKnownFields } from './known-fields.ts';
 import type { PartitionOffset, Position } from './offsets.ts';
 import { describeGroup, describeIfType } from './operations/describe-groups.ts';
 import { commitOffsets, fetchGroupOffsets } from './operations/group-offsets.ts';
@@ -102,13 +101,16 @@ export async function resetGroupOffsets(
   position: ResetPosition,
   options: ResetOptions = {},
 ): Promise<readonly PlannedOffset[]> {
-  requireKnownFields('an option of resetGroupOffsets', options, ['topics', 'dryRun']);
   const { topics, dryRun = false } = options;
   const what = `reset the offsets of the group ${id}`;
+  if (topics?.length === 0) {
+    throw new ClientError('CLIENT_INVALID', `cannot ${what}: topics is empty; name a topic, or omit the option`);
+  }
   const target = toTarget(position, link.ports.clock.wallTimeMs());
   const { partitions, changes } = await withRetries(link, what, async (transport) => {
     const group = await groupRef(transport, id);
-    const progress = await completeProgress(transport, group);
+    const read = await readProgress(transport, [group]);
+    const progress = valueAt(read, id);
     const names = topics?.map(topicName) ?? progress.map(({ topic }) => topic);
     const metadata = await readMetadata(transport, [...new Set(names)]);
     for (const error of metadata.errors.values()) {
@@ -118,6 +120,9 @@ export async function resetGroupOffsets(
     const isRelative = topics === undefined && (target.kind === 'byRecords' || target.kind === 'byTime');
     const committed = new Set(progress.map(partitionName));
     const selected = metadata.partitions.filter((each) => !isRelative || committed.has(partitionName(each)));
+    // Only the partitions that are reset need a leader.
+    const selectedNames = new Set(selected.map(partitionName));
+    throwIfAny(new Map([...read.leaderErrors].filter(([name]) => selectedNames.has(name))));
     if (selected.length > 0) return planReset(transport, group, progress, selected, target);
     throw new ClientError('CLIENT_INVALID', `cannot ${what}: it has no committed offsets, and no topics are specified`);
   });
@@ -149,5 +154,7 @@ function toTarget(position: ResetPosition, nowMs: number): OffsetTarget {
     if (key === 'last' && value >= 0) return { kind: 'last', records: value };
   }
   const allowed = "'earliest', 'latest', a Date, { offset } or { last } from 0, or { by } or { byMs } with an integer";
-  throw new ClientError('CLIENT_INVALID', `the position is ${JSON.stringify(position)}; it must be ${allowed}`);
+  const isInvalidDate = position instanceof Date && Number.isNaN(position.getTime());
+  const shown = isInvalidDate ? 'an invalid Date' : JSON.stringify(position);
+  throw new ClientError('CLIENT_INVALID', `the position is ${shown}; it must be ${allowed}`);
 }

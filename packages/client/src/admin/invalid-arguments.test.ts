@@ -1,6 +1,5 @@
 import { expect, it, vi } from 'vitest';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { type ConfigResource, readConfig } from './configs.ts';
 import { alterReassignments, type NewReassignment } from './operations/reassignments.ts';
 
 it('does not cancel the reassignment of a partition whose replicas are missing', async () => {
@@ -11,11 +10,4 @@ it('does not cancel the reassignment of a partition whose replicas are missing',
     message: expect.stringContaining('replicas of orders-0 is undefined'),
   });
   expect(call).not.toHaveBeenCalled();
-});
-
-it.for<unknown>(['orders', null, { name: 'orders' }])('refuses %o as a resource with settings', async (resource) => {
-  await expect(readConfig({} as ClusterLink, resource as ConfigResource)).rejects.toMatchObject({
-    code: 'CLIENT_INVALID',
-    message: expect.stringContaining('it must be { topic }, { group } or { broker }'),
-  });
 });

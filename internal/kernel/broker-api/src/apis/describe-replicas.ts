@@ -31,7 +31,7 @@ export const describeReplicas = {
         status: { type: 'string', versions: '0+' },
         /**
          * `complete`: has every acknowledged record. `behind`: may lack some. `tail`, `everything`: the broker reported the loss of the latest
-         * records, or of all.
+         * records, or of all. Between brokers, only a leader whose high watermark is current reports `complete`.
          */
         records: { type: 'string', versions: '0+' },
         /** This and the following fields are -1 where the broker does not respond or the replica cannot be opened. */

@@ -51,18 +51,29 @@ async function describeGroup(services: Services, context: RequestContext, group:
     partitions,
   }));
   const topics = wanted ?? started.filter(({ topicName }) => isVisible(topicName));
-  const ends = await services.replicaPositions.highWatermarks(
-    topics
-      .filter(({ topicName }) => isVisible(topicName))
-      .flatMap(({ topicName: name, partitions }) => partitions.map((partition) => ({ name, partition }))),
+  const startedByName = new Map(started.map((topic) => [topic.topicName, topic]));
+  const read = await Promise.all(
+    topics.map(async (topic) => {
+      const known = startedByName.get(topic.topicName);
+      const states = isVisible(topic.topicName)
+        ? await Promise.all(topic.partitions.map((index) => readState(services, groupId, known, index)))
+        : undefined;
+      return { ...topic, states };
+    }),
   );
-  const progress = new Progress(services, groupId, started, ends);
-  const described = topics.map(async ({ topicName, topicId, partitions }) => {
-    if (!isVisible(topicName)) return refusedTopic(topicName, partitions);
-    const all = partitions.map((partition) => progress.describe(topicName, partition));
-    return { topicName, topicId, partitions: await Promise.all(all) };
+  // The ends are read last: records that arrive and finish in between then overstate the lag instead of hiding it.
+  const ends = await services.replicaPositions.highWatermarks(
+    read.flatMap(({ topicName: name, states = [] }) => states.map(({ index }) => ({ name, partition: index }))),
+  );
+  const described = read.map(({ topicName, topicId, partitions, states }) => {
+    if (states === undefined) return refusedTopic(topicName, partitions);
+    return {
+      topicName,
+      topicId,
+      partitions: states.map((state) => describe(state, ends.get(`${topicName}-${state.index}`))),
+    };
   });
-  return { groupId, topics: await Promise.all(described), errorCode: errorCode('NONE'), errorMessage: null };
+  return { groupId, topics: described, errorCode: errorCode('NONE'), errorMessage: null };
 }
 
 function refusedTopic(topicName: string, partitions: readonly number[]): DescribedTopic {
@@ -81,45 +92,42 @@ function refusedTopic(topicName: string, partitions: readonly number[]): Describ
   };
 }
 
-class Progress {
-  readonly #services: Services;
-  readonly #groupId: string;
-  readonly #started: ReadonlyMap<string, ShareGroupTopic>;
-  readonly #ends: ReadonlyMap<string, number>;
+interface PartitionState {
+  readonly index: number;
+  /** Undefined if the group has not started in the partition. */
+  readonly summary?: ShareStateSummary | undefined;
+  readonly failure?: string;
+}
 
-  constructor(
-    services: Services,
-    groupId: string,
-    started: readonly ShareGroupTopic[],
-    ends: ReadonlyMap<string, number>,
-  ) {
-    this.#services = services;
-    this.#groupId = groupId;
-    this.#started = new Map(started.map((topic) => [topic.topicName, topic]));
-    this.#ends = ends;
-  }
-
-  async describe(topicName: string, partitionIndex: number): Promise<DescribedPartition> {
-    const none = { partitionIndex, startOffset: -1, leaderEpoch: 0, lag: -1, errorCode: 0, errorMessage: null };
-    const topic = this.#started.get(topicName);
-    if (topic?.partitions.includes(partitionIndex) !== true) return none;
-    try {
-      const { shareGroups } = this.#services.coordinator;
-      const summary = await shareGroups.progressOf(this.#groupId, topic.topicId, partitionIndex);
-      if (summary === undefined) return none;
-      const { startOffset, leaderEpoch } = summary;
-      const lag = lagOf(summary, this.#ends.get(`${topicName}-${partitionIndex}`));
-      return { ...none, startOffset, leaderEpoch, lag };
-    } catch (thrown) {
-      reportIfProgrammingError(thrown);
-      const errorMessage = toError(thrown).message;
-      return { ...none, errorCode: errorCode('COORDINATOR_NOT_AVAILABLE'), errorMessage };
-    }
+async function readState(
+  { coordinator }: Services,
+  groupId: string,
+  topic: ShareGroupTopic | undefined,
+  index: number,
+): Promise<PartitionState> {
+  if (topic?.partitions.includes(index) !== true) return { index };
+  try {
+    return { index, summary: await coordinator.shareGroups.progressOf(groupId, topic.topicId, index) };
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
+    return { index, failure: toError(thrown).message };
   }
 }
 
-/** The records that the group has not finished; -1 if that is unknown, or the group has not begun. */
+function describe({ index, summary, failure }: PartitionState, end: number | undefined): DescribedPartition {
+  return {
+    partitionIndex: index,
+    startOffset: summary?.startOffset ?? -1,
+    leaderEpoch: summary?.leaderEpoch ?? 0,
+    lag: summary === undefined ? -1 : lagOf(summary, end),
+    errorCode: errorCode(failure === undefined ? 'NONE' : 'COORDINATOR_NOT_AVAILABLE'),
+    errorMessage: failure ?? null,
+  };
+}
+
+/** The records that the group has not finished; -1 if that is unknown, or the group has not started. */
 function lagOf({ startOffset, deliveryCompleteCount }: ShareStateSummary, end: number | undefined): number {
   if (startOffset < 0 || deliveryCompleteCount < 0 || end === undefined) return -1;
-  return Math.max(0, end - startOffset - deliveryCompleteCount);
+  // A state that is ahead of the log, as after a truncation, says nothing about the records in it.
+  return Math.max(-1, end - startOffset - deliveryCompleteCount);
 }

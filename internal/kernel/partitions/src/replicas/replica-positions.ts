@@ -33,7 +33,7 @@ export interface ReplicaPositionsDependencies extends OwnReplicasDependencies {
 export interface ReplicaPositions {
   /** Describes all replicas of partitions. */
   describe(topics: WantedPartitions): Promise<readonly ReplicaDescription[]>;
-  /** High watermark of each partition, read from its leader, by `topic-partition`. Unknown ones are omitted. */
+  /** High watermark of each partition, read from its leader, by `topic-partition`. Omitted where unknown, as just after an election. */
   highWatermarks(partitions: Iterable<TopicPartition>): Promise<ReadonlyMap<string, number>>;
 }
 
@@ -87,8 +87,8 @@ export function createReplicaPositions(dependencies: ReplicaPositionsDependencie
           const replicas = await ask(leader, topics, scrapeTimeoutMs);
           // Do not wait for the timeout of a broker more than once.
           if (replicas.length === 0) return;
-          for (const { topic, partition, highWatermark } of replicas) {
-            if (highWatermark >= 0) found.set(`${topic}-${partition}`, highWatermark);
+          for (const { topic, partition, highWatermark, records } of replicas) {
+            if (highWatermark >= 0 && records === 'complete') found.set(`${topic}-${partition}`, highWatermark);
           }
         }
       };
@@ -120,7 +120,10 @@ function ownReplicas(
     if (!('partition' in lookup)) return replica;
     const { logStartOffset, logEndOffset, highWatermark, epochs } = lookup.partition;
     const lastLeaderEpoch = epochs.at(-1)?.epoch ?? -1;
-    return { ...replica, logStartOffset, logEndOffset, highWatermark, lastLeaderEpoch };
+    // The high watermark of a follower or a new leader can be below acknowledged records (KIP-207).
+    const isCurrent = lookup.kind === 'leading' && lookup.partition.latestOffset !== undefined;
+    const records = isCurrent ? 'complete' : 'behind';
+    return { ...replica, records, logStartOffset, logEndOffset, highWatermark, lastLeaderEpoch };
   });
 }
 

@@ -39,6 +39,15 @@ describe('a partial failure', () => {
     expect([...listed.errors.keys()].sort()).toEqual([1, 2]);
   });
 
+  it('of a group list names a broker whose partition of the offsets topic has no leader', async () => {
+    const partition = (id: number, leaderId: number) => ({ partitionIndex: id, leaderId, replicaNodes: [id] });
+    const topics = [{ errorCode: 0, name: '__consumer_offsets', partitions: [partition(0, 0), partition(1, -1)] }];
+    const transport = transportOf(() => ({ errorCode: 0, brokers: [{ nodeId: 0 }], topics, groups: [] }));
+    const { errors } = await listGroups(transport);
+    expect([...errors.keys()]).toEqual([1]);
+    expect(kafkaErrorOf(errors.get(1))).toBe('COORDINATOR_NOT_AVAILABLE');
+  });
+
   it('gives each partition an offset or an error', async () => {
     const found = orders({ partitionIndex: 0, errorCode: 0, offset: 5 });
     const transport = transportOf((broker) => (broker === 0 ? found : down()));

@@ -1,4 +1,4 @@
-import { apis, errorCodes } from '@streambus/kafka';
+import { apis, errorCodes, offsetsTopicName } from '@streambus/kafka';
 import type { Target } from '../../cluster/cluster-link.ts';
 import { protocolError } from '../../errors/protocol-error.ts';
 import { readMetadata } from './metadata.ts';
@@ -33,8 +33,8 @@ export interface GroupList {
 
 /** Lists the groups that the user may describe. @param brokers - default: all */
 export async function listGroups(transport: AdminTransport, brokers?: readonly number[]): Promise<GroupList> {
-  const brokerIds = brokers ?? (await findBrokers(transport));
   const results = new ResultCollector<number, readonly ListedGroup[]>();
+  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors));
   const protocolTypes = new Map<string, string>();
   const listAt = async (broker: number): Promise<void> => {
     const response = await transport.call({ broker }, apis.listGroups, { statesFilter: [], typesFilter: [] });
@@ -53,11 +53,22 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
   return { groups, protocolTypes, brokerIds, errors: results.errors };
 }
 
-/** A starting or stopping broker may return an empty broker list, which must not be mistaken for "no groups". */
-async function findBrokers(transport: AdminTransport): Promise<readonly number[]> {
-  const { brokers } = await readMetadata(transport, []);
-  if (brokers.size > 0) return [...brokers.keys()];
-  throw protocolError('cannot list the groups', errorCodes.COORDINATOR_NOT_AVAILABLE, 'the metadata has no brokers');
+/**
+ * Returns all brokers. No broker lists the groups in a partition of the offsets topic that has no leader, so the
+ * replicas of such a partition get an error. Only a user that may describe that topic can know this.
+ */
+async function findCoordinators(transport: AdminTransport, errors: Map<number, Error>): Promise<readonly number[]> {
+  const { brokers, partitions } = await readMetadata(transport, [offsetsTopicName]);
+  const unavailable = (what: string, why: string) => protocolError(what, errorCodes.COORDINATOR_NOT_AVAILABLE, why);
+  // A starting or stopping broker may return an empty broker list, which must not be mistaken for "no groups".
+  if (brokers.size === 0) throw unavailable('cannot list the groups', 'the metadata has no brokers');
+  for (const { partition, leader, replicas } of partitions) {
+    const [broker = leader] = replicas;
+    if (brokers.has(leader) || errors.has(broker)) continue;
+    const why = `partition ${partition} of ${offsetsTopicName} has no leader`;
+    errors.set(broker, unavailable(`cannot list the groups of broker ${broker}`, why));
+  }
+  return [...brokers.keys()];
 }
 
 /** Deletes a group without members, and its offsets. @throws ClientError */

@@ -2,10 +2,12 @@ import {
   type AdminTransport,
   type DescribedGroup,
   describeGroups,
+  findCoordinator,
   kafkaErrorOf,
   type ListedGroup,
   listGroups,
 } from '@streambus/client/admin';
+import { rethrowProgrammingError, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
 import { CliError } from '../../base/errors.ts';
 import { describeFailure, describeFailures } from '../refusals.ts';
@@ -27,11 +29,25 @@ export async function findGroups(transport: AdminTransport, names: readonly stri
     const message = `cannot find the group ${JSON.stringify(missing[0])}: ${describeFailures(errors.values())}`;
     throw new CliError('CLI_FAILED', message);
   }
+  // The list can lack a group that has no coordinator, in which case this fails.
+  for (const name of missing) await requireCoordinator(transport, name);
   return {
     found: names.flatMap((name) => byName.get(name) ?? []),
     missing,
     describeMissing: (name) => `there is no group ${JSON.stringify(name)}${didYouMean(name, [...byName.keys()])}`,
   };
+}
+
+async function requireCoordinator(transport: AdminTransport, group: string): Promise<void> {
+  try {
+    await findCoordinator(transport, 'group', group);
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
+    throw new CliError(
+      'CLI_FAILED',
+      `cannot find the group ${JSON.stringify(group)}: ${describeFailure(toError(thrown))}`,
+    );
+  }
 }
 
 /** Describes groups that must exist. @throws CliError for the first that is missing or cannot be described */
