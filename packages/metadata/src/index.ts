@@ -27,6 +27,7 @@ export {
   metadataFeature,
   metadataLevel,
   mirrorsFromLevel,
+  queuesFromLevel,
   remoteStorageFromLevel,
   resumesSessions,
   safeguardsFromLevel,

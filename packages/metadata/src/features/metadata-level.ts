@@ -26,11 +26,12 @@ import { supportsLevel } from './feature-levels.ts';
  * - 12: partitions have old records in the remote storage only ({@link Partition.startOffset}). There can be ten times
  *   as many users, ACLs, client quotas and delegation tokens as before.
  * - 13: new formats of the journal, the backup and mirrors that guard against loss of data.
+ * - 14: job queues. The state of share groups contains backoffs and the records that were held in a crash.
  */
 export const metadataFeature = 'streambus.metadata';
 
 /** The highest metadata level that this version supports. */
-export const latestMetadataLevel = 13;
+export const latestMetadataLevel = 14;
 
 /** The first metadata level with transactions. */
 export const transactionsFromLevel = 5;
@@ -66,6 +67,9 @@ export const moreUsersFromLevel = 12;
 
 /** The first metadata level with the commands, files, objects and messages that level 12 cannot read. */
 export const safeguardsFromLevel = 13;
+
+/** The first metadata level with job queues, and with stored backoffs in share groups. */
+export const queuesFromLevel = 14;
 
 /** The {@link RegisterBrokerCommand.supportedFeatures} of this version. */
 export const supportedFeatures: readonly SupportedFeature[] = [
