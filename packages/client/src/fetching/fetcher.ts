@@ -113,6 +113,7 @@ export class Fetcher {
     const plan = this.#core.plan(clock.monotonicMs());
     for (const action of plan.fetches) void this.#fetch(action);
     for (const action of plan.positions) void this.#position(action);
+    if (this.#core.failure !== undefined) this.wake();
     if (plan.needsMetadata) void this.#refresh();
     this.#timer?.cancel();
     this.#timer = undefined;
@@ -215,7 +216,8 @@ export class Fetcher {
     if (this.#isRefreshing) return;
     this.#isRefreshing = true;
     try {
-      await this.#link.refresh();
+      // The link forgets a topic when this client deletes it.
+      await this.#link.follow(this.#core.topics, false);
       this.#refreshBackoff.reset();
     } catch (thrown) {
       reportIfProgrammingError(thrown);
@@ -224,6 +226,7 @@ export class Fetcher {
       await delay(this.#link.ports.clock, this.#refreshBackoff.next());
     } finally {
       this.#isRefreshing = false;
+      this.wake();
       this.#schedule();
     }
   }

@@ -16,7 +16,13 @@ import {
   withoutMoving,
 } from './core/assignors.ts';
 import { decodeAssignment, encodeAssignment, encodeSubscription, readMembers } from './core/consumer-protocol.ts';
-import type { MemberIdentity, MemberSettings, Membership, PartitionOwner } from './membership.ts';
+import {
+  type MemberIdentity,
+  type MemberSettings,
+  type Membership,
+  type PartitionOwner,
+  sessionTimeoutMs,
+} from './membership.ts';
 import { Pause } from './pause.ts';
 
 /** A partition assignment strategy. */
@@ -47,7 +53,6 @@ const eager: Strategy = {
   isCooperative: false,
 };
 
-const sessionTimeoutMs = 45_000;
 const heartbeatMs = 3000;
 /** How often the group leader checks for new partitions. */
 const growthMs = 60_000;
@@ -72,6 +77,12 @@ export class ClassicMembership implements Membership {
   #owned: readonly TopicPartition[] = [];
   /** Set on the group leader. */
   #led: GrowthCheck | undefined;
+  /** The leader's member id in the last JoinGroup response. */
+  #leaderId = '';
+  /** Set until a static member has checked the assignment that it may have inherited from its previous process. */
+  #mayHaveInherited: boolean;
+  /** When the coordinator last confirmed the membership. */
+  #confirmedAtMs = 0;
   #mustJoin = true;
   #isLeaving = false;
 
@@ -81,6 +92,7 @@ export class ClassicMembership implements Membership {
     this.#protocol = new ClassicProtocol(link, lane, { groupId, instanceId, sessionTimeoutMs, rebalanceTimeoutMs });
     this.#settings = settings;
     this.#owner = owner;
+    this.#mayHaveInherited = instanceId !== null;
     this.#pause = new Pause(link.ports.clock);
     this.#backoff = new Backoff(retryBounds, link.ports.random);
     this.#strategy =
@@ -99,7 +111,6 @@ export class ClassicMembership implements Membership {
         if (this.#mustJoin) await this.#rebalance();
         else await this.#beat();
         this.#backoff.reset();
-        this.#owner.onContact();
         if (!this.#mustJoin) await this.#pause.wait(heartbeatMs);
       } catch (thrown) {
         reportIfProgrammingError(thrown);
@@ -129,6 +140,7 @@ export class ClassicMembership implements Membership {
     if (!(thrown instanceof ClientError) || this.#link.isClosed) throw thrown;
     const code = thrown.kafkaError === undefined ? 0 : errorCodes[thrown.kafkaError];
     if (code === errorCodes.REBALANCE_IN_PROGRESS) {
+      this.#confirm();
       this.#mustJoin = true;
       return 0;
     }
@@ -146,12 +158,50 @@ export class ClassicMembership implements Membership {
     this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
     this.#owner.onContact(thrown);
     this.#link.forgetCoordinator('group', this.#settings.groupId);
+    const silentMs = this.#link.ports.clock.monotonicMs() - this.#confirmedAtMs;
+    if (silentMs >= sessionTimeoutMs && this.identity.generation >= 0) this.#lose();
     return this.#backoff.next();
   }
 
+  #confirm(): void {
+    this.#confirmedAtMs = this.#link.ports.clock.monotonicMs();
+    this.#owner.onContact();
+  }
+
   async #beat(): Promise<void> {
-    await this.#protocol.heartbeat();
+    await this.#heartbeat();
+    if (this.#mayHaveInherited && (await this.#isInheritanceOutdated())) this.#mustJoin = true;
+    this.#mayHaveInherited = false;
     await this.#checkGrowth();
+  }
+
+  async #heartbeat(): Promise<void> {
+    await this.#protocol.heartbeat();
+    this.#confirm();
+  }
+
+  /**
+   * A static member that restarts gets its previous assignment without a rebalance, even if its topics or their
+   * partitions have changed meanwhile.
+   */
+  async #isInheritanceOutdated(): Promise<boolean> {
+    const { topics } = this.#settings;
+    if (this.#owned.some(({ topic }) => !topics.includes(topic))) return true;
+    const group = await this.#protocol.describe().catch((thrown: unknown) => {
+      if (!(thrown instanceof ClientError) || thrown.retriable) throw thrown;
+    });
+    if (group === undefined) return true;
+    // A rebalance that has begun uses the new subscription.
+    if (group.groupState !== 'Stable') return false;
+    const { members } = group;
+    // Before KIP-814, a restarted leader is told that its previous member id leads.
+    if (!members.some(({ memberId }) => memberId === this.#leaderId))
+      await this.#watchTopics(readMembers(members.map((member) => ({ ...member, metadata: member.memberMetadata }))));
+    const assigned = new Set(
+      members.flatMap(({ memberAssignment }) => decodeAssignment(memberAssignment)).map(partitionName),
+    );
+    const partitions = await this.#loadPartitions(this.#led?.topics ?? topics);
+    return partitions.some((partition) => !assigned.has(partitionName(partition)));
   }
 
   async #rebalance(): Promise<void> {
@@ -163,12 +213,15 @@ export class ClassicMembership implements Membership {
       protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
       assign: (response) => this.#computeAssignment(response),
     });
+    this.#confirm();
+    this.#leaderId = joined.leader;
     if (joined.leader !== joined.memberId) this.#led = undefined;
     // A static leader that has restarted assigns nothing, but must still notice new partitions (KIP-814).
     else if (joined.skipAssignment) await this.#watchTopics(readMembers(joined.members));
     const assigned = decodeAssignment(assignment);
     this.#mustJoin = topics !== this.#settings.topics;
     await this.#accept(assigned);
+    if (this.#mayHaveInherited) this.#pause.poke();
   }
 
   /** Computes the assignment as the group leader. */
@@ -221,20 +274,21 @@ export class ClassicMembership implements Membership {
     this.#owned = [];
   }
 
-  /** Keeps sending heartbeats while a handler is busy. Their results are acted on in the next generation. */
+  /** Keeps sending heartbeats while a handler is busy. @throws ClientError if the group does not accept this member */
   async #whileBeating(work: Promise<void>): Promise<void> {
     let isOver = false;
     const end = work.finally(() => {
       isOver = true;
       this.#pause.poke();
     });
-    while (!isOver) {
-      await this.#pause.wait(heartbeatMs);
+    for (let waitMs = heartbeatMs; !isOver; ) {
+      await this.#pause.wait(waitMs);
       if (isOver) break;
-      await this.#beat().catch((thrown) => {
-        const isLost = thrown instanceof ClientError && thrown.kafkaError === 'UNKNOWN_MEMBER_ID';
-        if (isLost) this.#lose();
-      });
+      waitMs = await this.#heartbeat().then(
+        () => heartbeatMs,
+        // A rebalance needs no backoff, but the member cannot join it yet.
+        (thrown: unknown) => this.#recover(thrown) || heartbeatMs,
+      );
     }
     await end;
   }

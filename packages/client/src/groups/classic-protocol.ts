@@ -1,4 +1,4 @@
-import { apis, errorCodes, type JoinGroupResponse } from '@streambus/kafka';
+import { apis, type DescribeGroupsResponse, errorCodes, type JoinGroupResponse } from '@streambus/kafka';
 import type { CallOptions, ClusterLink, Target } from '../cluster/cluster-link.ts';
 import type { Lane } from '../cluster/connections.ts';
 import { protocolError } from '../errors/protocol-error.ts';
@@ -72,6 +72,14 @@ export class ClassicProtocol {
     const request = { groupId, memberId: this.#memberId, generationId: this.#generation, groupInstanceId };
     const { errorCode } = await this.#link.call(this.#coordinator, apis.heartbeat, request, { lane: this.#lane });
     this.#throwOnError(errorCode);
+  }
+
+  /** @throws ClientError */
+  async describe(): Promise<DescribeGroupsResponse['groups'][number] | undefined> {
+    const request = { groups: [this.#settings.groupId], includeAuthorizedOperations: false };
+    const [group] = (await this.#link.call(this.#coordinator, apis.describeGroups, request)).groups;
+    this.#throwOnError(group?.errorCode ?? 0);
+    return group;
   }
 
   /** Leaves the group, so that the other members need not wait for the session timeout. Never rejects. */

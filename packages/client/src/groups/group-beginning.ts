@@ -51,7 +51,7 @@ export class GroupBeginning {
     const { clock } = this.#link.ports;
     this.#sinceMs ??= clock.monotonicMs();
     if (partitions.includes(0) || clock.monotonicMs() - this.#sinceMs >= initialCommitTimeoutMs)
-      await this.#found(member, indexes);
+      await this.#commitEnds(member, indexes);
     else await delay(clock, pollIntervalMs);
     return undefined;
   }
@@ -60,14 +60,19 @@ export class GroupBeginning {
     return fetchPositions(this.#link, this.#options.group, member, this.#topic, partitions);
   }
 
-  async #found(member: MemberIdentity, partitions: readonly number[]): Promise<void> {
+  /**
+   * Several members may do this at once, and the last commit wins. It skips nothing, because each member commits only
+   * ends that it had looked up before any offset of the group existed.
+   */
+  async #commitEnds(member: MemberIdentity, partitions: readonly number[]): Promise<void> {
     const { group, instanceId = null, uncommitted = false } = this.#options;
     // A partition that stays leaderless for longer is read from its beginning once it has a leader.
     const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, initialCommitTimeoutMs);
+    if ((await this.#fetch(member, partitions)).size > 0) return;
     const positions = Array.from(ends, ([partition, offset]) => ({
       topic: this.#topic,
       partition,
-      next: { offset, leaderEpoch: -1 },
+      next: { offset, leaderEpoch: -1, topicId: this.#topicId },
     }));
     const refused = await commitPositions(this.#link, group, instanceId, member, positions);
     for (const error of refused.values()) throw error;

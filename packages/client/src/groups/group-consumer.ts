@@ -265,13 +265,16 @@ export class GroupConsumer implements Subscriber, Closable {
     held.seekCheck = undefined;
     this.#restart([held]);
     if (!('offset' in start)) return;
-    if (start.offset <= knownEnd) this.#pass(held, { offset: start.offset, leaderEpoch: -1 });
-    else held.seekCheck = this.#passIfExists(held, start.offset);
+    const position = { offset: start.offset, leaderEpoch: -1, topicId: this.#link.view.topic(held.topic)?.id };
+    if (start.offset <= knownEnd) this.#pass(held, position);
+    else held.seekCheck = this.#passIfExists(held, position);
   }
 
   /** Returns to the committed offsets after an aborted transaction. */
   rewind(): void {
-    this.#restart([...this.partitions].filter(({ isMoving }) => !isMoving));
+    const kept = [...this.partitions].filter(({ isMoving }) => !isMoving);
+    for (const held of kept) held.pinSeek();
+    this.#restart(kept);
   }
 
   /** Stops taking records, waits for those in progress, commits, and leaves the group. */
@@ -356,11 +359,12 @@ export class GroupConsumer implements Subscriber, Closable {
   }
 
   /** Committing an offset beyond the end would make the group skip the records that are written up to it. */
-  async #passIfExists(held: HeldPartition, offset: number): Promise<void> {
+  async #passIfExists(held: HeldPartition, position: ProgressPosition): Promise<void> {
     const { topic, partition, progress } = held;
     const ends = await findEnds(this.#link, topic, [partition], 0).catch(fallbackTo(undefined));
-    if (held.progress !== progress || progress.last !== undefined || offset > (ends?.get(partition) ?? -1)) return;
-    this.#pass(held, { offset, leaderEpoch: -1 });
+    if (held.progress !== progress || progress.last !== undefined || position.offset > (ends?.get(partition) ?? -1))
+      return;
+    this.#pass(held, position);
     this.wake();
   }
 

@@ -1,8 +1,9 @@
-import { errorCodes } from '@streambus/kafka';
+import { apis, errorCodes, zeroUuid } from '@streambus/kafka';
 import { commitOffsets, fetchGroupOffsets } from '../admin/operations/group-offsets.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import { ClientError } from '../errors/client-error.ts';
+import { protocolError } from '../errors/protocol-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
 import type { MemberIdentity } from './membership.ts';
@@ -34,12 +35,43 @@ export async function commitPositions<Position extends GroupPosition>(
   identity: MemberIdentity,
   positions: readonly Position[],
 ): Promise<ReadonlyMap<Position, ClientError>> {
-  const offsets = positions.map((position) => {
-    const { topic, partition, next } = position;
-    return { topic, partition, offset: next.offset, leaderEpoch: next.leaderEpoch, topicId: next.topicId, position };
-  });
+  const gone = await findGone(link, groupId, positions);
+  const offsets = positions
+    .filter((position) => !gone.has(position))
+    .map((position) => {
+      const { topic, partition, next } = position;
+      return { topic, partition, offset: next.offset, leaderEpoch: next.leaderEpoch, topicId: next.topicId, position };
+    });
   const refused = await commitOffsets(link, { group: groupId, member: { ...identity, instanceId } }, offsets);
-  return new Map(Array.from(refused, ([{ position }, error]) => [position, error]));
+  return new Map([...gone, ...Array.from(refused, ([{ position }, error]) => [position, error] as const)]);
+}
+
+/** From this version on, OffsetCommit identifies topics by id. */
+const firstVersionWithIds = 10;
+
+/**
+ * Refuses the positions of deleted topics, for a coordinator that would store them for a new topic of the same name. The
+ * metadata cache cannot tell, because a consumer that is paused or has prefetched enough sends no fetches.
+ */
+async function findGone<Position extends GroupPosition>(
+  link: ClusterLink,
+  groupId: string,
+  positions: readonly Position[],
+): Promise<ReadonlyMap<Position, ClientError>> {
+  const target = { coordinator: 'group', key: groupId } as const;
+  const withIds = positions.filter(({ next }) => next.topicId !== undefined);
+  if (withIds.length === 0) return new Map();
+  const version = (await link.connect(target)).versionOf(apis.offsetCommit) ?? 0;
+  if (version >= firstVersionWithIds && withIds.length === positions.length) return new Map();
+  const names = Array.from(new Set(withIds.map(({ topic }) => topic)), (name) => ({ name }));
+  const { topics } = await link.call(target, apis.metadata, { topics: names, allowAutoTopicCreation: false });
+  const current = new Map(topics.map((topic) => [topic.name, topic]));
+  const gone = withIds.filter(({ topic, next }) => {
+    const { errorCode, topicId = zeroUuid } = current.get(topic) ?? {};
+    return errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION || (topicId !== zeroUuid && topicId !== next.topicId);
+  });
+  const what = `cannot commit offsets of the group ${groupId}`;
+  return new Map(gone.map((each) => [each, protocolError(`${what}: ${each.topic}`, errorCodes.UNKNOWN_TOPIC_ID)]));
 }
 
 /** Whether a topic was deleted or recreated. */

@@ -82,6 +82,12 @@ export class HeldPartition implements TopicPartition {
     if (this.#inProgress === 0) this.#idle?.resolve();
   }
 
+  /** Replaces the target of a seek by the offset that was found for it. A second lookup of the end would skip records. */
+  pinSeek(): void {
+    const offset = this.source?.locatedOffset;
+    if (this.sought !== undefined && offset !== undefined) this.sought = { offset };
+  }
+
   /** Forgets the position. Records in progress still delay a revocation, but no longer move the position. */
   reset(): void {
     this.progress = new PartitionProgress();

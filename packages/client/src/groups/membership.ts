@@ -2,6 +2,12 @@ import type { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { Assign } from './core/assignors.ts';
 
+/**
+ * How long a coordinator keeps a silent member. The classic protocol requests it, and it is the default with KIP-848. A
+ * member that has had no response for this long gives up its partitions, because others may have them by now.
+ */
+export const sessionTimeoutMs = 45_000;
+
 /** The rebalance callbacks of a member. */
 export interface PartitionOwner {
   /** The partitions belong to this member from now on. */

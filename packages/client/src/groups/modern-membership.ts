@@ -7,7 +7,13 @@ import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { partitionName } from './core/assignors.ts';
-import type { MemberIdentity, MemberSettings, Membership, PartitionOwner } from './membership.ts';
+import {
+  type MemberIdentity,
+  type MemberSettings,
+  type Membership,
+  type PartitionOwner,
+  sessionTimeoutMs,
+} from './membership.ts';
 import { Pause } from './pause.ts';
 import { sendLeave } from './send-leave.ts';
 
@@ -44,6 +50,8 @@ export class ModernMembership implements Membership {
   /** The next heartbeat interval while the member expects partitions. */
   #quickMs = firstBeatsMs;
   #unreleasedSinceMs: number | undefined;
+  /** When the session must be assumed to have expired, unless the coordinator responds before. */
+  #expiresAtMs = Number.POSITIVE_INFINITY;
   #hasResubscribed = false;
   #isBeating = false;
   #isLeaving = false;
@@ -111,6 +119,8 @@ export class ModernMembership implements Membership {
       // The coordinator may or may not have received the last heartbeat.
       this.#pendingUpdate = 'all';
       this.#link.forgetCoordinator('group', this.#settings.groupId);
+      // The epoch stays: if the session has survived, the next response assigns the partitions again.
+      if (this.#link.ports.clock.monotonicMs() >= this.#expiresAtMs) this.#lose();
       return this.#backoff.next();
     }
   }
@@ -130,13 +140,24 @@ export class ModernMembership implements Membership {
     this.#unreleasedSinceMs = undefined;
     this.#memberId = answer.memberId ?? this.#memberId;
     this.#epoch = answer.memberEpoch;
+    const intervalMs = answer.heartbeatIntervalMs || defaultIntervalMs;
+    // The coordinator does not tell its session timeout. A long interval implies a long one.
+    this.#expiresAtMs = this.#link.ports.clock.monotonicMs() + Math.max(sessionTimeoutMs, 3 * intervalMs);
     if (answer.assignment !== null) {
       const target = this.#read(answer.assignment.topicPartitions);
       if (target === undefined) return this.#learnTopics();
       this.#target = target;
       void this.#reconcile();
     }
-    return this.#intervalMs(answer.heartbeatIntervalMs || defaultIntervalMs);
+    return this.#intervalMs(intervalMs);
+  }
+
+  #lose(): void {
+    this.#expiresAtMs = Number.POSITIVE_INFINITY;
+    this.#quickMs = firstBeatsMs;
+    this.#owned = new Map();
+    this.#target = undefined;
+    this.#owner.loseAll();
   }
 
   /** A member that expects partitions sends heartbeats more often, because only a response can bring them. */
@@ -150,10 +171,7 @@ export class ModernMembership implements Membership {
     const { groupId, instanceId } = this.#settings;
     if (errorCode === errorCodes.UNKNOWN_MEMBER_ID || errorCode === errorCodes.FENCED_MEMBER_EPOCH) {
       this.#epoch = 0;
-      this.#quickMs = firstBeatsMs;
-      this.#owned = new Map();
-      this.#target = undefined;
-      this.#owner.loseAll();
+      this.#lose();
       return this.#backoff.next();
     }
     const { clock } = this.#link.ports;

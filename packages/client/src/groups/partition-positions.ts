@@ -1,4 +1,4 @@
-import { backoffMs, delay } from '@streambus/runtime';
+import { backoffMs, delay, fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { ClientError } from '../errors/client-error.ts';
@@ -56,6 +56,7 @@ export class PartitionPositions {
         if (unlocated().length === 0) return;
         if (!this.#isTransient(topic, thrown)) throw thrown;
         link.forgetCoordinator('group', options.group);
+        await link.refresh().catch(fallbackTo(undefined));
         await delay(link.ports.clock, backoffMs(failures, retryBounds, link.ports.random));
       }
     }

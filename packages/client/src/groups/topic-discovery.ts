@@ -1,5 +1,5 @@
 import { apis } from '@streambus/kafka';
-import { delay, reportIfProgrammingError } from '@streambus/runtime';
+import { delay, fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Subscription } from '../topics/subscription.ts';
 
@@ -8,6 +8,8 @@ const discoveryMs = 10_000;
 
 /** Loads the metadata of a subscription's topics. @throws ClientError if a named one does not exist */
 export async function loadTopics(link: ClusterLink, subscription: Subscription): Promise<void> {
+  // A cached topic may have been recreated or grown since.
+  if (subscription.names.some((name) => link.view.topic(name))) await link.refresh().catch(fallbackTo(undefined));
   await Promise.all(subscription.names.map((name) => link.topic(name)));
   if (subscription.hasPatterns) await link.retry('list the topics', () => discover(link, subscription));
 }

@@ -50,6 +50,9 @@ export class TransactionalWorker {
   readonly #retries = new WeakMap<HeldPartition, Map<number, Retry>>();
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
+  /** The number of records in the current transaction, and the last of them. */
+  #takenCount = 0;
+  #lastTaken: GroupWork | undefined;
   /** The record that the current transaction is processing, or on which it failed. */
   #current: { readonly work: GroupWork; readonly attempt: CurrentAttempt } | undefined;
   /** Shrinks when handlers fail. Otherwise, occasional failures would abort almost every transaction. */
@@ -74,7 +77,13 @@ export class TransactionalWorker {
         failures = 0;
         this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
       } catch (thrown) {
-        const failed = this.#current?.work;
+        // A send that no handler has awaited fails the commit. Smaller transactions find the record that caused it.
+        const isRefused = this.#current === undefined && isRefusedRecord(thrown);
+        if (isRefused && this.#takenCount > 1) {
+          this.#maxRecords = Math.ceil(this.#takenCount / 4);
+          continue;
+        }
+        const failed = isRefused ? this.#lastTaken : this.#current?.work;
         this.#current = undefined;
         if (isFatal(thrown, failed !== undefined)) throw thrown;
         if (failed !== undefined) this.#handleFailure(failed, thrown);
@@ -89,6 +98,8 @@ export class TransactionalWorker {
   async #fill(transaction: Transaction, inputs: TransactionInputs): Promise<void> {
     const { consumer } = this.#dependencies;
     this.#retried = [];
+    this.#takenCount = 0;
+    this.#lastTaken = undefined;
     this.#current = undefined;
     // Join only after acquiring the transactional id, which aborts any transaction left open by the previous process.
     if (!this.#hasStarted) await consumer.start();
@@ -106,6 +117,8 @@ export class TransactionalWorker {
     const retry = this.#retries.get(held)?.get(record.offset);
     const attempt = new CurrentAttempt((retry?.attempts ?? 0) + 1);
     this.#current = { work, attempt };
+    this.#lastTaken = work;
+    this.#takenCount++;
     if (retry !== undefined) this.#retried.push(work);
     if (retry?.final === undefined) {
       const invocation = { method: 'runInTransactions', group, records: [record], attempt: attempt.attempt } as const;
@@ -154,6 +167,10 @@ export class TransactionalWorker {
     consumer.lastError = thrown;
     callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
   }
+}
+
+function isRefusedRecord(thrown: unknown): boolean {
+  return isTooLarge(thrown) || (thrown instanceof ClientError && thrown.code === 'CLIENT_SCHEMA');
 }
 
 /** Whatever a handler throws is retried, unless another process has taken over the transactional id. */

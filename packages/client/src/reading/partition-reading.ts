@@ -5,7 +5,7 @@ import { Fetcher } from '../fetching/fetcher.ts';
 import type { AnyCodec } from '../topics/codec.ts';
 import type { Topic } from '../topics/topic.ts';
 import { CallbackTimeouts } from './callback-timeouts.ts';
-import { findEnds } from './find-ends.ts';
+import { InitialEnds } from './initial-ends.ts';
 import { reportMissing } from './missing-records.ts';
 import { defaultAheadBytes, type ReadOptions, startAt } from './read-options.ts';
 import type { DecodedRecord, LimitCodec } from './received-record.ts';
@@ -23,8 +23,7 @@ export class PartitionReading implements RecordSource {
   readonly #fetcher: Fetcher;
   readonly #reader: RecordReader;
   readonly #partitions = new Map<number, PartitionFetch>();
-  /** The end offsets of the partitions that have not reached them yet. */
-  #ends: Map<number, number> | undefined;
+  #ends: InitialEnds | undefined;
   readonly #timeouts: CallbackTimeouts;
   readonly #onCaughtUp: (() => void) | undefined;
   #timer: Timer | undefined;
@@ -81,7 +80,7 @@ export class PartitionReading implements RecordSource {
   }
 
   get #isOver(): boolean {
-    return this.#isClosed || (this.#options.until === 'end' && this.#ends?.size === 0);
+    return this.#isClosed || (this.#options.until === 'end' && this.#ends?.areReached === true);
   }
 
   #take(): DecodedRecord | undefined {
@@ -89,7 +88,7 @@ export class PartitionReading implements RecordSource {
       if (this.#isWanted(taken.record)) return taken.record;
     if (this.#reader.isInterrupted || this.#ends === undefined) return undefined;
     for (const partition of this.#partitions.values())
-      if (partition.step === 'fetch' && !partition.isOver) this.#endAt(partition, partition.offset);
+      if (this.#ends.reachWhenDrained(partition)) this.#onEndReached(partition);
     return undefined;
   }
 
@@ -109,11 +108,21 @@ export class PartitionReading implements RecordSource {
   async #findBeginning(): Promise<void> {
     const { partitions, until } = this.#options;
     const highest = Math.max(0, ...(partitions ?? []));
-    const view = await this.#link.topic(this.#topic.name, { partition: highest });
+    const link = this.#link;
+    const { name } = this.#topic;
+    const needsEnds = until === 'end' || this.#onCaughtUp !== undefined;
+    // A cached topic may have been recreated or grown since. Without all of its partitions, the end would come too early.
+    if (link.view.topic(name) !== undefined)
+      await (needsEnds
+        ? link.retry(`find the topic ${name}`, () => link.refresh())
+        : link.refresh().catch(fallbackTo(undefined)));
+    const view = await link.topic(name, { partition: highest });
     const chosen = partitions ?? view.partitions.map(({ index }) => index);
-    if (until === 'end' || this.#onCaughtUp !== undefined) {
+    if (needsEnds) {
       const isolationLevel = this.#options.uncommitted === true ? 0 : 1;
-      this.#ends = await findEnds(this.#link, this.#topic.name, chosen, isolationLevel);
+      const ends = new InitialEnds(link, view, isolationLevel, () => this.#fetcher.wake());
+      await ends.find(chosen);
+      this.#ends = ends;
     }
     if (this.#isClosed) return;
     for (const partition of chosen) this.#add(partition, startAt(this.#options.from, partition));
@@ -128,8 +137,7 @@ export class PartitionReading implements RecordSource {
   /** With `until`, whether the record existed when reading started. */
   #isWanted({ partition, offset }: DecodedRecord): boolean {
     if (this.#ends === undefined || this.#options.until === undefined) return true;
-    const end = this.#ends.get(partition);
-    return end !== undefined && offset < end;
+    return this.#ends.includes(partition, offset);
   }
 
   #add(partition: number, start: StartAt): void {
@@ -149,16 +157,11 @@ export class PartitionReading implements RecordSource {
 
   #finishBatch(batch: FetchedBatch): void {
     reportMissing(batch, this.#options);
-    // The end that was looked up belongs to the replaced records, and may never be reached.
-    this.#endAt(batch.source, batch.missing?.reason === 'replaced' ? Infinity : batch.nextOffset);
+    if (this.#ends?.reach(batch.source.partition, batch.nextOffset)) this.#onEndReached(batch.source);
   }
 
-  /** Notes that a partition has reached its end. With `until`, it is no longer read. */
-  #endAt(partition: PartitionFetch, offset: number): void {
-    const end = this.#ends?.get(partition.partition);
-    if (end === undefined || offset < end) return;
-    this.#ends?.delete(partition.partition);
+  #onEndReached(partition: PartitionFetch): void {
     if (this.#options.until === 'end') this.#fetcher.delete(partition);
-    else if (this.#ends?.size === 0) this.#onCaughtUp?.();
+    else if (this.#ends?.areReached && !this.#isClosed) this.#onCaughtUp?.();
   }
 }

@@ -63,7 +63,10 @@ export class TopicTable implements Table<unknown, unknown> {
   readonly ended: Promise<void>;
   readonly #link: ClusterLink;
   readonly #options: TableOptions;
-  readonly #reading: PartitionReading;
+  readonly #topic: Topic<AnyCodec, AnyCodec>;
+  #reading: PartitionReading;
+  /** Collects the contents while the topic is read again. They replace `#entries` when they are complete. */
+  #reloaded: Map<unknown, Entry> | undefined;
   readonly #entries = new Map<unknown, Entry>();
   readonly #listeners = new Set<(change: TableChange<unknown, unknown>) => void>();
   readonly #loaded = defer<void>();
@@ -76,13 +79,8 @@ export class TopicTable implements Table<unknown, unknown> {
     checkOptions('table', options, rules);
     this.#link = link;
     this.#options = options;
-    const { uncommitted, checkCrcs, maxAheadBytes, rack, signal } = options;
-    const onMissing = (missing: MissingPart): void => this.#dropReplaced(missing);
-    const readOptions = { uncommitted, checkCrcs, maxAheadBytes, rack, signal, onMissing };
-    this.#reading = new PartitionReading(link, topic, readOptions, () => {
-      this.#isLoaded = true;
-      this.#loaded.resolve();
-    });
+    this.#topic = topic;
+    this.#reading = this.#createReading();
     this.ended = this.#follow();
   }
 
@@ -145,19 +143,25 @@ export class TopicTable implements Table<unknown, unknown> {
     return typeof key === 'string' && !this.#entries.has(id) ? idOf(Buffer.from(key)) : id;
   }
 
+  #createReading(): PartitionReading {
+    const { uncommitted, checkCrcs, maxAheadBytes, rack, signal } = this.#options;
+    const onMissing = (missing: MissingPart): void => this.#onMissing(missing);
+    const options = { uncommitted, checkCrcs, maxAheadBytes, rack, signal, onMissing };
+    return new PartitionReading(this.#link, this.#topic, options, () => {
+      this.#finishReload();
+      this.#isLoaded = true;
+      this.#loaded.resolve();
+    });
+  }
+
   async #follow(): Promise<void> {
     const { signal } = this.#options;
     const close = (): void => void this.close();
     signal?.addEventListener('abort', close, { once: true });
     try {
-      await this.#reading.begin();
-      for (;;) {
-        const next = this.#reading.next();
-        const record = next instanceof Promise ? await next : next;
-        if (record === undefined) break;
-        if (record.encoded.key === null) continue;
-        if (isTransient(record.errorOf('key') ?? record.errorOf('value'))) await this.#decodeAgain(record);
-        if (!this.#stop.signal.aborted) this.#apply(record);
+      for (let reading: PartitionReading | undefined; reading !== this.#reading; ) {
+        reading = this.#reading;
+        await this.#read(reading).finally(() => reading?.end());
       }
       this.#loaded.reject(signal?.aborted ? signal.reason : closedError());
     } catch (thrown) {
@@ -166,7 +170,18 @@ export class TopicTable implements Table<unknown, unknown> {
       this.#loaded.reject(toError(thrown));
     } finally {
       signal?.removeEventListener('abort', close);
-      await this.#reading.end();
+    }
+  }
+
+  async #read(reading: PartitionReading): Promise<void> {
+    await reading.begin();
+    for (;;) {
+      const next = reading.next();
+      const record = next instanceof Promise ? await next : next;
+      if (record === undefined) return;
+      if (record.encoded.key === null) continue;
+      if (isTransient(record.errorOf('key') ?? record.errorOf('value'))) await this.#decodeAgain(record);
+      if (!this.#stop.signal.aborted) this.#apply(record);
     }
   }
 
@@ -191,8 +206,12 @@ export class TopicTable implements Table<unknown, unknown> {
     if (record.errorOf('key') !== undefined) return;
     const key = detach(record.key);
     // An invalid value still replaces the previous one, which is outdated.
-    if (isTombstone || error !== undefined) this.#set(key, undefined);
-    else this.#set(key, { key, value: detach(record.value), partition: record.partition, offset: record.offset });
+    const { partition, offset } = record;
+    const entry =
+      isTombstone || error !== undefined ? undefined : { key, value: detach(record.value), partition, offset };
+    if (this.#reloaded === undefined) this.#set(key, entry);
+    else if (entry === undefined) this.#reloaded.delete(idOf(key));
+    else this.#reloaded.set(idOf(key), entry);
   }
 
   #set(key: unknown, entry: Entry | undefined): void {
@@ -205,10 +224,28 @@ export class TopicTable implements Table<unknown, unknown> {
   }
 
   /** The topic was created again, or has lost its latest records. */
-  #dropReplaced({ reason, partition, from }: MissingPart): void {
+  #onMissing({ reason, partition, from }: MissingPart): void {
     if (reason !== 'replaced') return;
+    // The lost records may have overwritten or deleted earlier values, which are the latest ones again.
+    if (from > 0 || this.#reloaded !== undefined) {
+      this.#reading.close();
+      this.#reading = this.#createReading();
+      this.#reloaded = new Map();
+    }
     for (const entry of this.#entries.values())
       if (entry.partition === partition && entry.offset >= from) this.#set(entry.key, undefined);
+  }
+
+  #finishReload(): void {
+    const reloaded = this.#reloaded;
+    if (reloaded === undefined) return;
+    this.#reloaded = undefined;
+    for (const [id, { key }] of this.#entries) if (!reloaded.has(id)) this.#set(key, undefined);
+    for (const [id, entry] of reloaded) {
+      const known = this.#entries.get(id);
+      if (known?.partition === entry.partition && known.offset === entry.offset) this.#entries.set(id, entry);
+      else this.#set(entry.key, entry);
+    }
   }
 
   #report(thrown: unknown, record?: DecodedRecord): void {

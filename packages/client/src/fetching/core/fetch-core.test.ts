@@ -91,6 +91,12 @@ it('hands out the batches of partitions in turn, and fetches no more than the ap
   expect(fetch(3)).toMatchObject({ partitions: [first, second], maxWaitMs: 500 });
 });
 
+it('requests the partitions first that got nothing, because only the first may exceed the size limit', () => {
+  const { core, first, second, fetch } = start();
+  core.answerFetch(fetch(0), new Map([[first, answer({ records: batchAt(5) })]]), 1);
+  expect(fetch(1).partitions).toEqual([second, first]);
+});
+
 it('asks a new leader whether it has what was read, and tells of what it has not', () => {
   const { view, core, first, fetch } = start();
   const action = fetch(0);

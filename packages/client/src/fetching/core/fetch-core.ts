@@ -113,6 +113,10 @@ export class FetchCore {
     return this.#failure;
   }
 
+  get topics(): readonly string[] {
+    return [...new Set(Array.from(this.#partitions, ({ topic }) => topic))];
+  }
+
   add(partition: PartitionFetch): void {
     this.#partitions.add(partition);
   }
@@ -149,14 +153,13 @@ export class FetchCore {
         wakeAtMs = Math.min(wakeAtMs, partition.retryAtMs);
         continue;
       }
+      this.#checkTopicId(partition);
       const leader = this.#view.leaderOf(partition.topic, partition.partition);
       if (leader === undefined) {
-        this.#needsMetadata = true;
-        this.#postpone(partition, nowMs);
+        this.#awaitLeader(partition, nowMs);
         wakeAtMs = Math.min(wakeAtMs, partition.retryAtMs);
         continue;
       }
-      this.#checkTopicId(partition);
       this.#checkLeaderEpoch(partition, leader.epoch);
       const { step } = partition;
       if (step === 'fetch') append(ready, this.#sourceOf(partition, leader.id, nowMs), partition);
@@ -202,6 +205,8 @@ export class FetchCore {
         partition.isCaughtUp = true;
       } else {
         this.#handlePartitionResponse(partition, action.broker, answer, nowMs);
+        // A broker exceeds the size limit only for the first partition with records, so each must get to be the first.
+        if (answer.records?.length && this.#partitions.delete(partition)) this.#partitions.add(partition);
       }
     }
   }
@@ -217,6 +222,7 @@ export class FetchCore {
   /** Continues at an offset that was found by a timestamp. */
   locate(partition: PartitionFetch, offset: number, leaderEpoch: number): void {
     partition.succeed();
+    partition.locatedOffset = offset;
     partition.offset = offset;
     partition.offsetEpoch = leaderEpoch;
     partition.step = 'fetch';
@@ -243,13 +249,19 @@ export class FetchCore {
   refuse(partition: PartitionFetch, error: ClientError, nowMs: number): void {
     if (!this.#partitions.has(partition)) return;
     const isMoved = error.kafkaError !== undefined && movedErrors.has(errorCodes[error.kafkaError]);
-    const isDeleted = partition.failures >= deletedFailures && this.#isMissing(partition.topic);
-    if ((error.retriable || isMoved) && !isDeleted) this.#onResponseLost(partition, error, nowMs);
+    if ((error.retriable || isMoved) && !this.#isDeleted(partition)) this.#onResponseLost(partition, error, nowMs);
     else this.fail(error);
   }
 
-  #isMissing(topic: string): boolean {
-    if (this.#limits.isRequired?.(topic) === false) return false;
+  #awaitLeader(partition: PartitionFetch, nowMs: number): void {
+    this.#needsMetadata = true;
+    this.#postpone(partition, nowMs);
+    if (this.#isDeleted(partition))
+      this.fail(protocolError(`cannot read ${partition.topic}`, errorCodes.UNKNOWN_TOPIC_OR_PARTITION));
+  }
+
+  #isDeleted({ topic, failures }: PartitionFetch): boolean {
+    if (failures < deletedFailures || this.#limits.isRequired?.(topic) === false) return false;
     return this.#view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   }
 
@@ -259,7 +271,9 @@ export class FetchCore {
 
   /** Detects a topic that was deleted and recreated, whose offsets now refer to different records. */
   #checkTopicId(partition: PartitionFetch): void {
-    const id = this.#view.topic(partition.topic)?.id;
+    const topic = this.#view.topic(partition.topic);
+    if (topic === undefined) return;
+    const { id } = topic;
     const isSame = partition.topicId === undefined || partition.topicId === id;
     partition.topicId = id;
     if (isSame || partition.step === 'locate') return;

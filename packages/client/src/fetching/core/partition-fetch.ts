@@ -58,6 +58,8 @@ export class PartitionFetch implements TopicPartition {
   step: FetchStep;
   /** The timestamp to look up in the `locate` step. */
   timestamp: number | undefined;
+  /** The result of the last `locate` step. */
+  locatedOffset: number | undefined;
   /** The topic id, used to detect that the topic was deleted and recreated. */
   topicId: string | undefined;
   /** The next offset to fetch. */

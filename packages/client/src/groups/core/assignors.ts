@@ -1,4 +1,6 @@
 import { ClientError } from '../../errors/client-error.ts';
+import { isThenable, messageOf } from '../../options/callbacks.ts';
+import { show } from '../../options/option-rules.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 
 /** A member of a group, as an assignor sees it. */
@@ -104,7 +106,7 @@ export function assignByTopic(assign: Assign): Assign {
         ...member,
         owned: member.owned.filter((partition) => partition.topic === topic),
       }));
-      for (const [id, chosen] of assign(mine, own)) {
+      for (const [id, chosen] of callAssignor(assign, mine, own)) {
         for (const partition of chosen) {
           const known = left.get(partitionName(partition));
           if (known === undefined || !readers.some((reader) => reader.id === id)) throw misassigned(partition, id);
@@ -117,6 +119,29 @@ export function assignByTopic(assign: Assign): Assign {
     }
     return assigned;
   };
+}
+
+function callAssignor(assign: Assign, ...input: Parameters<Assign>): readonly (readonly [string, TopicPartition[]])[] {
+  const allowed = 'it must synchronously return a Map from member ids to arrays of partitions';
+  let result: unknown;
+  try {
+    result = assign(...input);
+  } catch (cause) {
+    throw new ClientError('CLIENT_INVALID', `assign threw: ${messageOf(cause)}`, { cause });
+  }
+  if (isThenable(result)) {
+    result.then(undefined, () => {});
+    throw new ClientError('CLIENT_INVALID', `assign returned a promise; ${allowed}`);
+  }
+  try {
+    // A copy, so that a result of another shape fails here.
+    return [...(result as ReturnType<Assign>)].map(([id, chosen]) => [
+      id,
+      [...chosen].map(({ topic, partition }) => ({ topic, partition })),
+    ]);
+  } catch (cause) {
+    throw new ClientError('CLIENT_INVALID', `assign returned ${show(result)}; ${allowed}`, { cause });
+  }
 }
 
 function misassigned({ topic, partition }: TopicPartition, id?: string): ClientError {

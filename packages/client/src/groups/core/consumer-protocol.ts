@@ -6,7 +6,7 @@ import {
   KafkaError,
 } from '@streambus/kafka';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import type { AssignableMember } from './assignors.ts';
+import { type AssignableMember, partitionName } from './assignors.ts';
 
 /** Understood by Kafka's own clients from 2.4 on; older ones ignore what they do not know. */
 const version = 3;
@@ -28,7 +28,8 @@ export function encodeSubscription({ topics, owned, generation, rack }: Subscrip
 }
 
 /**
- * Decodes the members of a generation, whichever client they use. Only those of the latest generation own partitions.
+ * Decodes the members of a generation, whichever client they use. A partition that several members claim belongs to
+ * the one with the latest generation. A member that has missed a SyncGroup response still reads its other partitions.
  */
 export function readMembers(
   members: readonly {
@@ -42,12 +43,14 @@ export function readMembers(
     const message = decodeMessage(consumerProtocolSubscription, known, metadata, versionBytes, false);
     return { id: memberId, instanceId: groupInstanceId, ...message };
   });
-  const newest = Math.max(...read.map(({ generationId }) => generationId));
+  const newest = new Map<string, number>();
+  for (const { ownedPartitions, generationId } of read.toSorted((one, other) => one.generationId - other.generationId))
+    for (const partition of fromTopics(ownedPartitions)) newest.set(partitionName(partition), generationId);
   return read.map(({ id, instanceId, topics, ownedPartitions, generationId }) => ({
     id,
     instanceId,
     topics,
-    owned: generationId === newest ? fromTopics(ownedPartitions) : [],
+    owned: fromTopics(ownedPartitions).filter((partition) => newest.get(partitionName(partition)) === generationId),
   }));
 }
 

@@ -70,7 +70,7 @@ it('deals partitions in turn across topics for roundrobin, whoever owned them', 
   ]);
 });
 
-it('reads what members say, and believes those of the newest generation only', () => {
+it('gives a partition that several members claim to the one with the latest generation', () => {
   const owned = partitionsOf('orders', 2);
   const join = (memberId: string, generation: number) => ({
     memberId,
@@ -78,6 +78,9 @@ it('reads what members say, and believes those of the newest generation only', (
     metadata: encodeSubscription({ topics: ['orders'], owned, generation, rack: '' }),
   });
   expect(readMembers([join('new', 5), join('old', 4)])).toEqual([member('new', owned), member('old', [])]);
+  const others = partitionsOf('refunds', 1);
+  const behind = encodeSubscription({ topics: ['orders'], owned: [...owned, ...others], generation: 4, rack: '' });
+  expect(readMembers([join('new', 5), { ...join('old', 4), metadata: behind }])[1]).toEqual(member('old', others));
   expect(decodeAssignment(encodeAssignment(owned))).toEqual(owned);
   expect(decodeAssignment(new Uint8Array())).toEqual([]);
 });

@@ -1,0 +1,75 @@
+import { fallbackTo } from '@streambus/runtime';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { TopicView } from '../cluster/cluster-view.ts';
+import type { PartitionFetch } from '../fetching/core/partition-fetch.ts';
+import { findEnds } from './find-ends.ts';
+
+const recheckTimeoutMs = 5000;
+
+/**
+ * The end offsets that a topic had when reading started. An end moves down if its partition is truncated or recreated,
+ * because it might never be reached otherwise. It never moves up.
+ */
+export class InitialEnds {
+  readonly #link: ClusterLink;
+  readonly #topic: TopicView;
+  readonly #isolationLevel: number;
+  readonly #onLowered: () => void;
+  /** The ends that have not been reached yet. */
+  #ends = new Map<number, number>();
+  readonly #rechecking = new Set<number>();
+
+  constructor(link: ClusterLink, topic: TopicView, isolationLevel: number, onLowered: () => void) {
+    this.#link = link;
+    this.#topic = topic;
+    this.#isolationLevel = isolationLevel;
+    this.#onLowered = onLowered;
+  }
+
+  get areReached(): boolean {
+    return this.#ends.size === 0;
+  }
+
+  /** @throws ClientError */
+  async find(partitions: readonly number[]): Promise<void> {
+    this.#ends = await findEnds(this.#link, this.#topic.name, partitions, this.#isolationLevel);
+  }
+
+  includes(partition: number, offset: number): boolean {
+    return offset < (this.#ends.get(partition) ?? 0);
+  }
+
+  /** Notes that the records before `offset` were delivered. @returns true once, when that is the partition's end */
+  reach(partition: number, offset: number): boolean {
+    return !this.includes(partition, offset) && this.#ends.delete(partition);
+  }
+
+  /** Like {@link reach}, for a partition whose fetched records have all been delivered. */
+  reachWhenDrained(source: PartitionFetch): boolean {
+    const { partition, step, offset, isCaughtUp } = source;
+    if (!this.#ends.has(partition)) return false;
+    if (this.#hasVanished(source)) return this.#ends.delete(partition);
+    if (step !== 'fetch') return false;
+    if (this.reach(partition, offset)) return true;
+    if (isCaughtUp && !this.#rechecking.has(partition)) void this.#recheck(partition);
+    return false;
+  }
+
+  /** Whether the topic was recreated without this partition. */
+  #hasVanished({ topic, topicId, partition }: PartitionFetch): boolean {
+    const current = this.#link.view.topic(topic);
+    const isRecreated = current !== undefined && current.id !== this.#topic.id && current.id === topicId;
+    return isRecreated && partition >= current.partitions.length;
+  }
+
+  /** The end in a Fetch response proves nothing: a follower or a new leader may lag. ListOffsets does not (KIP-207). */
+  async #recheck(partition: number): Promise<void> {
+    this.#rechecking.add(partition);
+    const lookup = findEnds(this.#link, this.#topic.name, [partition], this.#isolationLevel, recheckTimeoutMs);
+    const end = (await lookup.catch(fallbackTo(undefined)))?.get(partition);
+    this.#rechecking.delete(partition);
+    if (end === undefined || end < 0 || !this.includes(partition, end)) return;
+    this.#ends.set(partition, end);
+    this.#onLowered();
+  }
+}

@@ -1,0 +1,157 @@
+import { apis, errorCodes } from '@streambus/kafka';
+import { defer } from '@streambus/runtime';
+import { expect, it } from 'vitest';
+import type { Assign } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
+import { createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+
+const real = useRealCluster();
+const ignore = (): void => {};
+const untilAborted = (signal: AbortSignal) => new Promise((resolve) => signal.addEventListener('abort', resolve));
+
+/** A custom assignor selects the classic protocol. */
+const assign: Assign = (members, partitions) =>
+  new Map(
+    members.map(({ id }, index) => [id, partitions.filter(({ partition }) => partition % members.length === index)]),
+  );
+
+it.each(['leader', 'follower'])('gets a topic that a static classic %s has added in a restart', async (role) => {
+  const clock = createSkippingClock();
+  const [orders, refunds, group] = [await real.topic(2), await real.topic(), unique('g')];
+  const cluster = real.connect({}, { clock });
+  if (role === 'follower') await cluster.run(orders, { group, assign }, ignore).ready;
+  const options = { group, assign, instanceId: 'pod-1' };
+  const first = cluster.run(orders, options, ignore);
+  await expect.poll(clock.skipping(1000, () => first.status().partitions.length)).toBeGreaterThan(0);
+  await first.close();
+  const second = cluster.run([orders, refunds], options, ignore);
+  await expect
+    .poll(clock.skipping(1000, () => second.status().partitions.map(({ topic }) => topic)))
+    .toContain(refunds);
+});
+
+it('restarts a static leader without a rebalance, and notices new partitions without KIP-814', async () => {
+  const clock = createSkippingClock();
+  const broker = new Interceptor().limitVersion(apis.joinGroup, 8);
+  const [name, cluster] = [await real.topic(), real.connect({}, { clock, dial: broker.dial })];
+  const options = { group: unique('g'), instanceId: 'pod-1', assign };
+  const first = cluster.run(name, options, ignore);
+  await first.ready;
+  await first.close();
+  let heartbeats = 0;
+  broker.on(apis.heartbeat, (response) => {
+    heartbeats++;
+    return response;
+  });
+  let joins = 0;
+  broker.on(apis.joinGroup, (response) => {
+    joins++;
+    return response;
+  });
+  const second = cluster.run(name, options, ignore);
+  await expect.poll(clock.skipping(1000, () => heartbeats)).toBeGreaterThan(2);
+  expect(joins).toBe(1);
+  await cluster.admin.growTopic(name, 2);
+  await expect.poll(clock.skipping(3000, () => second.status().partitions.length)).toBe(2);
+});
+
+it.each([
+  { error: 'ILLEGAL_GENERATION', ending: undefined },
+  { error: 'FENCED_INSTANCE_ID', ending: 'CLIENT_FENCED' },
+] as const)('aborts its handlers at $error during a classic revocation', async ({ error, ending }) => {
+  const [clock, broker] = [createSkippingClock(), new Interceptor()];
+  const [name, cluster] = [await real.topic(2), real.connect({}, { clock, dial: broker.dial })];
+  for (const partition of [0, 1]) await cluster.send(name, { value: 'coffee', partition });
+  const options = { group: unique('g'), assign, rebalanceTimeoutMs: 3_600_000 };
+  const signals: AbortSignal[] = [];
+  const consumer = cluster.run(name, { ...options, concurrency: 2 }, async (_, { signal }) => {
+    if (signals.push(signal) <= 2) await untilAborted(signal);
+  });
+  const ended = consumer.catch((thrown) => thrown.code);
+  await expect.poll(() => signals.length).toBe(2);
+  broker.on(apis.syncGroup, (synced) => {
+    broker.off(apis.syncGroup);
+    broker.on(apis.heartbeat, (response) => {
+      broker.off(apis.heartbeat);
+      return { ...response, errorCode: errorCodes[error] };
+    });
+    return synced;
+  });
+  real.connect().run(name, options, ignore);
+  await expect.poll(clock.skipping(1000, () => signals[0]?.aborted && signals[1]?.aborted)).toBe(true);
+  await consumer.close();
+  expect(await ended).toBe(ending);
+});
+
+it.each([
+  ['default', {}],
+  ['classic', { assign }],
+])('gives up its partitions after a session without the coordinator, with the %s protocol', async (_, protocol) => {
+  const [clock, broker] = [createSkippingClock(), new Interceptor()];
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect({}, { clock, dial: broker.dial })];
+  await cluster.send(name, { value: 'coffee' });
+  const signals: AbortSignal[] = [];
+  cluster.run(name, { ...protocol, group, instanceId: 'pod-1' }, async (_, { signal }) => {
+    if (signals.push(signal) === 1) await untilAborted(signal);
+  });
+  await expect.poll(() => signals.length).toBe(1);
+  const heartbeats = [apis.heartbeat, apis.consumerGroupHeartbeat];
+  for (const api of heartbeats) broker.on(api, () => 'drop');
+  await expect.poll(clock.skipping(5000, () => signals[0]?.aborted)).toBe(true);
+  for (const api of heartbeats) broker.off(api);
+  await expect.poll(clock.skipping(1000, () => real.committed(group, name))).toEqual({ 0: 1 });
+});
+
+it.each([
+  ['returned a promise', () => Promise.reject(new Error('late'))],
+  ['returned undefined', ignore],
+  ['threw: ', () => (undefined as unknown as string).length],
+])('fails if assign %s', async (message, wrong) => {
+  const consumer = real.connect().run(await real.topic(), { group: unique('g'), assign: wrong as never }, ignore);
+  await expect(consumer).rejects.toMatchObject({ code: 'CLIENT_INVALID', message: expect.stringContaining(message) });
+});
+
+it('does not overwrite initial offsets that were committed while it looked up the ends', async () => {
+  const [name, group, other] = [await real.topic(), unique('g'), real.connect()];
+  const broker = new Interceptor();
+  let lookups = 0;
+  broker.on(apis.offsetFetch, async (response) => {
+    if (++lookups !== 2) return response;
+    // This stands for another member that starts the group at offset 0.
+    await other.transaction(group, ({ commitOffsets }) =>
+      commitOffsets(group, [{ topic: name, partition: 0, offset: 0 }]),
+    );
+    await other.send(name, { value: 'after the start' });
+    return response;
+  });
+  const seen: string[] = [];
+  real.connect({}, { dial: broker.dial }).run(name, { group, from: 'end' }, ({ value }) => seen.push(String(value)));
+  await expect.poll(() => seen).toEqual(['after the start']);
+});
+
+it('redelivers the records of an aborted transaction after a seek to the end', async () => {
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  await cluster.send(name, { value: 'skipped' });
+  const processed = defer<string>();
+  const onAssigned = (): void => consumer.seek({ topic: name, partition: 0 }, 'end');
+  const options = { group, onAssigned, retryDelayMs: 1, onError: ignore };
+  const consumer = cluster.runInTransactions(group, name, options, ({ value }, _, { attempt }) => {
+    if (attempt === 1) throw new Error('503');
+    processed.resolve(String(value));
+  });
+  await expect.poll(() => consumer.status().partitions[0]?.offset).toBe(1);
+  await cluster.send(name, { value: 'coffee' });
+  expect(await processed.promise).toBe('coffee');
+});
+
+it('dead-letters the record whose handler did not await a send that was refused', async () => {
+  const [input, output, deadLetterTopic] = [await real.topic(), await real.topic(), await real.topic()];
+  const [group, cluster] = [unique('g'), real.connect()];
+  await cluster.sendAll(input, numbered(5));
+  const options = { group, deadLetterTopic, maxAttempts: 1, onError: ignore };
+  cluster.runInTransactions(group, input, options, ({ offset, value }, { send }) => {
+    void send(output, { value: offset === 2 ? Buffer.alloc(2_000_000) : value });
+  });
+  await expect.poll(() => real.values(output)).toEqual(['0', '1', '3', '4']);
+  expect(await real.values(deadLetterTopic)).toEqual(['2']);
+});
