@@ -70,8 +70,9 @@ export type {
   TopologyDescriptionUpdate,
   UpdatedTopologyDescription,
 } from './api/streams-groups.ts';
+export { type Acknowledgement, acknowledgeTypes } from './deliveries/acknowledgements.ts';
 export type { AcquiredRecords, AcquireRequest, DeliverySettings, ReadBatch } from './deliveries/acquire-records.ts';
-export { type Acknowledgement, acknowledgeTypes, Deliveries, type RefusedRecords } from './deliveries/deliveries.ts';
+export { Deliveries, type RefusedRecords } from './deliveries/deliveries.ts';
 export { createGroupCoordinator } from './driver/create-group-coordinator.ts';
 export {
   createProducerIdAllocator,

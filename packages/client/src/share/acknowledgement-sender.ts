@@ -57,7 +57,12 @@ export class AcknowledgementSender {
 
   /** Sends the queued acknowledgements now, or after the request that is in flight. */
   send(): void {
-    if (this.#sending !== undefined || this.#retryTimer !== undefined || this.#queue.isEmpty) return;
+    if (!this.#queue.isEmpty) this.sendEvenIfEmpty();
+  }
+
+  /** Like {@link send}. A StreamBus broker ends the wait of a fetch when this request arrives behind it. */
+  sendEvenIfEmpty(): void {
+    if (this.#sending !== undefined || this.#retryTimer !== undefined) return;
     this.#sending = this.#request(this.#options.epoch.next(), this.#queue.take()).finally(() => {
       this.#sending = undefined;
       this.send();

@@ -4,12 +4,14 @@ export const acknowledgeTypes = { gap: 0, accept: 1, release: 2, reject: 3, rene
 /** One of {@link acknowledgeTypes}. */
 export type AcknowledgeType = (typeof acknowledgeTypes)[keyof typeof acknowledgeTypes];
 
-/** The options of a release that only StreamBus supports. */
+/** The options of an acknowledgement that only StreamBus supports. */
 export interface ReleaseOptions {
   /** How long the broker delays the redelivery. Default 0. */
   readonly releaseDelayMs?: number;
   /** No handler has seen the records, so their delivery does not count. Default false. */
   readonly isUnused?: boolean;
+  /** For a renewal: the consumer begins to process only this record, so a crash counts against it. Default false. */
+  readonly runsAlone?: boolean;
 }
 
 /** An acknowledgement of consecutive offsets, both inclusive. */
@@ -26,8 +28,12 @@ export interface AcknowledgementBatch {
   /** One type applies to all offsets. */
   readonly acknowledgeTypes: readonly [AcknowledgeType];
   readonly releaseDelayMs: number;
+  readonly longReleaseDelayMs: number;
   readonly isUnused: boolean;
+  readonly runsAlone: boolean;
 }
+
+const maxInt32 = 2 ** 31 - 1;
 
 /**
  * Combines acknowledgements into as few batches as possible. The broker requires ascending offsets.
@@ -41,8 +47,16 @@ export function toBatches(acknowledgements: Acknowledgement[]): readonly Acknowl
   let last: Acknowledgement | undefined;
   const finish = (): void => {
     if (first === undefined || last === undefined) return;
-    const { firstOffset, type, releaseDelayMs = 0, isUnused = false } = first;
-    batches.push({ firstOffset, lastOffset: last.lastOffset, acknowledgeTypes: [type], releaseDelayMs, isUnused });
+    const { firstOffset, type, releaseDelayMs = 0, isUnused = false, runsAlone = false } = first;
+    batches.push({
+      firstOffset,
+      lastOffset: last.lastOffset,
+      acknowledgeTypes: [type],
+      releaseDelayMs: Math.min(releaseDelayMs, maxInt32),
+      longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
+      isUnused,
+      runsAlone,
+    });
   };
   for (const each of acknowledgements) {
     const continues = last !== undefined && each.firstOffset === last.lastOffset + 1 && isSame(each, last);
@@ -60,6 +74,7 @@ function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
   return (
     one.type === other.type &&
     (one.releaseDelayMs ?? 0) === (other.releaseDelayMs ?? 0) &&
-    (one.isUnused ?? false) === (other.isUnused ?? false)
+    (one.isUnused ?? false) === (other.isUnused ?? false) &&
+    one.runsAlone === other.runsAlone
   );
 }

@@ -20,20 +20,24 @@ export interface OffsetRange {
 /** Offsets that a broker has locked for this consumer. */
 export interface AcquiredRange extends OffsetRange {
   readonly deliveryCount: number;
+  /** Whether a consumer has crashed while it held these records. */
+  readonly isSuspect?: boolean;
 }
 
 /** Receives the contents of {@link AcquiredRange}s. */
 export interface AcquiredHandlers {
-  onRecord(record: KafkaRecord, deliveryCount: number): void;
+  onRecord(record: KafkaRecord, deliveryCount: number, isSuspect: boolean): void;
   /** Offsets without a record: compacted ones, and markers of transactions. They have to be acknowledged as well. */
   onGap(gap: OffsetRange): void;
   /** Offsets after the last received batch. */
   onMissing(missing: OffsetRange): void;
   /**
-   * Called for a batch with a wrong checksum. Its offsets go to no other handler and stay locked, so that the broker
+   * Called for a batch with a wrong checksum. Its offsets stay locked, so that the broker
    * redelivers them after the lock timeout instead of using up their delivery attempts at once.
    */
   onCorrupt(baseOffset: number): void;
+  /** The acquired offsets of a corrupt batch. */
+  onUnreadable?(unreadable: OffsetRange): void;
 }
 
 /**
@@ -56,7 +60,9 @@ export async function readAcquiredRecords(
       handlers.onCorrupt(batchBaseOffset(bytes, place));
       walk.skipTo(coveredOffset + 1, handlers.onGap);
       // The batch's own last offset may be the corrupt part.
-      walk.skipTo(next < bytes.length ? batchBaseOffset(bytes, next) : Number.MAX_SAFE_INTEGER, () => {});
+      walk.skipTo(next < bytes.length ? batchBaseOffset(bytes, next) : Number.MAX_SAFE_INTEGER, (range) =>
+        handlers.onUnreadable?.(range),
+      );
       continue;
     }
     coveredOffset = batchLastOffset(bytes, place);
@@ -65,8 +71,8 @@ export async function readAcquiredRecords(
     const codec = type === 'none' ? undefined : (compression.loaded(type) ?? (await compression.load(type)));
     for (const record of decodeRecords(bytes, place, codec === undefined ? {} : { codec })) {
       walk.skipTo(record.offset, handlers.onGap);
-      const deliveryCount = walk.take(record.offset);
-      if (deliveryCount !== undefined) handlers.onRecord(record, deliveryCount);
+      const range = walk.take(record.offset);
+      if (range !== undefined) handlers.onRecord(record, range.deliveryCount, range.isSuspect === true);
     }
   }
   walk.skipTo(coveredOffset + 1, handlers.onGap);
@@ -97,12 +103,12 @@ class RangeWalk {
     }
   }
 
-  /** Advances past `offset`. @returns the delivery count, undefined if the offset is in no range */
-  take(offset: number): number | undefined {
+  /** Advances past `offset`. @returns the range that contains it, if any */
+  take(offset: number): AcquiredRange | undefined {
     const range = this.#ranges[this.#index];
     if (range === undefined || offset < range.firstOffset || offset < this.#offset) return undefined;
     this.#advance(range, offset);
-    return range.deliveryCount;
+    return range;
   }
 
   #advance(range: AcquiredRange, offset: number): void {

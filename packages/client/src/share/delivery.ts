@@ -21,7 +21,16 @@ export interface Acknowledger {
   /** Releases the record after a delay. */
   releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void;
   /** Releases the record without counting its delivery. */
-  handBack(delivery: Delivery, onAcknowledged: OnAcknowledged): void;
+  handBack(delivery: Delivery, onAcknowledged: OnAcknowledged, delayMs: number): void;
+  /** Reports that the consumer begins to process only this record. */
+  startAlone(delivery: Delivery, onAcknowledged: OnAcknowledged): void;
+}
+
+export interface DeliveryOptions {
+  readonly deliveryCount: number;
+  readonly isSuspect?: boolean;
+  readonly lockedAtMs: number;
+  readonly acknowledger: Acknowledger;
 }
 
 /** A record that a broker has locked for this consumer. */
@@ -33,6 +42,8 @@ export class Delivery implements ShareRecord {
   readonly value: Buffer | null;
   readonly headers: readonly ShareRecordHeader[];
   readonly deliveryCount: number;
+  /** Whether a consumer has crashed while it held the record, which therefore must run alone. */
+  readonly isSuspect: boolean;
   /** When the broker locked the record, or renewed the lock, in monotonic milliseconds. */
   lockedAtMs: number;
   /** When the record began to wait for a worker, in monotonic milliseconds. */
@@ -45,11 +56,7 @@ export class Delivery implements ShareRecord {
   #settled: Promise<void> | undefined;
   #settledAs: AcknowledgeType | undefined;
 
-  constructor(
-    from: SharedPartition,
-    record: KafkaRecord,
-    options: { readonly deliveryCount: number; readonly lockedAtMs: number; readonly acknowledger: Acknowledger },
-  ) {
+  constructor(from: SharedPartition, record: KafkaRecord, options: DeliveryOptions) {
     this.from = from;
     this.offset = record.offset;
     this.timestamp = record.timestamp;
@@ -60,6 +67,7 @@ export class Delivery implements ShareRecord {
         ? noHeaders
         : record.headers.map(({ key, value }) => ({ key, value: toBuffer(value) }));
     this.deliveryCount = options.deliveryCount;
+    this.isSuspect = options.isSuspect === true;
     this.lockedAtMs = options.lockedAtMs;
     this.#acknowledger = options.acknowledger;
   }
@@ -133,9 +141,19 @@ export class Delivery implements ShareRecord {
     await this.#settle(acknowledgeTypes.release, { releaseDelayMs: Math.ceil(delayMs) });
   }
 
-  /** Releases a record that no handler has seen, without counting its delivery. */
-  handBack(): void {
-    void this.#settle(acknowledgeTypes.release, { isUnused: true });
+  /** Releases the record without counting its delivery. No consumer gets it before the delay is over. */
+  handBack(delayMs = 0): void {
+    void this.#settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs });
+  }
+
+  /** Makes a crash of this consumer count against the record. @returns whether the record is still locked */
+  startAlone(): Promise<boolean> {
+    return new Promise((resolve) => this.#acknowledger.startAlone(this, (error) => resolve(error === undefined)));
+  }
+
+  /** Resolves when the broker has responded to the acknowledgement; at once if none was made. Never rejects. */
+  get confirmation(): Promise<void> {
+    return this.#settled?.catch(() => {}) ?? Promise.resolve();
   }
 
   /** Called when this consumer has lost the record's lock. */
@@ -150,7 +168,7 @@ export class Delivery implements ShareRecord {
       this.#settledAs = type;
       this.#settled = new Promise((resolve, reject) => {
         const onAcknowledged: OnAcknowledged = (error) => (error === undefined ? resolve() : reject(error));
-        if (release?.isUnused) this.#acknowledger.handBack(this, onAcknowledged);
+        if (release?.isUnused) this.#acknowledger.handBack(this, onAcknowledged, release.releaseDelayMs ?? 0);
         else if (release?.releaseDelayMs) this.#acknowledger.releaseLater(this, release.releaseDelayMs, onAcknowledged);
         else this.#acknowledger.acknowledge(this, type, onAcknowledged);
       });

@@ -11,7 +11,7 @@ import {
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import type { ErrorReports } from './error-reports.ts';
-import { prepareGroup, type StartSetting } from './group-settings.ts';
+import { type GroupLimits, prepareGroup, type StartSetting } from './group-settings.ts';
 import { LeaderLink } from './leader-link.ts';
 import { type Assignment, Membership } from './membership.ts';
 import type { Demand, RecordStore } from './record-store.ts';
@@ -90,11 +90,9 @@ export class GroupReader implements RecordTaker {
 
   /** Reads until {@link end}. */
   async run(): Promise<void> {
-    const { groupId, reports, onFatal } = this.#options;
+    const { groupId, onFatal } = this.#options;
     try {
-      const limits = await prepareGroup(this.#link, groupId, { ...this.#options, signal: this.#stop.signal });
-      reports.maxDeliveries = limits.maxDeliveries;
-      this.#maxReleaseDelayMs = limits.maxReleaseDelayMs;
+      this.onLimits(await prepareGroup(this.#link, groupId, { ...this.#options, signal: this.#stop.signal }));
       this.refresh();
       await this.#membership.run();
     } catch (thrown) {
@@ -156,6 +154,16 @@ export class GroupReader implements RecordTaker {
       leader.fetch();
     }
     this.#isOffering = false;
+  }
+
+  /** Ends the waits of open fetches. */
+  hurry(): void {
+    for (const leader of this.#leaders.values()) leader.hurry();
+  }
+
+  onLimits({ maxDeliveries, maxReleaseDelayMs }: GroupLimits): void {
+    this.#options.reports.maxDeliveries = maxDeliveries;
+    this.#maxReleaseDelayMs = maxReleaseDelayMs;
   }
 
   unreserve(count: number): void {

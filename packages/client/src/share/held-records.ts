@@ -38,6 +38,10 @@ export class HeldRecords {
     this.#start();
   }
 
+  has(delivery: Delivery): boolean {
+    return this.#held.has(delivery);
+  }
+
   /** @returns whether the record was held */
   remove(delivery: Delivery): boolean {
     return this.#held.delete(delivery);

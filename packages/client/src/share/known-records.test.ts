@@ -3,7 +3,7 @@ import { Delivery } from './delivery.ts';
 import { KnownRecords } from './known-records.ts';
 
 const from = { topicId: 'id', topic: 'orders', partition: 0 };
-const acknowledger = { prefetchDeliveryLimit: 0, acknowledge() {}, releaseLater() {}, handBack() {} };
+const acknowledger = { prefetchDeliveryLimit: 0, acknowledge() {}, releaseLater() {}, handBack() {}, startAlone() {} };
 
 function deliver(offset: number, timestamp = 0): Delivery {
   const record = { offset, timestamp, key: null, value: null, headers: [] };

@@ -60,6 +60,11 @@ export class LeaderLink {
     this.#session?.fetch();
   }
 
+  /** See {@link ShareSession.hurry}. */
+  hurry(): void {
+    this.#session?.hurry();
+  }
+
   /** Sends all acknowledgements, releases the other records, and closes the connection. */
   async end(): Promise<void> {
     this.#stop.abort();

@@ -21,7 +21,7 @@ const retryBounds = { minMs: 100, maxMs: 5000 };
  * The broker computes the first assignment after responding to the first heartbeat. The next regular heartbeat would be
  * 5 s later.
  */
-const firstBeatsMs = 50;
+const firstBeatsMs = 5;
 
 const lostCoordinator: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
@@ -86,6 +86,7 @@ export class Membership {
       memberId,
       memberEpoch: this.#epoch,
       subscribedTopicNames: this.#epoch === 0 ? topics : null,
+      wantsAllPartitions: true,
     });
     if (this.#stop.signal.aborted) return 0;
     const { errorCode } = answer;

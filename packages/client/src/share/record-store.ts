@@ -1,5 +1,6 @@
 import type { Clock, Timer } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
+import { Quarantine, type SuspectTurn } from './quarantine.ts';
 import { ReadAhead } from './read-ahead.ts';
 
 /** Records that wait for redelivery are held too. Fetching stops while there are this many. */
@@ -23,8 +24,9 @@ export class RecordStore {
   /** Index of the first record. */
   #first = 0;
   #workers: ((delivery: Delivery | undefined) => void)[] = [];
-  /** The number of records in progress. */
-  #inProgress = 0;
+  readonly #inProgress = new Set<Delivery>();
+  readonly #quarantine: Quarantine;
+  readonly #onWanted: () => void;
   #reserved = 0;
   #postponed = 0;
   #waitTimer: Timer | undefined;
@@ -32,8 +34,11 @@ export class RecordStore {
   #isDraining = false;
   #isClosed = false;
 
-  constructor(clock: Clock) {
+  /** @param onWanted - called when records are wanted again after suspects */
+  constructor(clock: Clock, turn: SuspectTurn = { isTaken: false }, onWanted: () => void = () => {}) {
     this.#clock = clock;
+    this.#onWanted = onWanted;
+    this.#quarantine = new Quarantine({ clock, turn, inProgress: this.#inProgress, onChange: () => this.#resume() });
   }
 
   /** Whether no further records are requested for now. */
@@ -43,7 +48,7 @@ export class RecordStore {
 
   set isPaused(isPaused: boolean) {
     this.#isPaused = isPaused;
-    if (isPaused) this.#handBackStored();
+    if (isPaused) this.#handBackAll();
   }
 
   /** Resolves with the next record; undefined after {@link close}. */
@@ -52,14 +57,8 @@ export class RecordStore {
     if (this.#isOverdue(this.#records[this.#first])) this.#handBackOverdue();
     this.#closeIfDrained();
     if (this.#isClosed) return Promise.resolve(undefined);
-    const record = this.#records[this.#first];
+    const record = this.#next();
     if (record === undefined) return new Promise((resolve) => this.#workers.push(resolve));
-    this.#first++;
-    if (this.#first === this.#records.length) {
-      this.#records = [];
-      this.#first = 0;
-    }
-    this.#give(record);
     return Promise.resolve(record);
   }
 
@@ -72,7 +71,7 @@ export class RecordStore {
     if (this.#isClosed) return;
     const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
     const added = admitted.toSorted(byCount);
-    for (const delivery of added.splice(0, this.#workers.length)) {
+    for (const delivery of added.splice(0, this.#quarantine.isActive ? 0 : this.#workers.length)) {
       this.#give(delivery);
       this.#workers.shift()?.(delivery);
     }
@@ -92,8 +91,14 @@ export class RecordStore {
 
   /** Called when a worker has finished with the record. */
   finish(delivery: Delivery): void {
-    this.#inProgress--;
+    this.#inProgress.delete(delivery);
     this.#readAhead.worked(this.#clock.monotonicMs() - delivery.takenAtMs);
+  }
+
+  /** Lets other records start again. Called after a suspect is finished, once the broker knows its result. */
+  endSuspect(): void {
+    this.#quarantine.end();
+    this.#resume();
   }
 
   /** @returns the records that a worker had already taken */
@@ -102,6 +107,8 @@ export class RecordStore {
     const kept = this.#records.slice(this.#first).filter((delivery) => !removed.delete(delivery));
     this.#records = kept;
     this.#first = 0;
+    this.#quarantine.remove(removed);
+    this.#resume();
     return [...removed];
   }
 
@@ -116,7 +123,8 @@ export class RecordStore {
   /** Reserves one broker's share of the wanted records. Returns undefined if none are wanted. */
   reserve(brokers: number, mayPrefetch: boolean): Demand | undefined {
     if (this.#isClosed || this.#isDraining || this.#isPaused || this.#postponed >= maxPostponed) return undefined;
-    const readAhead = mayPrefetch ? this.#readAhead.size(this.#workers.length + this.#inProgress) : 0;
+    if (this.#quarantine.isActive) return undefined;
+    const readAhead = mayPrefetch ? this.#readAhead.size(this.#workers.length + this.#inProgress.size) : 0;
     const stored = this.#records.length - this.#first;
     // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;
@@ -138,14 +146,14 @@ export class RecordStore {
    */
   drain(): void {
     this.#isDraining = true;
-    this.#handBackStored();
+    this.#handBackAll();
     this.#closeIfDrained();
   }
 
   /** Stops handing out records. */
   close(): void {
     this.#isClosed = true;
-    this.#handBackStored();
+    this.#handBackAll();
     this.#records = [];
     this.#first = 0;
     for (const worker of this.#workers) worker(undefined);
@@ -156,10 +164,48 @@ export class RecordStore {
   #admit(deliveries: readonly Delivery[]): readonly Delivery[] {
     if (this.#isClosed || this.#isDraining || this.#isPaused)
       return handBack(deliveries, ({ canHandBack }) => canHandBack);
+    const suspects = deliveries.filter(({ isSuspect }) => isSuspect);
+    if (suspects.length === 0) return this.#admitOrdinary(deliveries);
+    this.#quarantine.add(suspects);
+    if (this.#quarantine.isActive) this.#handBackStored();
+    this.#resume();
+    return this.#admitOrdinary(deliveries.filter(({ isSuspect }) => !isSuspect));
+  }
+
+  #admitOrdinary(deliveries: readonly Delivery[]): readonly Delivery[] {
+    if (this.#quarantine.isActive) return handBack(deliveries, ({ canHandBack }) => canHandBack);
     const needsFreeWorker = (delivery: Delivery): boolean => delivery.needsFreeWorker;
     if (deliveries.filter(needsFreeWorker).length <= this.#workers.length) return deliveries;
     // Hold off on all of these records: one could crash the process before the others are handed back.
     return handBack(deliveries, needsFreeWorker);
+  }
+
+  /** Removes the record that may start now, if there is one. */
+  #next(): Delivery | undefined {
+    const suspect = this.#quarantine.take();
+    const record = this.#quarantine.isActive ? suspect : this.#records[this.#first];
+    if (record === undefined) return undefined;
+    if (suspect === undefined && ++this.#first === this.#records.length) {
+      this.#records = [];
+      this.#first = 0;
+    }
+    this.#give(record);
+    return record;
+  }
+
+  /** Serves the waiting workers after the quarantine has changed. */
+  #resume(): void {
+    while (this.#workers.length > 0) {
+      const record = this.#next();
+      if (record === undefined) break;
+      this.#workers.shift()?.(record);
+    }
+    this.#onWanted();
+  }
+
+  #handBackAll(): void {
+    this.#quarantine.handBack();
+    this.#handBackStored();
   }
 
   #isOverdue(delivery: Delivery | undefined): boolean {
@@ -193,7 +239,7 @@ export class RecordStore {
   }
 
   #give(delivery: Delivery): void {
-    this.#inProgress++;
+    this.#inProgress.add(delivery);
     delivery.takenAtMs = this.#clock.monotonicMs();
   }
 }

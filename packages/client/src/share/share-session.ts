@@ -7,6 +7,7 @@ import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions } from './a
 import { readAcquiredRecords } from './acquired-records.ts';
 import { byTopic } from './by-topic.ts';
 import { type Acknowledger, Delivery, type OnAcknowledged, type SharedPartition } from './delivery.ts';
+import type { GroupLimits } from './group-settings.ts';
 import { HeldRecords } from './held-records.ts';
 import { KnownRecords } from './known-records.ts';
 import { PrefetchGate } from './prefetch-gate.ts';
@@ -21,6 +22,8 @@ export interface RecordTaker {
   reserve(address: string): Demand | undefined;
   /** The longest redelivery delay that the brokers support; 0 if they support none. */
   readonly maxReleaseDelayMs: number;
+  /** Called with the group's current limits, by brokers that count only failed attempts. */
+  onLimits(limits: GroupLimits): void;
   /** Called when the request for reserved records has its response. */
   unreserve(count: number): void;
   onDeliveries(deliveries: readonly Delivery[]): void;
@@ -93,7 +96,9 @@ export class ShareSession implements Acknowledger {
     const { clock, random, connection } = options;
     this.#options = options;
     this.#backoff = new Backoff(retryBounds, random);
-    this.#held = new HeldRecords(clock, (deliveries) => this.#renew(deliveries));
+    this.#held = new HeldRecords(clock, (deliveries) => {
+      for (const delivery of deliveries) if (!this.#renewing.has(delivery)) this.#renew(delivery);
+    });
     this.#sender = new AcknowledgementSender({
       ...options,
       epoch: this.#epoch,
@@ -153,13 +158,27 @@ export class ShareSession implements Acknowledger {
     if (demand !== undefined) this.#lastFetch = this.#fetch(demand);
   }
 
-  handBack(delivery: Delivery, onAcknowledged: OnAcknowledged): void {
+  handBack(delivery: Delivery, onAcknowledged: OnAcknowledged, releaseDelayMs: number): void {
     this.#unconfirmedHandBacks++;
     const settle: OnAcknowledged = (error) => {
       if (--this.#unconfirmedHandBacks === 0) this.poke();
       onAcknowledged(error);
     };
-    this.acknowledge(delivery, acknowledgeTypes.release, settle, { isUnused: true });
+    this.acknowledge(delivery, acknowledgeTypes.release, settle, { isUnused: true, releaseDelayMs });
+  }
+
+  startAlone(delivery: Delivery, onAcknowledged: OnAcknowledged): void {
+    if (!this.#held.has(delivery)) onAcknowledged(lockLost());
+    // A broker refuses a request that names a record twice.
+    else if (this.#renewing.has(delivery))
+      this.#options.clock.setTimer(minWaitMs, () => this.startAlone(delivery, onAcknowledged));
+    else this.#renew(delivery, { runsAlone: true }, onAcknowledged);
+  }
+
+  /** Makes a StreamBus broker respond to the open fetch now. */
+  hurry(): void {
+    const isSupported = this.prefetchDeliveryLimit > 0 || this.#options.taker.maxReleaseDelayMs > 0;
+    if (isSupported && this.#isFetching) this.#sender.sendEvenIfEmpty();
   }
 
   releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void {
@@ -189,7 +208,7 @@ export class ShareSession implements Acknowledger {
       onAcknowledged(error);
     };
     if (this.#held.remove(delivery)) this.#add(delivery, type, settle, release);
-    else settle(new ShareError('SHARE_LOCK_LOST', 'the record is no longer locked for this consumer'));
+    else settle(lockLost());
   }
 
   /** Sends all acknowledgements, releases the other records, and closes the connection. */
@@ -198,7 +217,7 @@ export class ShareSession implements Acknowledger {
     const { connection } = this.#options;
     if (this.#isFetching && this.prefetchDeliveryLimit > 0) {
       // Hand back this fetch's records first, because ending the session would count them as delivered.
-      this.#sender.send();
+      this.hurry();
       await this.#lastFetch;
     }
     if (this.#epoch.isOpen && !connection.isClosed) await this.#sender.finish();
@@ -211,21 +230,20 @@ export class ShareSession implements Acknowledger {
     this.poke();
   }
 
-  #renew(deliveries: readonly Delivery[]): void {
+  #renew(delivery: Delivery, options?: ReleaseOptions, onRenewed?: OnAcknowledged): void {
     const sentAtMs = this.#options.clock.monotonicMs();
-    for (const delivery of deliveries) {
-      if (this.#renewing.has(delivery)) continue;
-      this.#renewing.add(delivery);
-      this.#add(delivery, acknowledgeTypes.renew, (error) => {
-        this.#renewing.delete(delivery);
-        if (error === undefined) this.#held.renewed(delivery, sentAtMs);
-        // If a broker cannot renew a lock, the lock still holds until it expires.
-        else if (error.code === 'SHARE_LOCK_LOST' || !this.#held.isLocked(delivery)) {
-          this.#known.forget(delivery);
-          if (this.#held.remove(delivery)) this.#options.taker.onLost([delivery], error);
-        }
-      });
-    }
+    this.#renewing.add(delivery);
+    const onAcknowledged: OnAcknowledged = (error) => {
+      this.#renewing.delete(delivery);
+      if (error === undefined) this.#held.renewed(delivery, sentAtMs);
+      // If a broker cannot renew a lock, the lock still holds until it expires.
+      else if (error.code === 'SHARE_LOCK_LOST' || !this.#held.isLocked(delivery)) {
+        this.#known.forget(delivery);
+        if (this.#held.remove(delivery)) this.#options.taker.onLost([delivery], error);
+      }
+      onRenewed?.(error);
+    };
+    this.#add(delivery, acknowledgeTypes.renew, onAcknowledged, options);
   }
 
   async #fetch(demand: Demand): Promise<void> {
@@ -268,6 +286,7 @@ export class ShareSession implements Acknowledger {
       batchSize: count,
       shareAcquireMode: recordLimitMode,
       wantsExtensions: true,
+      reportsAttempts: true,
       topics: byTopic(added, ({ partition }) => ({ partitionIndex: partition, acknowledgementBatches: [] })),
       forgottenTopicsData: byTopic(forgotten, ({ partition }) => partition),
     });
@@ -278,7 +297,10 @@ export class ShareSession implements Acknowledger {
     const { groupId, connection } = this.#options;
     if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
     this.#held.lockMs = response.acquisitionLockTimeoutMs;
-    this.#prefetch.deliveryLimit = response.prefetchDeliveryLimit;
+    const { attemptLimit, maxReleaseDelayMs } = response;
+    // A broker that counts only failed attempts charges nothing for a prefetched record.
+    this.#prefetch.deliveryLimit = attemptLimit > 0 ? Number.POSITIVE_INFINITY : response.prefetchDeliveryLimit;
+    if (attemptLimit > 0) this.#options.taker.onLimits({ maxDeliveries: attemptLimit, maxReleaseDelayMs });
     const deliveries: Delivery[] = [];
     let isHealthy = true;
     for (const { topicId, partitions } of response.responses) {
@@ -320,10 +342,15 @@ export class ShareSession implements Acknowledger {
     deliveries: Delivery[],
   ): Promise<void> {
     await readAcquiredRecords(records ?? new Uint8Array(), acquiredRecords, this.#options, {
-      onRecord: (record, deliveryCount) =>
-        deliveries.push(new Delivery(from, record, { deliveryCount, lockedAtMs, acknowledger: this })),
+      onRecord: (record, deliveryCount, isSuspect) =>
+        deliveries.push(new Delivery(from, record, { deliveryCount, isSuspect, lockedAtMs, acknowledger: this })),
       onGap: (gap) => this.#sender.add(from, { ...gap, type: acknowledgeTypes.gap }),
       onMissing: (missing) => this.#sender.add(from, { ...missing, type: acknowledgeTypes.release }),
+      onUnreadable: (range) => {
+        // Otherwise the lock would expire without counting, and the records would never reach the limit.
+        if (this.prefetchDeliveryLimit === Number.POSITIVE_INFINITY)
+          this.#sender.add(from, { ...range, type: acknowledgeTypes.renew, runsAlone: true });
+      },
       onCorrupt: (offset) => {
         const cause = corruptBatchError(from, offset);
         this.#options.taker.onFailure(new ShareError('SHARE_BROKER_FAILED', cause.message, { cause }));
@@ -353,4 +380,8 @@ export class ShareSession implements Acknowledger {
     for (const delivery of dropped) this.#known.forget(delivery);
     if (dropped.length > 0) this.#options.taker.onLost(dropped, error);
   }
+}
+
+function lockLost(): ShareError {
+  return new ShareError('SHARE_LOCK_LOST', 'the record is no longer locked for this consumer');
 }

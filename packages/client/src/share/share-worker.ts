@@ -4,6 +4,7 @@ import type { Delivery, SharedPartition } from './delivery.ts';
 import { ErrorReports } from './error-reports.ts';
 import { GroupReader } from './group-reader.ts';
 import type { StartSetting } from './group-settings.ts';
+import type { SuspectTurn } from './quarantine.ts';
 import { RecordStore } from './record-store.ts';
 import { ShareError } from './share-error.ts';
 import { UnconfirmedWork } from './unconfirmed-work.ts';
@@ -23,6 +24,17 @@ export interface ShareWorkerOptions {
 
 /** A fetch returns within half a second unless its broker hangs. */
 const lastFetchMs = 2000;
+
+/** The longest wait for the broker to confirm the result of a suspect, before other records start. */
+const maxConfirmationMs = 5000;
+
+const suspectTurns = new WeakMap<ClusterLink, SuspectTurn>();
+
+function suspectTurnOf(link: ClusterLink): SuspectTurn {
+  const turn = suspectTurns.get(link) ?? { isTaken: false };
+  suspectTurns.set(link, turn);
+  return turn;
+}
 
 /** The share group member behind `work` and `ShareConsumer`. It hands out records and handles shutdown. */
 export class ShareWorker {
@@ -46,7 +58,7 @@ export class ShareWorker {
 
   constructor({ link, onError, onAssigned, ...options }: ShareWorkerOptions) {
     this.#clock = link.ports.clock;
-    this.#store = new RecordStore(this.#clock);
+    this.#store = new RecordStore(this.#clock, suspectTurnOf(link), () => this.#reader.poke());
     this.#isPrefetchForced = options.prefetch === true;
     this.reports = new ErrorReports(this.#clock, onError);
     this.#reader = new GroupReader({
@@ -124,10 +136,13 @@ export class ShareWorker {
       const record = await taken;
       if (record === undefined) return undefined;
       if (await this.#unconfirmed.take(record)) {
-        this.#store.finish(record);
+        this.finish(record, true);
         void record.accept();
-      } else if (record.isLost) this.#store.finish(record);
-      else {
+      } else if (record.isLost) this.finish(record, false);
+      else if (record.isSuspect && !(await record.startAlone())) {
+        this.finish(record, false);
+        record.handBack();
+      } else {
         this.#inProgress.set(record, undefined);
         return record;
       }
@@ -139,6 +154,8 @@ export class ShareWorker {
     this.#store.finish(record);
     this.#inProgress.get(record)?.resolve(isProcessed);
     this.#inProgress.delete(record);
+    // The caller acknowledges the record next.
+    if (record.isSuspect) queueMicrotask(() => void this.#endSuspect(record));
   }
 
   /** Releases a record for redelivery after a delay. */
@@ -174,6 +191,7 @@ export class ShareWorker {
     // There may be too many prefetched records to wait for, and they cannot be handed back.
     if (this.#isPrefetchForced) this.#store.close();
     else this.#store.drain();
+    this.#reader.hurry();
     const timer = this.#clock.setTimer(lastFetchMs, () => this.#store.close());
     await Promise.race([Promise.all(this.#loops), this.#abandoned.promise]);
     timer.cancel();
@@ -181,8 +199,20 @@ export class ShareWorker {
     const error = new ShareError('SHARE_STOPPED', 'the consumer was stopped');
     for (const record of this.#inProgress.keys()) {
       this.unfinished.add(record.from);
+      // The handler has timed out, which counts as an attempt.
+      void record.release();
       record.lose(error);
+      if (record.isSuspect) this.#store.endSuspect();
     }
+  }
+
+  /** Until the broker has the result of a suspect, a crash that another record causes would count against it. */
+  async #endSuspect({ confirmation }: Delivery): Promise<void> {
+    const late = defer<void>();
+    const timer = this.#clock.setTimer(maxConfirmationMs, late.resolve);
+    await Promise.race([confirmation, late.promise]);
+    timer.cancel();
+    this.#store.endSuspect();
   }
 
   /** Handles records that lost their locks while in progress. */

@@ -10,7 +10,7 @@ function deliver(offset: number, value: string, deliveryCount: number): Delivery
   return new Delivery(from, record, {
     deliveryCount,
     lockedAtMs: 0,
-    acknowledger: { prefetchDeliveryLimit: 0, acknowledge() {}, releaseLater() {}, handBack() {} },
+    acknowledger: { prefetchDeliveryLimit: 0, acknowledge() {}, releaseLater() {}, handBack() {}, startAlone() {} },
   });
 }
 

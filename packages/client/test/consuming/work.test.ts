@@ -1,6 +1,7 @@
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { json, NonRetryableError, RetryAfter, ShareConsumer, topic } from '../../src/index.ts';
+import { createCrashingPorts } from '../support/crashing-client.ts';
 import { forever, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
@@ -118,4 +119,44 @@ it('takes nothing while it is paused, and hands back what close abandons', async
   await expect(cluster.close({ timeoutMs: 200 })).rejects.toMatchObject({ abandoned });
   paused.resume();
   expect([signal.aborted, await again.promise]).toEqual([true, 2]);
+});
+
+it('archives only the record that crashes its workers', async () => {
+  const [name, group] = [await real.topic(), unique('g')];
+  await real.connect().sendAll(name, numbered(30));
+  const attempts = new Map<number, number>();
+  const poisonAttempts: number[] = [];
+  for (let crashes = 0; crashes < 6; crashes++) {
+    const { ports, crash } = createCrashingPorts();
+    const cluster = real.connect({}, ports);
+    const crashed = defer<void>();
+    cluster.work(name, { group, concurrency: 10 }, ({ offset }, { attempt }) => {
+      if (offset !== 4) return crashes === 0 ? forever() : void attempts.set(offset, attempt);
+      poisonAttempts.push(attempt);
+      crash();
+      crashed.resolve();
+      return forever();
+    });
+    await crashed.promise;
+    await cluster.close({ timeoutMs: 0 }).catch(() => {});
+  }
+  real
+    .connect()
+    .work(name, { group, concurrency: 10 }, ({ offset }, { attempt }) => void attempts.set(offset, attempt));
+  await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
+  expect(poisonAttempts).toEqual([1, 1, 2, 3, 4, 5]);
+  expect([...attempts.values()]).toEqual(Array(29).fill(1));
+});
+
+it('gives every worker all partitions, so that no record waits behind a slow one', async () => {
+  const [name, group, cluster] = [await real.topic(3), unique('g'), real.connect()];
+  const mayEnd = defer<void>();
+  let done = 0;
+  const workers = [1, 2, 3].map(() =>
+    real.connect().work(name, { group }, ({ value }) => (String(value) === 'slow' ? mayEnd.promise : void done++)),
+  );
+  for (const worker of workers) await expect.poll(() => worker.status().partitions).toHaveLength(3);
+  await cluster.sendAll(name, [{ value: 'slow', partition: 0 }, ...numbered(10, { partition: 0 })]);
+  await expect.poll(() => done).toBe(10);
+  mayEnd.resolve();
 });

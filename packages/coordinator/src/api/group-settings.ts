@@ -78,7 +78,7 @@ export const defaultGroupSettings: GroupSettings = {
     isolationLevel: 'read_uncommitted',
     partitionMaxRecordLocks: 2000,
     recordLockDurationMs: 30_000,
-    releaseDelayMaxMs: 24 * 60 * 60 * 1000,
+    releaseDelayMaxMs: 366 * 24 * 60 * 60 * 1000,
     renewAcknowledgeEnable: true,
   },
   streams: {

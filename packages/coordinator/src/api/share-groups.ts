@@ -4,7 +4,9 @@ import type { GroupErrorName } from './errors.ts';
 import type { ShareStateSummary } from './share-state.ts';
 
 /** ShareGroupHeartbeat, version 1. Null means no change. */
-export interface ShareGroupHeartbeatRequest extends kafka.ShareGroupHeartbeatRequest {
+export interface ShareGroupHeartbeatRequest extends Omit<kafka.ShareGroupHeartbeatRequest, 'wantsAllPartitions'> {
+  /** Whether each response lists all partitions of the member's topics, not only its share. Default false. */
+  readonly wantsAllPartitions?: boolean;
   /** From the request's header. */
   readonly clientId: string;
   /** The client's address, shown by ShareGroupDescribe. */

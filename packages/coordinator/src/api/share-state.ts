@@ -11,6 +11,10 @@ export interface ShareStateBatch {
   readonly lastOffset: number;
   readonly deliveryState: 0 | 2 | 4;
   readonly deliveryCount: number;
+  /** The end of the records' backoff, as Unix time in milliseconds. Default 0: none. */
+  readonly availableAtMs?: number;
+  /** Whether a member crashed while it held the records. Default false. */
+  readonly isSuspect?: boolean;
 }
 
 /** The delivery state of a partition that survives a leader change. */

@@ -1,5 +1,5 @@
 import type { ShareGroupSettings } from '../api/group-settings.ts';
-import { type RecordRuns, recordStates, untouched } from './record-runs.ts';
+import { type RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
 /** The settings of a group that its deliveries depend on. They may change at any time. */
 export type DeliverySettings = Pick<
@@ -29,6 +29,8 @@ export interface AcquireRequest {
   /** Once a range of acquired records has this many records, it ends at the next batch boundary. */
   readonly batchSize: number;
   readonly nowMs: number;
+  /** Whether the member tells failed attempts from other deliveries, so that only those count. Default false. */
+  readonly reportsAttempts?: boolean;
 }
 
 /** Consecutive records that a member has acquired. */
@@ -37,10 +39,23 @@ export interface AcquiredRecords {
   readonly lastOffset: number;
   /** The number of deliveries, this one included. */
   readonly deliveryCount: number;
+  /** Set for a member that reports attempts, if a member has crashed with these records. */
+  readonly isSuspect?: true;
 }
 
 /** Maximum number of records delivered together in the second to last attempt. */
 const maxCompanions = 10;
+
+/**
+ * The state of a partition is stored as one record, so it must stay small. Only backoffs can reach this limit: each one
+ * between finished records takes two runs.
+ */
+export const maxRuns = 40_000;
+
+/** The number of records that may be acquired for the first time now. */
+export function freeLocks(runs: RecordRuns, maxLocks: number): number {
+  return runs.size >= maxRuns && runs.delayed > 0 ? 0 : maxLocks - runs.acquired - runs.refused;
+}
 
 /** Acquires available records of the batches. */
 export function acquireRecords(
@@ -61,7 +76,7 @@ export function acquireRecords(
     let mayEnd = true;
     for (const acquired of acquisition.take(batch)) {
       const last = ranges.at(-1);
-      const isNext = last?.lastOffset === acquired.firstOffset - 1 && last.deliveryCount === acquired.deliveryCount;
+      const isNext = last?.lastOffset === acquired.firstOffset - 1 && isSameKind(last, acquired);
       const isLong = last !== undefined && last.lastOffset - last.firstOffset + 1 >= batchSize;
       if (last !== undefined && isNext && !(mayEnd && isLong)) {
         ranges[ranges.length - 1] = { ...last, lastOffset: acquired.lastOffset };
@@ -70,6 +85,10 @@ export function acquireRecords(
     }
   }
   return ranges;
+}
+
+function isSameKind(one: AcquiredRecords, other: AcquiredRecords): boolean {
+  return one.deliveryCount === other.deliveryCount && one.isSuspect === other.isSuspect;
 }
 
 interface Acquisition {
@@ -82,19 +101,28 @@ interface Acquisition {
 
 function createAcquisition(
   runs: RecordRuns,
-  { memberId, maxRecords, mode, nowMs }: AcquireRequest,
+  { memberId, maxRecords, mode, nowMs, reportsAttempts = false }: AcquireRequest,
   { deliveryCountLimit, partitionMaxRecordLocks, recordLockDurationMs }: DeliverySettings,
 ): Acquisition {
   let count = 0;
   let limit = mode === 'records' ? maxRecords : Number.POSITIVE_INFINITY;
-  const acquire = (firstOffset: number, lastOffset: number, deliveryCount: number): AcquiredRecords | undefined => {
-    limit = Math.min(limit, maxTogether(deliveryCount, deliveryCountLimit));
+  const lock = {
+    state: recordStates.acquired,
+    memberId,
+    lockedUntilMs: nowMs + recordLockDurationMs,
+    counting: reportsAttempts ? 'on-release' : 'always',
+    isChanged: true,
+  } as const;
+  const acquire = (firstOffset: number, lastOffset: number, before: RecordStatus): AcquiredRecords | undefined => {
+    const { isSuspect } = before;
+    const deliveryCount = before.deliveryCount + 1;
+    if (!reportsAttempts) limit = Math.min(limit, maxTogether(deliveryCount, deliveryCountLimit));
     if (count >= limit) return undefined;
     const last = Math.min(lastOffset, firstOffset + limit - count - 1);
-    const lock = { state: recordStates.acquired, memberId, lockedUntilMs: nowMs + recordLockDurationMs };
-    runs.set(firstOffset, last, { ...lock, deliveryCount, isChanged: true });
+    runs.set(firstOffset, last, { ...lock, deliveryCount, isSuspect });
     count += last - firstOffset + 1;
-    return { firstOffset, lastOffset: last, deliveryCount };
+    const acquired = { firstOffset, lastOffset: last, deliveryCount };
+    return isSuspect && reportsAttempts ? { ...acquired, isSuspect } : acquired;
   };
   return {
     get count() {
@@ -108,13 +136,13 @@ function createAcquisition(
       const newFrom = Math.max(firstOffset, runs.endOffset);
       for (const run of runs.between(firstOffset, lastOffset)) {
         if (run.state !== recordStates.available) continue;
-        const acquired = acquire(run.firstOffset, run.lastOffset, run.deliveryCount + 1);
+        const acquired = acquire(run.firstOffset, run.lastOffset, run);
         if (acquired !== undefined) found.push(acquired);
       }
       if (newFrom > lastOffset) return found;
-      const free = partitionMaxRecordLocks - runs.acquired - runs.refused;
+      const free = freeLocks(runs, partitionMaxRecordLocks);
       if (free <= 0 || mode === 'records') limit = Math.min(limit, count + Math.max(free, 0));
-      const acquired = acquire(newFrom, lastOffset, 1);
+      const acquired = acquire(newFrom, lastOffset, untouched);
       if (acquired !== undefined) found.push(acquired);
       return found;
     },

@@ -1,35 +1,20 @@
-import type { ShareState } from '../api/share-state.ts';
-import { type AcquiredRecords, type AcquireRequest, acquireRecords, type DeliverySettings } from './acquire-records.ts';
-import { isFinished, isInBackoff, type RecordRun, RecordRuns, recordStates, untouched } from './record-runs.ts';
-
-/** The acknowledgement types of a record, numbered as in Kafka. */
-export const acknowledgeTypes = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const;
+import type { ShareState, ShareStateBatch } from '../api/share-state.ts';
+import { type Acknowledgement, acknowledgeTypes, sameTypes } from './acknowledgements.ts';
+import {
+  type AcquiredRecords,
+  type AcquireRequest,
+  acquireRecords,
+  type DeliverySettings,
+  freeLocks,
+  maxRuns,
+} from './acquire-records.ts';
+import { isFinished, type RecordRun, RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
 /** Once a member holds this many ranges, its finished ones are pruned. */
 const maxHeldRanges = 16;
 
 /** Maximum number of runs with expired locks that are released per call. */
 const maxExpiredRuns = 1000;
-
-/** Consecutive records that a member acknowledges. */
-export interface Acknowledgement {
-  readonly firstOffset: number;
-  readonly lastOffset: number;
-  /** One of {@link acknowledgeTypes} for all records, or one for each. */
-  readonly acknowledgeTypes: readonly number[];
-  /** How long released records wait until they are available. Default 0. */
-  readonly releaseDelayMs?: number;
-  /** The member has not begun to process the released records, so their delivery does not count. Default false. */
-  readonly isUnused?: boolean;
-}
-
-/** Consecutive records with the same acknowledgement type. */
-interface TypedRange {
-  readonly firstOffset: number;
-  lastOffset: number;
-  readonly type: number;
-  readonly source: Acknowledgement;
-}
 
 /** Consecutive records that no member has finished. */
 export interface RefusedRecords {
@@ -43,21 +28,21 @@ export interface RefusedRecords {
 /**
  * The deliveries of one partition in one share group, without I/O and clock.
  *
- * Every change has to be stored before a member learns of it: store what {@link takeChange} returns, then respond. A
- * delivery is counted in storage before the member receives the records, so that the limit holds after a failover too.
+ * Every change has to be stored before a member learns of it: store what {@link takeChange} returns, then respond. For
+ * Kafka's clients, a delivery is counted in storage before the member receives the records, so that the limit holds
+ * after a failover too. For a member that reports attempts, a delivery counts only once it has failed.
  *
  * Invariants:
  * 1. A record is acquired by at most one member.
- * 2. A record is delivered at most `deliveryCountLimit` times, apart from deliveries that were taken back unused,
- *    and those whose backoff a failover has cut short.
+ * 2. At most `deliveryCountLimit` deliveries of a record count.
  * 3. A record stays available until a member has accepted or rejected it, or the limit is reached, or the log has lost
  *    it.
  * 4. In a group with a dead-letter queue, a record that was rejected, or that has reached the limit, is unfinished
- *    until
- *    {@link finishRefused}.
+ *    until {@link finishRefused}.
  */
 export class Deliveries {
   readonly #settings: () => DeliverySettings;
+  readonly #wallClockOffsetMs: () => number | undefined;
   readonly #stateEpoch: number;
   readonly #runs: RecordRuns;
   /** Records before it are finished. */
@@ -80,13 +65,17 @@ export class Deliveries {
    * @param startOffset - where the group begins if it has not started yet
    * @param logEndOffset - the end of the log. An unclean election loses records, and later records reuse their offsets,
    *   so the stored state of these offsets does not apply
+   * @param wallClockOffsetMs - Unix time minus the `nowMs` of this class; undefined while backoffs and suspects cannot
+   *   be stored
    */
   constructor(
     state: ShareState,
     startOffset: number,
     settings: () => DeliverySettings,
     logEndOffset: number = Number.POSITIVE_INFINITY,
+    wallClockOffsetMs: () => number | undefined = () => undefined,
   ) {
+    this.#wallClockOffsetMs = wallClockOffsetMs;
     this.#settings = settings;
     this.#stateEpoch = state.stateEpoch;
     this.#isNew = state.startOffset < 0 || state.startOffset > logEndOffset;
@@ -94,11 +83,11 @@ export class Deliveries {
     this.#storedStartOffset = this.#startOffset;
     this.#searchFrom = this.#startOffset;
     this.#runs = new RecordRuns(this.#startOffset);
-    for (const { firstOffset, lastOffset, deliveryState, deliveryCount } of state.batches) {
+    for (const batch of state.batches) {
+      const { firstOffset, lastOffset } = batch;
       const first = Math.max(firstOffset, this.#startOffset);
       const last = Math.min(lastOffset, logEndOffset - 1);
-      const count = deliveryState === recordStates.available ? deliveryCount : 0;
-      if (first <= last) this.#runs.set(first, last, { ...untouched, state: deliveryState, deliveryCount: count });
+      if (first <= last) this.#runs.set(first, last, this.#restore(batch));
       const lost = Math.max(first, last + 1);
       if (lost <= lastOffset) this.#runs.set(lost, lastOffset, { ...untouched, isChanged: true });
     }
@@ -121,7 +110,23 @@ export class Deliveries {
     return this.#runs.refused;
   }
 
-  /** No lock ends before this time; infinite without locks. */
+  /** The number of records in a backoff. */
+  get delayed(): number {
+    return this.#runs.delayed;
+  }
+
+  /** Whether scattered backoffs fill the state, so that no new record is delivered until some have ended. */
+  get isFull(): boolean {
+    return this.#runs.size >= maxRuns && this.#runs.delayed > 0;
+  }
+
+  /** Whether there are backoffs or suspects that exist only in memory. */
+  get hasVolatileState(): boolean {
+    if (this.#wallClockOffsetMs() !== undefined) return false;
+    return this.#runs.delayed > 0 || this.#runs.find(this.#startOffset, ({ isSuspect }) => isSuspect) !== undefined;
+  }
+
+  /** No lock or backoff ends before this time; infinite without any. */
   get nextExpiryMs(): number {
     return this.#nextExpiryMs;
   }
@@ -136,9 +141,7 @@ export class Deliveries {
     const run = this.#runs.available === 0 ? undefined : this.#runs.find(this.#searchFrom, isAvailable);
     this.#searchFrom = Math.max(run?.firstOffset ?? this.#runs.endOffset, this.#searchFrom);
     if (run !== undefined) return this.#searchFrom;
-    return this.#runs.acquired + this.#runs.refused < this.#settings().partitionMaxRecordLocks
-      ? this.#searchFrom
-      : undefined;
+    return freeLocks(this.#runs, this.#settings().partitionMaxRecordLocks) > 0 ? this.#searchFrom : undefined;
   }
 
   /** Acquires records that were read from {@link nextOffset} on. */
@@ -178,7 +181,8 @@ export class Deliveries {
     }
     for (const { run, type, source } of parts) {
       if (type === acknowledgeTypes.release) this.#releaseAsRequested(run, source, nowMs);
-      else this.#settle(run, type, nowMs);
+      else if (type === acknowledgeTypes.renew) this.#renew(run, source, nowMs);
+      else this.#finish(run, type);
     }
     this.#advance();
     return undefined;
@@ -191,17 +195,19 @@ export class Deliveries {
         if (run.state !== recordStates.acquired || run.memberId !== memberId) continue;
         // The member may have connected again and acquired the records in the meantime.
         if (run.deliveryCount !== deliveryCount) continue;
-        this.#releaseUnused(run);
+        this.#release(uncounted(run));
       }
     }
     this.#advance();
   }
 
-  /** Releases all records of a member that has left. */
-  releaseMember(memberId: string): void {
+  /** Releases all records of a member that has ended its session, or whose connection has closed without that. */
+  releaseMember(memberId: string, cause: 'left' | 'crashed' = 'crashed'): void {
     for (const { firstOffset, lastOffset } of this.#held.get(memberId) ?? []) {
       for (const run of this.#runs.between(firstOffset, lastOffset)) {
-        if (run.state === recordStates.acquired && run.memberId === memberId) this.#release(run);
+        if (run.state !== recordStates.acquired || run.memberId !== memberId) continue;
+        if (cause === 'left' && run.counting !== 'always') this.#release(uncounted(run));
+        else this.#releaseLost(run);
       }
     }
     this.#held.delete(memberId);
@@ -209,7 +215,7 @@ export class Deliveries {
   }
 
   /**
-   * Releases the records whose locks have expired. Many runs take several calls, to keep event loop turns short; {@link
+   * Releases the records whose locks or backoffs have expired. Many runs take several calls, to keep event loop turns short; {@link
    * nextExpiryMs} stays in the past until the last call.
    */
   expireLocks(nowMs: number): void {
@@ -218,7 +224,8 @@ export class Deliveries {
     this.#nextExpiryMs = Number.POSITIVE_INFINITY;
     for (const run of this.#runs.between(this.#startOffset, this.#runs.endOffset)) {
       if (run.lockedUntilMs <= nowMs && released < maxExpiredRuns) {
-        this.#release(isInBackoff(run) ? { ...run, isChanged: true } : run);
+        if (run.state === recordStates.delayed) this.#release({ ...run, isChanged: true });
+        else this.#releaseLost(run);
         released++;
       } else this.#nextExpiryMs = Math.min(this.#nextExpiryMs, run.lockedUntilMs);
     }
@@ -269,14 +276,14 @@ export class Deliveries {
     if (!this.#isNew && !this.#runs.hasChanges) return undefined;
     this.#isNew = false;
     const startOffset = this.#storedStartOffset;
-    const batches = this.#runs.takeChanges();
+    const batches = this.#runs.takeChanges(this.#wallClockOffsetMs());
     this.#runs.dropBefore(this.#startOffset);
     this.#storedStartOffset = this.#startOffset;
-    const { endOffset, acquired, available, refused } = this.#runs;
+    const { endOffset, acquired, available, refused, delayed } = this.#runs;
     return {
       stateEpoch: this.#stateEpoch,
       startOffset,
-      deliveryCompleteCount: endOffset - startOffset - acquired - available - refused,
+      deliveryCompleteCount: endOffset - startOffset - acquired - available - refused - delayed,
       batches,
     };
   }
@@ -292,37 +299,52 @@ export class Deliveries {
     this.#held.set(memberId, [...present, ...acquired]);
   }
 
-  #settle(run: RecordRun, type: number, nowMs: number): void {
+  #renew(run: RecordRun, { runsAlone }: Acknowledgement, nowMs: number): void {
+    const lockedUntilMs = nowMs + this.#settings().recordLockDurationMs;
+    const counting = runsAlone && run.counting === 'on-release' ? 'on-crash' : run.counting;
+    this.#runs.set(run.firstOffset, run.lastOffset, { ...run, lockedUntilMs, counting });
+  }
+
+  #finish(run: RecordRun, type: number): void {
     const { firstOffset, lastOffset } = run;
-    if (type === acknowledgeTypes.renew) {
-      const lockedUntilMs = nowMs + this.#settings().recordLockDurationMs;
-      this.#runs.set(firstOffset, lastOffset, { ...run, lockedUntilMs });
-    } else if (type === acknowledgeTypes.accept) {
+    if (type === acknowledgeTypes.accept) {
       this.#runs.set(firstOffset, lastOffset, { ...untouched, state: recordStates.accepted, isChanged: true });
-    } else {
-      if (type === acknowledgeTypes.reject) this.#refuse(run, 'rejected');
-      else this.#giveUp(firstOffset, lastOffset);
-    }
+    } else if (type === acknowledgeTypes.reject) this.#refuse(counted(run), 'rejected');
+    else this.#giveUp(firstOffset, lastOffset);
   }
 
-  #releaseAsRequested(run: RecordRun, { isUnused, releaseDelayMs = 0 }: Acknowledgement, nowMs: number): void {
-    const delayMs = Math.min(releaseDelayMs, this.#settings().releaseDelayMaxMs ?? releaseDelayMs);
-    if (isUnused) this.#releaseUnused(run);
-    else if (delayMs > 0) this.#releaseLater(run, nowMs + delayMs);
-    else this.#release(run);
+  #releaseAsRequested(run: RecordRun, source: Acknowledgement, nowMs: number): void {
+    const { deliveryCountLimit, releaseDelayMaxMs = Number.POSITIVE_INFINITY } = this.#settings();
+    const delayMs = Math.min(Math.max(source.releaseDelayMs ?? 0, source.longReleaseDelayMs ?? 0), releaseDelayMaxMs);
+    // A suspect is cleared once a handler has survived it.
+    const isSuspect = run.isSuspect && source.isUnused === true && run.counting !== 'on-crash';
+    const released = { ...(source.isUnused ? uncounted(run) : counted(run)), isSuspect };
+    if (delayMs <= 0 || released.deliveryCount >= deliveryCountLimit) this.#release(released);
+    else this.#delay(released, endOfBackoff(nowMs, delayMs));
   }
 
-  #releaseUnused(run: RecordRun): void {
-    this.#release({ ...run, deliveryCount: run.deliveryCount - 1, isChanged: true });
+  #delay({ firstOffset, lastOffset, deliveryCount, isSuspect }: RecordRun, lockedUntilMs: number): void {
+    const status = { ...untouched, state: recordStates.delayed, deliveryCount, isSuspect, lockedUntilMs };
+    this.#runs.set(firstOffset, lastOffset, { ...status, isChanged: true });
+    this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
   }
 
-  /** Locks records without an owner for the backoff. The delivery is counted in storage only when the lock ends. */
-  #releaseLater(run: RecordRun, lockedUntilMs: number): void {
-    if (run.deliveryCount >= this.#settings().deliveryCountLimit) this.#release(run);
-    else {
-      this.#runs.set(run.firstOffset, run.lastOffset, { ...run, memberId: '', lockedUntilMs, isChanged: true });
-      this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
-    }
+  /**
+   * Releases records whose member has crashed or hangs. Any of them may be the cause, or may only have been prefetched,
+   * so the delivery counts only for a record that ran alone.
+   */
+  #releaseLost(run: RecordRun): void {
+    if (run.counting === 'always') this.#release(run);
+    else this.#release({ ...(run.counting === 'on-crash' ? counted(run) : uncounted(run)), isSuspect: true });
+  }
+
+  #restore({ deliveryState: state, deliveryCount, isSuspect = false, availableAtMs }: ShareStateBatch): RecordStatus {
+    if (state !== recordStates.available) return { ...untouched, state };
+    const offsetMs = this.#wallClockOffsetMs();
+    if (!availableAtMs || offsetMs === undefined) return { ...untouched, deliveryCount, isSuspect };
+    const lockedUntilMs = availableAtMs - offsetMs;
+    this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
+    return { ...untouched, state: recordStates.delayed, deliveryCount, lockedUntilMs };
   }
 
   #refuse({ firstOffset, lastOffset, deliveryCount, isChanged }: RecordRun, cause: RefusedRecords['cause']): void {
@@ -334,7 +356,7 @@ export class Deliveries {
 
   /** Makes records available, except those that were delivered too often or that the log has lost. */
   #release(run: RecordRun): void {
-    const { firstOffset, lastOffset, deliveryCount, isChanged } = run;
+    const { firstOffset, lastOffset, deliveryCount, isSuspect, isChanged } = run;
     if (deliveryCount >= this.#settings().deliveryCountLimit) {
       this.#refuse(run, 'limit');
       return;
@@ -343,7 +365,7 @@ export class Deliveries {
     if (first > firstOffset) this.#remove(firstOffset, Math.min(lastOffset, first - 1));
     if (first > lastOffset) return;
     // An acquired record is stored as available, so that nothing has to be stored now.
-    this.#runs.set(first, lastOffset, { ...untouched, deliveryCount, isChanged });
+    this.#runs.set(first, lastOffset, { ...untouched, deliveryCount, isSuspect, isChanged });
     this.#searchFrom = Math.min(this.#searchFrom, first);
   }
 
@@ -363,6 +385,16 @@ export class Deliveries {
   }
 }
 
+/** An acquired run whose delivery has failed. */
+function counted(run: RecordRun): RecordRun {
+  return run.counting === 'always' && !run.isSuspect ? run : { ...run, isChanged: true };
+}
+
+/** An acquired run without its current delivery. */
+function uncounted(run: RecordRun): RecordRun {
+  return { ...run, deliveryCount: run.deliveryCount - 1, isChanged: true };
+}
+
 function isAvailable({ state }: RecordRun): boolean {
   return state === recordStates.available;
 }
@@ -371,17 +403,8 @@ function isUnfinished(run: RecordRun): boolean {
   return !isFinished(run);
 }
 
-/** Splits an acknowledgement into records of the same type. */
-function sameTypes(source: Acknowledgement): TypedRange[] {
-  const { firstOffset, lastOffset, acknowledgeTypes: types } = source;
-  const [first = acknowledgeTypes.gap] = types;
-  if (types.length === 1) return [{ firstOffset, lastOffset, type: first, source }];
-  const parts: TypedRange[] = [{ firstOffset, lastOffset: firstOffset, type: first, source }];
-  for (const [index, type] of types.entries()) {
-    const last = parts.at(-1);
-    const offset = firstOffset + index;
-    if (last?.type === type) last.lastOffset = offset;
-    else parts.push({ firstOffset: offset, lastOffset: offset, type, source });
-  }
-  return parts;
+/** Rounds the end of a backoff up by at most a sixteenth, and a second, so that adjacent records share a run. */
+function endOfBackoff(nowMs: number, delayMs: number): number {
+  const stepMs = Math.min(10 ** Math.floor(Math.log10(Math.max(delayMs / 16, 1))), 1000);
+  return Math.ceil((nowMs + delayMs) / stepMs) * stepMs;
 }

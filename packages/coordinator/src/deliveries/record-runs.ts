@@ -3,9 +3,17 @@ import type { ShareStateBatch } from '../api/share-state.ts';
 /**
  * The states of a record, numbered as in Kafka. A rejected record (`refused`) is archived (`givenUp`) once the
  * dead-letter queue has it. Until then it is stored like an acquired record: as available, with the delivery
- * counted.
+ * counted. Kafka has no `delayed` state: such a record waits for the end of its backoff, and holds no lock.
  */
-export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3, givenUp: 4 } as const;
+export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3, givenUp: 4, delayed: 5 } as const;
+
+/**
+ * When the current delivery of an acquired record counts as an attempt:
+ * - `always`: as in Kafka. It is counted in storage before the member receives the record.
+ * - `on-release`: only if the member releases the record.
+ * - `on-crash`: also if the member crashes, because it has reported that it processes only this record.
+ */
+export type Counting = 'always' | 'on-release' | 'on-crash';
 
 export type RecordState = (typeof recordStates)[keyof typeof recordStates];
 
@@ -18,8 +26,12 @@ export interface RecordRun {
   readonly deliveryCount: number;
   /** The member that has acquired the records; otherwise empty. */
   readonly memberId: string;
-  /** When the records are released, if they are acquired; otherwise infinite. */
+  /** When the records become available, if they are acquired or delayed; otherwise infinite. */
   readonly lockedUntilMs: number;
+  /** `always` unless the records are acquired. */
+  readonly counting: Counting;
+  /** Whether a member crashed while it held the records, and no handler has survived them since. */
+  readonly isSuspect: boolean;
   /** Whether the state has still to be stored. */
   readonly isChanged: boolean;
 }
@@ -33,6 +45,8 @@ export const untouched: RecordStatus = {
   deliveryCount: 0,
   memberId: '',
   lockedUntilMs: Number.POSITIVE_INFINITY,
+  counting: 'always',
+  isSuspect: false,
   isChanged: false,
 };
 
@@ -53,6 +67,7 @@ export class RecordRuns {
   #acquired = 0;
   #available = 0;
   #refused = 0;
+  #delayed = 0;
   /** Changed runs are between these offsets. */
   #changedFrom = Number.POSITIVE_INFINITY;
   #changedTo = -1;
@@ -85,6 +100,11 @@ export class RecordRuns {
   /** The number of records that wait for the dead-letter queue. */
   get refused(): number {
     return this.#refused;
+  }
+
+  /** The number of records in a backoff. */
+  get delayed(): number {
+    return this.#delayed;
   }
 
   get hasChanges(): boolean {
@@ -157,8 +177,12 @@ export class RecordRuns {
     this.#firstOffset = offset;
   }
 
-  /** Returns the changed runs in the form in which they are stored, and counts them as stored. */
-  takeChanges(): ShareStateBatch[] {
+  /**
+   * Returns the changed runs in the form in which they are stored, and counts them as stored.
+   *
+   * @param wallClockOffsetMs - Unix time minus the time of locks; undefined if backoffs and suspects cannot be stored
+   */
+  takeChanges(wallClockOffsetMs?: number): ShareStateBatch[] {
     const changes: ShareStateBatch[] = [];
     if (this.#changedFrom > this.#changedTo) return changes;
     // Neighbours too, because a run may be equal to them once it is stored.
@@ -167,8 +191,8 @@ export class RecordRuns {
     const joined: RecordRun[] = [];
     for (let index = from; index < to; index++) {
       const run = this.#runs[index] as RecordRun;
-      if (run.isChanged) changes.push(storedForm(run));
-      joinTo(joined, run.isChanged ? storedRun(run) : run);
+      if (run.isChanged) changes.push(storedForm(run, wallClockOffsetMs));
+      joinTo(joined, run.isChanged ? { ...run, isChanged: false } : run);
     }
     this.#runs.splice(from, to - from, ...joined);
     this.#changedFrom = Number.POSITIVE_INFINITY;
@@ -216,13 +240,14 @@ export class RecordRuns {
       if (state === recordStates.acquired) this.#acquired += sign * (lastOffset - firstOffset + 1);
       else if (state === recordStates.available) this.#available += sign * (lastOffset - firstOffset + 1);
       else if (state === recordStates.refused) this.#refused += sign * (lastOffset - firstOffset + 1);
+      else if (state === recordStates.delayed) this.#delayed += sign * (lastOffset - firstOffset + 1);
     }
   }
 }
 
 function runOf(firstOffset: number, lastOffset: number, status: RecordStatus): RecordRun {
-  const { state, deliveryCount, memberId, lockedUntilMs, isChanged } = status;
-  return { firstOffset, lastOffset, state, deliveryCount, memberId, lockedUntilMs, isChanged };
+  const { state, deliveryCount, memberId, lockedUntilMs, counting, isSuspect, isChanged } = status;
+  return { firstOffset, lastOffset, state, deliveryCount, memberId, lockedUntilMs, counting, isSuspect, isChanged };
 }
 
 /** Adds a run at the end, or its records to the last one. */
@@ -238,25 +263,20 @@ function isSameStatus(a: RecordStatus, b: RecordStatus): boolean {
     a.deliveryCount === b.deliveryCount &&
     a.lockedUntilMs === b.lockedUntilMs &&
     a.isChanged === b.isChanged &&
+    a.counting === b.counting &&
+    a.isSuspect === b.isSuspect &&
     a.memberId === b.memberId
   );
 }
 
-function storedRun(run: RecordRun): RecordRun {
-  const { firstOffset, lastOffset, state, deliveryCount, memberId, lockedUntilMs } = run;
-  return { firstOffset, lastOffset, state, deliveryCount, memberId, lockedUntilMs, isChanged: false };
-}
-
-/** Whether the records are locked without an owner until their redelivery is due. */
-export function isInBackoff({ state, memberId }: RecordRun): boolean {
-  return state === recordStates.acquired && memberId === '';
-}
-
-function storedForm(run: RecordRun): ShareStateBatch {
-  const { firstOffset, lastOffset, state } = run;
+function storedForm(run: RecordRun, wallClockOffsetMs: number | undefined): ShareStateBatch {
+  const { firstOffset, lastOffset, state, isSuspect } = run;
+  const deliveryState = state === recordStates.accepted || state === recordStates.givenUp ? state : 0;
+  const deliveryCount = run.counting === 'always' ? run.deliveryCount : run.deliveryCount - 1;
+  const batch = { firstOffset, lastOffset, deliveryState, deliveryCount } as const;
+  if (isSuspect) return wallClockOffsetMs === undefined ? batch : { ...batch, isSuspect };
+  if (state !== recordStates.delayed) return batch;
   // The next leader does not know the backoff and redelivers at once, which must not use up a delivery attempt.
-  const deliveryCount = isInBackoff(run) ? run.deliveryCount - 1 : run.deliveryCount;
-  const isHeld = state === recordStates.acquired || state === recordStates.refused;
-  const deliveryState = isHeld ? recordStates.available : state;
-  return { firstOffset, lastOffset, deliveryState, deliveryCount };
+  if (wallClockOffsetMs === undefined) return { ...batch, deliveryCount: Math.max(deliveryCount - 1, 0) };
+  return { ...batch, availableAtMs: Math.ceil(run.lockedUntilMs + wallClockOffsetMs) };
 }

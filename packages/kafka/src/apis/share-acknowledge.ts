@@ -38,6 +38,10 @@ export const shareAcknowledge = {
                  * A StreamBus extension: no handler has seen the released records, so their delivery does not count.
                  */
                 isUnused: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
+                /** A StreamBus extension: replaces `releaseDelayMs` for delays that do not fit into it. */
+                longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
+                /** A StreamBus extension: the member begins to process only the renewed records. */
+                runsAlone: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
               },
             },
           },

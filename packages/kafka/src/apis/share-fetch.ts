@@ -52,6 +52,11 @@ export const shareFetch = {
     },
     /** A StreamBus extension: requests the StreamBus tagged fields in the response. Other brokers ignore it. */
     wantsExtensions: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
+    /**
+     * A StreamBus extension: the member releases each record whose handler has failed, and runs suspect records alone.
+     * Its other deliveries do not count.
+     */
+    reportsAttempts: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },
@@ -88,6 +93,8 @@ export const shareFetch = {
                 firstOffset: { type: 'int64', versions: '0+' },
                 lastOffset: { type: 'int64', versions: '0+' },
                 deliveryCount: { type: 'int16', versions: '0+' },
+                /** A StreamBus extension: a member has crashed while it held these records. */
+                isSuspect: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
               },
             },
             /** A StreamBus extension: the number of records that were deleted before the group finished them. */
@@ -111,6 +118,10 @@ export const shareFetch = {
      * means that this broker supports `isUnused` in ShareAcknowledge.
      */
     prefetchDeliveryLimit: { type: 'int16', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
+    /** A StreamBus extension: the group's limit on attempts. A value above 0 confirms `reportsAttempts`. */
+    attemptLimit: { type: 'int16', versions: '0+', tag: 10_001, tagged: '0+', default: 0 },
+    /** A StreamBus extension, sent with `attemptLimit`: the longest delay of a release. */
+    maxReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
   },
 } as const;
 

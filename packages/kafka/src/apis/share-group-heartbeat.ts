@@ -13,6 +13,8 @@ export const shareGroupHeartbeat = {
     memberEpoch: { type: 'int32', versions: '0+' },
     rackId: { type: 'string', versions: '0+', nullable: '0+', default: null },
     subscribedTopicNames: { type: 'array', versions: '0+', nullable: '0+', default: null, items: 'string' },
+    /** A StreamBus extension: the response lists all partitions of the member's topics. Other brokers ignore it. */
+    wantsAllPartitions: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },

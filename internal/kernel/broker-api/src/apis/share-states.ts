@@ -5,7 +5,7 @@
 export const shareStates = {
   key: 1011,
   name: 'ShareStates',
-  versions: '0',
+  versions: '0-1',
   flexible: 'none',
   request: {
     operations: {
@@ -29,6 +29,8 @@ export const shareStates = {
             lastOffset: { type: 'int64', versions: '0+' },
             deliveryState: { type: 'int8', versions: '0+' },
             deliveryCount: { type: 'int16', versions: '0+' },
+            availableAtMs: { type: 'int64', versions: '1+', default: 0 },
+            isSuspect: { type: 'boolean', versions: '1+', default: false },
           },
         },
       },
@@ -55,6 +57,8 @@ export const shareStates = {
             lastOffset: { type: 'int64', versions: '0+' },
             deliveryState: { type: 'int8', versions: '0+' },
             deliveryCount: { type: 'int16', versions: '0+' },
+            availableAtMs: { type: 'int64', versions: '1+', default: 0 },
+            isSuspect: { type: 'boolean', versions: '1+', default: false },
           },
         },
       },

@@ -1,10 +1,16 @@
 import { callPeer, type PeerRpc, shareStates } from '@streambus/broker-api';
 import { CoordinatorError } from '@streambus/coordinator';
+import { type MetadataStore, metadataLevel, queuesFromLevel } from '@streambus/metadata';
 import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { BatchedRequests } from '../requests/batched-requests.ts';
 import type { OperationInput, Result } from './share-state-operations.ts';
 
-const api = { api: shareStates, version: 0 };
+export interface CoordinatorCallsDependencies {
+  readonly peers: Pick<PeerRpc, 'call'>;
+  readonly store: Pick<MetadataStore, 'state'>;
+  readonly logger: Logger;
+  readonly clock: Clock;
+}
 
 /**
  * Limit on operations and batches per request, so that encoding it fits into one turn of the event loop. The first
@@ -25,16 +31,15 @@ interface PendingRequest {
 export class CoordinatorCalls {
   readonly #broker: number;
   readonly #peers: Pick<PeerRpc, 'call'>;
+  readonly #store: Pick<MetadataStore, 'state'>;
   readonly #logger: Logger;
   readonly #requests: BatchedRequests;
   #waiting: PendingRequest[] = [];
 
-  constructor(
-    broker: number,
-    { peers, logger, clock }: { readonly peers: Pick<PeerRpc, 'call'>; readonly logger: Logger; readonly clock: Clock },
-  ) {
+  constructor(broker: number, { peers, store, logger, clock }: CoordinatorCallsDependencies) {
     this.#broker = broker;
     this.#peers = peers;
+    this.#store = store;
     this.#logger = logger;
     this.#requests = new BatchedRequests(clock, (signal) => this.#send(signal));
   }
@@ -72,6 +77,7 @@ export class CoordinatorCalls {
     const broker = this.#broker;
     try {
       const request = { operations: requested.map(({ operation }) => operation) };
+      const api = { api: shareStates, version: metadataLevel(this.#store.state) >= queuesFromLevel ? 1 : 0 };
       const { results } = await callPeer(this.#peers, broker, api, request, signal);
       for (const [index, { answer }] of requested.entries()) {
         const result = results[index];

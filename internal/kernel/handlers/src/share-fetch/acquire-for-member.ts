@@ -146,7 +146,7 @@ async function load(
 function acquireLoaded(
   { clock, config, meters }: ShareServices,
   { memberId, held, partitions }: ShareSession,
-  { maxBytes, maxRecords, batchSize, shareAcquireMode }: ShareFetchRequest,
+  { maxBytes, maxRecords, batchSize, shareAcquireMode, reportsAttempts }: ShareFetchRequest,
   { readable }: Pass,
   { answerMemory, quotas }: RequestContext,
 ): void {
@@ -158,7 +158,7 @@ function acquireLoaded(
     // The first batch is always complete.
     if (rest.records <= 0 || (rest.bytes <= 0 && rest.records < maxRecords)) break;
     const { partition, topic = '', share } = one;
-    const limits = { maxRecords: rest.records, batchSize, mode, nowMs: clock.monotonicMs() };
+    const limits = { maxRecords: rest.records, batchSize, mode, reportsAttempts, nowMs: clock.monotonicMs() };
     const found = share.acquire(memberId, limits, rest.bytes);
     if (found.acquired.length === 0) continue;
     Object.assign(one, found);

@@ -25,7 +25,7 @@ export function shareAcknowledgeHandler(services: ShareServices): Handler<typeof
       const { groupId, memberId } = session;
       const member = { groupId, memberId, renews: request.isRenewAck };
       const outcomes = await Promise.all(acknowledgeAll(services, member, request.topics, context));
-      if (request.shareSessionEpoch === sessionEpochs.final) services.sessions.close(session);
+      if (request.shareSessionEpoch === sessionEpochs.final) services.sessions.close(session, 'left');
 
       const hints = new LeaderHints(services, context);
       const responses: { topicId: string; partitions: PartitionInput[] }[] = [];

@@ -68,7 +68,7 @@ async function fetch(
   const fetchesNothing = isFinal || request.isRenewAck || request.maxRecords <= 0;
   const acquired = fetchesNothing ? [] : await acquireForMember(services, session, request, context);
   const outcomes = await Promise.all(acknowledged);
-  if (isFinal) services.sessions.close(session);
+  if (isFinal) services.sessions.close(session, 'left');
 
   const isNews = (found: AcquiredPartition): boolean =>
     found.error !== 'NONE' || found.acquired.length > 0 || (found.removedRecords ?? 0) > 0;
@@ -92,19 +92,21 @@ async function fetch(
     if (last?.topicId === topicId) last.partitions.push(hinted);
     else responses.push({ topicId, partitions: [hinted] });
   }
-  const { recordLockDurationMs, deliveryCountLimit } = services.groupSettings(groupId).share;
+  const { recordLockDurationMs, deliveryCountLimit, releaseDelayMaxMs = 0 } = services.groupSettings(groupId).share;
   return {
     ...emptyResponse,
     acquisitionLockTimeoutMs: recordLockDurationMs,
     responses,
     nodeEndpoints: hints.nodeEndpoints,
     prefetchDeliveryLimit: request.wantsExtensions ? prefetchDeliveryLimit(deliveryCountLimit) : 0,
+    attemptLimit: request.reportsAttempts ? deliveryCountLimit : 0,
+    maxReleaseDelayMs: request.reportsAttempts ? releaseDelayMaxMs : 0,
   };
 }
 
 /**
- * A prefetched record uses up a delivery attempt if the worker or broker crashes, so at least half of the attempts are
- * reserved for idle handlers.
+ * For a member that does not report attempts, a prefetched record uses up an attempt if the worker or broker crashes, so
+ * at least half of the attempts are reserved for idle handlers.
  */
 function prefetchDeliveryLimit(deliveryCountLimit: number): number {
   return Math.floor(deliveryCountLimit / 2);
@@ -130,12 +132,13 @@ function updatePartitions(
 }
 
 function responseOf({ partition, error, records, acquired, removedRecords = 0 }: AcquiredPartition): PartitionInput {
-  const acquiredRecords = acquired.map(({ firstOffset, lastOffset, deliveryCount }) => ({
-    firstOffset,
-    lastOffset,
-    deliveryCount,
-  }));
-  return { ...emptyAnswer(partition.partition), errorCode: errorCode(error), records, acquiredRecords, removedRecords };
+  return {
+    ...emptyAnswer(partition.partition),
+    errorCode: errorCode(error),
+    records,
+    acquiredRecords: acquired,
+    removedRecords,
+  };
 }
 
 function emptyAnswer(partitionIndex: number): PartitionInput {

@@ -13,7 +13,7 @@ const continuedPerTurn = 32;
 
 /** The handlers with which members of share groups receive records. */
 export function shareFetchHandlers(services: BrokerServices): readonly Handler[] {
-  const sessions = new ShareSessions(() => services.config.groupShareMaxShareSessions);
+  const sessions = new ShareSessions(() => services.config.groupShareMaxShareSessions, services.stopping);
   const sharePartitions = new SharePartitions({ ...services, deadLetters: new DeadLetters(services) });
   const continuations = new PacedCalls(services.clock, continuedPerTurn);
   const shared: ShareServices = { ...services, sessions, sharePartitions, continuations };

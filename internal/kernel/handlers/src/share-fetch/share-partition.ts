@@ -29,7 +29,11 @@ export interface SharePartitionDependencies {
   readonly settings: () => DeliverySettings;
   /** Whether the group receives only records of committed transactions. */
   readonly isCommitted: () => boolean;
+  /** Whether all brokers can store backoffs and suspects. */
+  readonly storesBackoffs: () => boolean;
   write(change: ShareState): Promise<void>;
+  /** Called once, when backoffs first fill the state; see {@link Deliveries.isFull}. */
+  onFull(): void;
   /** The log has lost this many records that the group had not finished. */
   onRemoved(count: number): void;
   /** See {@link DeliveryWriterDependencies.refuse}. */
@@ -51,6 +55,8 @@ export class SharePartition {
   /** Each fetch, with the number of changes that it has seen. The one that has waited longest is first. */
   readonly #waiting = new Map<WaitingFetch, number>();
   readonly #onRemoved: (count: number) => void;
+  readonly #onFull: () => void;
+  #isFullReported = false;
   #unreportedRemovals = 0;
   #changes = 0;
   #stopWatching: (() => void) | undefined;
@@ -61,7 +67,10 @@ export class SharePartition {
     const { clock, random, partition, settings, isCommitted, write } = dependencies;
     this.partition = partition;
     this.leaderEpoch = partition.leaderEpoch;
-    this.deliveries = new Deliveries(state, startOffset, settings, partition.logEndOffset);
+    this.deliveries = new Deliveries(state, startOffset, settings, partition.logEndOffset, () =>
+      dependencies.storesBackoffs() ? clock.wallTimeMs() - clock.monotonicMs() : undefined,
+    );
+    this.#onFull = dependencies.onFull;
     this.#clock = clock;
     this.#onRemoved = dependencies.onRemoved;
     this.records = new LoadedRecords(partition, isCommitted);
@@ -84,7 +93,8 @@ export class SharePartition {
   /** Whether this object can be dropped without losing state. */
   get isIdle(): boolean {
     const { acquired, refused, hasChange } = this.deliveries;
-    return acquired === 0 && refused === 0 && !hasChange && !this.#writer.isWriting && this.#waiting.size === 0;
+    if (acquired > 0 || refused > 0 || hasChange || this.#writer.isWriting || this.#waiting.size > 0) return false;
+    return !this.deliveries.hasVolatileState;
   }
 
   /** Whether records may be available. */
@@ -147,7 +157,7 @@ export class SharePartition {
   /** Acquires available records that are loaded. */
   acquire(
     memberId: string,
-    limits: Pick<AcquireRequest, 'maxRecords' | 'mode' | 'batchSize' | 'nowMs'>,
+    limits: Pick<AcquireRequest, 'maxRecords' | 'mode' | 'batchSize' | 'nowMs' | 'reportsAttempts'>,
     maxBytes: number,
   ): { readonly acquired: readonly AcquiredRecords[]; readonly records: readonly Uint8Array[] } {
     const fromOffset = this.deliveries.nextOffset;
@@ -164,6 +174,10 @@ export class SharePartition {
    */
   changed(): Promise<void> {
     this.#changes++;
+    if (!this.#isFullReported && this.deliveries.isFull) {
+      this.#isFullReported = true;
+      this.#onFull();
+    }
     this.#watchLocks();
     this.wakeNext();
     return this.#writer.whenStored();

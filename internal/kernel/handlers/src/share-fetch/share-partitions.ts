@@ -1,5 +1,6 @@
 import { CoordinatorError, type SharePartitionKey } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
+import { metadataLevel, queuesFromLevel } from '@streambus/metadata';
 import { lookupError } from '@streambus/partitions';
 import type { Partition } from '@streambus/replication';
 import type { Timer } from '@streambus/runtime';
@@ -89,7 +90,7 @@ export class SharePartitions {
   }
 
   async #read(text: string, key: SharePartitionKey, partition: Partition): Promise<SharePartition | ErrorName> {
-    const { shareState, deadLetters, groupSettings, clock, random, logger, meters } = this.#services;
+    const { shareState, deadLetters, groupSettings, clock, random, logger, meters, store } = this.#services;
     const { leaderEpoch } = partition;
     const settings = () => groupSettings(key.groupId).share;
     try {
@@ -108,6 +109,12 @@ export class SharePartitions {
         partition,
         settings,
         isCommitted: () => settings().isolationLevel === 'read_committed',
+        storesBackoffs: () => metadataLevel(store.state) >= queuesFromLevel,
+        onFull: () =>
+          logger.warn(
+            { ...key, topic: partition.topic },
+            'a share group gets no new records of a partition until some of its many backoffs have ended',
+          ),
         write: (change) => shareState.write(key, leaderEpoch, change),
         onRemoved: (records) => {
           meters.addUnprocessed(partition.topic, records);

@@ -31,9 +31,12 @@ export interface ShareSession {
 /** The share sessions of a broker (KIP-932). A session ends with its connection. */
 export class ShareSessions {
   readonly #maxSessions: () => number;
+  readonly #stopping: AbortSignal;
   readonly #sessions = new Map<string, ShareSession>();
 
-  constructor(maxSessions: () => number) {
+  /** @param stopping - aborted when the broker stops: the connections that close then are not crashes of members */
+  constructor(maxSessions: () => number, stopping: AbortSignal) {
+    this.#stopping = stopping;
     this.#maxSessions = maxSessions;
   }
 
@@ -59,7 +62,7 @@ export class ShareSessions {
       nextEpoch: 1,
       stopWatching: () => connection.removeEventListener('abort', onClosed),
     };
-    const onClosed = (): void => this.close(session);
+    const onClosed = (): void => this.close(session, this.#stopping.aborted ? 'left' : 'crashed');
     connection.addEventListener('abort', onClosed, { once: true });
     this.#sessions.set(text, session);
     return session;
@@ -76,13 +79,13 @@ export class ShareSessions {
   }
 
   /** Ends a session, and releases the records that its member has acquired. */
-  close(session: ShareSession): void {
+  close(session: ShareSession, cause: 'left' | 'crashed'): void {
     const text = keyOf(session.groupId, session.memberId);
     if (this.#sessions.get(text) !== session) return;
     this.#sessions.delete(text);
     session.stopWatching();
     for (const partition of session.held) {
-      partition.deliveries.releaseMember(session.memberId);
+      partition.deliveries.releaseMember(session.memberId, partition.isOver ? 'left' : cause);
       void partition.changed().catch(fallbackTo(undefined));
     }
   }

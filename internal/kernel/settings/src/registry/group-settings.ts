@@ -35,7 +35,7 @@ type Declaration = Pick<GroupSetting, 'name' | 'documentation'> &
 
 /** The group setting that tells clients that the broker supports delayed redelivery of released records. */
 const releaseDelaySetting = 'streambus.share.release.delay.max.ms';
-const longestReleaseDelayMs = 86_400_000;
+const longestReleaseDelayMs = 366 * 86_400_000;
 const largestInt = 2n ** 31n - 1n;
 const largestLong = 2n ** 63n - 1n;
 

@@ -13,7 +13,7 @@ import type { ShareMember } from './member.ts';
 import { listPartitions, memberRecord, startedRecord } from './records.ts';
 import { type ShareGroup, subscriptionBytes } from './share-group.ts';
 import type { ToStart } from './started-partitions.ts';
-import { assignMember, updateTarget } from './target-assignment.ts';
+import { allPartitions, assignMember, updateTarget } from './target-assignment.ts';
 
 export interface HeartbeatOutcome {
   readonly response: ShareGroupHeartbeatResponse;
@@ -124,13 +124,14 @@ function continueMember(change: Change, member: ShareMember, request: ShareGroup
   // A member with the previous epoch has missed a response, which may have contained its assignment.
   const hasMissed = request.memberEpoch === previousMemberEpoch && request.memberEpoch !== memberEpoch;
   const isShown = request.subscribedTopicNames !== null || hasMissed || assigned !== before;
+  const shown = request.wantsAllPartitions ? allPartitions(shares, member) : isShown && assigned;
   const response: ShareGroupHeartbeatResponse = {
     error: 'NONE',
     errorMessage: null,
     memberId,
     memberEpoch,
     heartbeatIntervalMs,
-    assignment: isShown ? { topicPartitions: listPartitions(assigned) } : null,
+    assignment: shown ? { topicPartitions: listPartitions(shown) } : null,
   };
   return { change, outcome: { response, toStart } };
 }

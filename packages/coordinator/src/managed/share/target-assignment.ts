@@ -55,6 +55,20 @@ export function assignMember({ shares, records }: Change, member: ShareMember): 
   records.push(currentRecord(shares, member));
 }
 
+/** Every started partition of the member's topics. A member that reads them all is never idle while records wait. */
+export function allPartitions(shares: ShareGroup, member: ShareMember): PartitionsByTopic {
+  const topicIds = shares.subscriptions.topicIdsOf(member.subscription);
+  const all = new Map<string, number[]>();
+  for (const [topicId, length] of assignableTopics(shares)) {
+    if (topicIds.has(topicId))
+      all.set(
+        topicId,
+        Array.from({ length }, (_, partition) => partition),
+      );
+  }
+  return all;
+}
+
 /** Whether partitions have started that no member has. After a failover this follows from the assignments. */
 export function hasUnassignedPartitions(shares: ShareGroup): boolean {
   const counts = new Map<string, number>();

@@ -7,6 +7,9 @@ import { snapshotRecord, stateTombstones, updateRecord } from '../records/share-
 import type { Entry } from '../state/entries.ts';
 import type { PartitionState, PendingAppend, ShareStateOutcome, Turn } from '../state/partition-state.ts';
 
+/** Updates with this many batches in total never justify a snapshot. */
+const cheapBatches = 5000;
+
 /** Responds to a call once the state that the response is based on is durable. */
 export function respondWhenStored(turn: Turn, token: CallToken, entry: Entry, outcome: ShareStateOutcome): void {
   const { state, effects } = turn;
@@ -47,13 +50,17 @@ function recordsOf({ state: { options, counters }, moment }: Turn, entry: Entry)
   const { key, state, changed, isDurable } = entry;
   if (state === undefined) return stateTombstones(key);
   const isSmall = 2 * changed.length < state.batches.length;
-  if (isDurable && isSmall && entry.updates < options.maxUpdatesPerSnapshot) {
+  // Each update repeats the earlier ones, so in a large state they soon cost more than another snapshot.
+  const isCheap = entry.updatedBatches < Math.max(state.batches.length, cheapBatches);
+  if (isDurable && isSmall && isCheap && entry.updates < options.maxUpdatesPerSnapshot) {
     entry.updates++;
+    entry.updatedBatches += changed.length;
     counters.updates++;
     return [updateRecord(key, state, entry.snapshotEpoch, changed)];
   }
   entry.snapshotEpoch++;
   entry.updates = 0;
+  entry.updatedBatches = 0;
   entry.changed = [];
   counters.snapshots++;
   return [snapshotRecord(key, state, entry, moment.wallTimeMs)];

@@ -1,5 +1,6 @@
 /**
- * The records of `__share_group_state`, as Apache Kafka defines them.
+ * The records of `__share_group_state`, as Apache Kafka defines them. Tags from 10,000 on are StreamBus extensions,
+ * which Kafka and older brokers skip.
  */
 
 export const shareSnapshotKey = {
@@ -34,6 +35,8 @@ export const shareSnapshotValue = {
         lastOffset: { type: 'int64', versions: '0+' },
         deliveryState: { type: 'int8', versions: '0+' },
         deliveryCount: { type: 'int16', versions: '0+' },
+        availableAtMs: { type: 'int64', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
+        isSuspect: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
       },
     },
   },
@@ -68,6 +71,8 @@ export const shareUpdateValue = {
         lastOffset: { type: 'int64', versions: '0+' },
         deliveryState: { type: 'int8', versions: '0+' },
         deliveryCount: { type: 'int16', versions: '0+' },
+        availableAtMs: { type: 'int64', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
+        isSuspect: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
       },
     },
   },

@@ -2,6 +2,7 @@ import { decodeMessage, encodeMessage, KafkaError } from '@streambus/kafka';
 import type { OffsetsRecord, StoredOffsetsRecord } from '../../api/offsets-log.ts';
 import type { SharePartitionKey, ShareStateBatch } from '../../api/share-state.ts';
 import { int16At, invalidRecord } from '../../records/record-parts.ts';
+import { withoutDefaults } from '../state/batches.ts';
 import type { SharePartition } from '../state/share-partition.ts';
 import { shareSnapshotKey, shareSnapshotValue, shareUpdateKey, shareUpdateValue } from './schemas.ts';
 
@@ -115,7 +116,8 @@ type StoredBatch = Omit<ShareStateBatch, 'deliveryState'> & { readonly deliveryS
 function batchesOf(record: StoredOffsetsRecord, batches: readonly StoredBatch[]): ShareStateBatch[] {
   return batches.map((batch) => {
     const { deliveryState } = batch;
-    if (deliveryState === 0 || deliveryState === 2 || deliveryState === 4) return { ...batch, deliveryState };
+    if (deliveryState === 0 || deliveryState === 2 || deliveryState === 4)
+      return withoutDefaults({ ...batch, deliveryState });
     throw invalidRecord(record, `deliveryState is ${deliveryState}; it must be 0, 2 or 4`);
   });
 }

@@ -7,10 +7,8 @@ import type { ShareStateBatch } from '../../api/share-state.ts';
 export type BatchList = ShareStateBatch[];
 
 /** Replaces the state of the batch's records. */
-export function setBatch(
-  list: BatchList,
-  { firstOffset, lastOffset, deliveryState, deliveryCount }: ShareStateBatch,
-): void {
+export function setBatch(list: BatchList, batch: ShareStateBatch): void {
+  const { firstOffset, lastOffset } = batch;
   // The neighbours take part, because they may have the same state.
   const from = indexOf(list, firstOffset - 1);
   let to = from;
@@ -21,8 +19,7 @@ export function setBatch(
       before.push({ ...next, lastOffset: Math.min(next.lastOffset, firstOffset - 1) });
     if (next.lastOffset > lastOffset) after.push({ ...next, firstOffset: Math.max(next.firstOffset, lastOffset + 1) });
   }
-  const batch = { firstOffset, lastOffset, deliveryState, deliveryCount };
-  list.splice(from, to - from, ...joined([...before, batch, ...after]));
+  list.splice(from, to - from, ...joined([...before, withoutDefaults(batch), ...after]));
 }
 
 /** Forgets everything before an offset. */
@@ -44,13 +41,30 @@ function indexOf(list: BatchList, offset: number): number {
   return low;
 }
 
+/** Decoders set every field, but few batches need the optional ones. */
+export function withoutDefaults(batch: ShareStateBatch): ShareStateBatch {
+  const { firstOffset, lastOffset, deliveryState, deliveryCount, availableAtMs, isSuspect } = batch;
+  const plain = { firstOffset, lastOffset, deliveryState, deliveryCount };
+  if (!availableAtMs && !isSuspect) return plain;
+  return { ...plain, ...(availableAtMs ? { availableAtMs } : {}), ...(isSuspect ? { isSuspect } : {}) };
+}
+
+function isSameState(one: ShareStateBatch, other: ShareStateBatch): boolean {
+  return (
+    one.deliveryState === other.deliveryState &&
+    one.deliveryCount === other.deliveryCount &&
+    one.availableAtMs === other.availableAtMs &&
+    one.isSuspect === other.isSuspect
+  );
+}
+
 /** Merges adjacent batches with the same state. */
 function joined(batches: readonly ShareStateBatch[]): BatchList {
   const result: BatchList = [];
   for (const batch of batches) {
     const last = result.at(-1);
-    const isSame = last?.deliveryState === batch.deliveryState && last.deliveryCount === batch.deliveryCount;
-    if (isSame) result[result.length - 1] = { ...last, lastOffset: batch.lastOffset };
+    if (last !== undefined && isSameState(last, batch))
+      result[result.length - 1] = { ...last, lastOffset: batch.lastOffset };
     else result.push(batch);
   }
   return result;

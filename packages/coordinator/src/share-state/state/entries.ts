@@ -14,6 +14,8 @@ export interface Entry {
   changed: BatchList;
   /** Records since the last snapshot. */
   updates: number;
+  /** The total number of batches in these records. */
+  updatedBatches: number;
   lastAppendId: AppendId | undefined;
   /** Whether the log has `state`. If not, the next record has all of it. */
   isDurable: boolean;
@@ -42,6 +44,7 @@ export class Entries {
       snapshotEpoch: 0,
       changed: [],
       updates: 0,
+      updatedBatches: 0,
       lastAppendId: undefined,
       isDurable: true,
     };

@@ -1,0 +1,162 @@
+import {
+  type Acknowledgement,
+  acknowledgeTypes,
+  Deliveries,
+  type ShareState,
+  type ShareStateBatch,
+} from '@streambus/coordinator';
+import { describe, expect, it } from 'vitest';
+import { decodeShareState, snapshotRecord } from '../../src/share-state/records/share-state-records.ts';
+import { setBatch } from '../../src/share-state/state/batches.ts';
+
+const settings = { deliveryCountLimit: 2, partitionMaxRecordLocks: 100, recordLockDurationMs: 30_000 };
+const key = { groupId: 'workers', topicId: '00000000-0000-4000-8000-000000000001', partition: 0 };
+const dayMs = 86_400_000;
+
+/** The leaders of a partition with an endless log, and their stored state. */
+class Leaders {
+  readonly #stored: ShareStateBatch[] = [];
+  #startOffset = 0;
+  #wallClockOffsetMs = 1_700_000_000_000;
+  deliveries = this.#load();
+
+  acquire(maxRecords: number, reportsAttempts = true) {
+    const fromOffset = this.deliveries.nextOffset;
+    if (fromOffset === undefined) return [];
+    const batches = [{ firstOffset: fromOffset, lastOffset: fromOffset + 1000, isDelivered: true }];
+    const limits = { maxRecords, batchSize: maxRecords, mode: 'records', nowMs: 0 } as const;
+    return this.deliveries.acquire({ memberId: 'a', fromOffset, batches, reportsAttempts, ...limits });
+  }
+
+  acknowledge(offset: number, type: keyof typeof acknowledgeTypes, options: Partial<Acknowledgement> = {}): void {
+    const range = { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [acknowledgeTypes[type]] };
+    expect(this.deliveries.acknowledge('a', [{ ...range, ...options }], 0)).toBeUndefined();
+  }
+
+  /** @param elapsedMs - the wall time between the zeros of the two leaders' clocks */
+  failOver(elapsedMs = 0): void {
+    const change = this.deliveries.takeChange();
+    for (const batch of change?.batches ?? []) setBatch(this.#stored, batch);
+    this.#startOffset = change?.startOffset ?? this.#startOffset;
+    this.#wallClockOffsetMs += elapsedMs;
+    this.deliveries = this.#load();
+  }
+
+  #load(): Deliveries {
+    const state = { stateEpoch: 1, leaderEpoch: 0, startOffset: this.#startOffset, deliveryCompleteCount: 0 };
+    const record = snapshotRecord(key, { ...state, batches: this.#stored }, { snapshotEpoch: 1, createdMs: 0 }, 0);
+    const decoded = decodeShareState({ ...record, offset: 0 }) as { readonly state: ShareState };
+    return new Deliveries(
+      decoded.state,
+      0,
+      () => settings,
+      undefined,
+      () => this.#wallClockOffsetMs,
+    );
+  }
+}
+
+describe('a member that reports attempts', () => {
+  it('uses none in failovers, or by leaving', () => {
+    const leaders = new Leaders();
+    for (let round = 0; round < 6; round++) {
+      expect(leaders.acquire(3)).toEqual([{ firstOffset: 0, lastOffset: 2, deliveryCount: 1 }]);
+      if (round % 2 === 0) leaders.failOver();
+      else leaders.deliveries.releaseMember('a', 'left');
+    }
+  });
+
+  it('uses one with each release, also across a failover', () => {
+    const leaders = new Leaders();
+    for (const deliveryCount of [1, 2]) {
+      expect(leaders.acquire(1)).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount }]);
+      leaders.failOver();
+      leaders.acquire(1);
+      leaders.deliveries.takeChange();
+      leaders.acknowledge(0, 'release');
+      leaders.failOver();
+    }
+    expect(leaders.acquire(1)).toMatchObject([{ firstOffset: 1 }]);
+  });
+
+  it.each<[string, (deliveries: Deliveries) => void]>([
+    ['crash', (deliveries) => deliveries.releaseMember('a')],
+    ['lock timeout', (deliveries) => deliveries.expireLocks(30_000)],
+  ])('uses one in a %s only for the record that ran alone', (_, crash) => {
+    const leaders = new Leaders();
+    leaders.acquire(3);
+    crash(leaders.deliveries);
+    leaders.failOver();
+    expect(leaders.acquire(4)).toEqual([
+      { firstOffset: 0, lastOffset: 2, deliveryCount: 1, isSuspect: true },
+      { firstOffset: 3, lastOffset: 3, deliveryCount: 1 },
+    ]);
+    leaders.acknowledge(0, 'renew', { runsAlone: true });
+    crash(leaders.deliveries);
+    expect(leaders.acquire(2)).toEqual([
+      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, isSuspect: true },
+      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true },
+    ]);
+    leaders.acknowledge(0, 'renew', { runsAlone: true });
+    crash(leaders.deliveries);
+    expect(leaders.deliveries.takeRefused()).toEqual([
+      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, cause: 'limit' },
+    ]);
+  });
+
+  it('clears a suspect whose handler has thrown, and not one that it hands back', () => {
+    const leaders = new Leaders();
+    leaders.acquire(2);
+    leaders.deliveries.releaseMember('a');
+    leaders.acquire(2);
+    leaders.acknowledge(0, 'release');
+    leaders.acknowledge(1, 'release', { isUnused: true, releaseDelayMs: 500 });
+    leaders.deliveries.expireLocks(1000);
+    expect(leaders.acquire(2)).toEqual([
+      { firstOffset: 0, lastOffset: 0, deliveryCount: 2 },
+      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true },
+    ]);
+  });
+});
+
+it("shows no suspects to Kafka's clients", () => {
+  const leaders = new Leaders();
+  leaders.acquire(1);
+  leaders.deliveries.releaseMember('a');
+  expect(leaders.acquire(2, false)).toEqual([{ firstOffset: 0, lastOffset: 1, deliveryCount: 1 }]);
+});
+
+describe('a backoff', () => {
+  it('ends at its time after failovers', () => {
+    const leaders = new Leaders();
+    leaders.acquire(1);
+    leaders.acknowledge(0, 'release', { longReleaseDelayMs: 300 * dayMs });
+    leaders.failOver(100 * dayMs);
+    leaders.failOver(100 * dayMs);
+    expect(leaders.deliveries.nextExpiryMs).toBe(100 * dayMs);
+    leaders.deliveries.expireLocks(100 * dayMs - 1);
+    expect(leaders.deliveries.nextOffset).toBe(1);
+    leaders.deliveries.expireLocks(100 * dayMs);
+    expect(leaders.acquire(1)).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: 2 }]);
+  });
+
+  it('holds no lock, and is not counted as finished', () => {
+    const leaders = new Leaders();
+    for (let offset = 0; offset < 1_000_000; offset += 100) {
+      leaders.acquire(100);
+      leaders.acknowledge(offset, 'release', { lastOffset: offset + 99, releaseDelayMs: dayMs });
+    }
+    expect(leaders.deliveries.takeChange()).toMatchObject({ deliveryCompleteCount: 0, batches: { length: 1 } });
+    expect(leaders.acquire(1)).toMatchObject([{ firstOffset: 1_000_000 }]);
+  });
+
+  it('stops new deliveries when scattered ones fill the state, until they end', () => {
+    const leaders = new Leaders();
+    const types = Array.from({ length: 100 }, (_, index) => acknowledgeTypes[index % 2 === 0 ? 'release' : 'accept']);
+    for (let offset = 0; leaders.acquire(100).length > 0; offset += 100)
+      leaders.acknowledge(offset, 'release', { lastOffset: offset + 99, acknowledgeTypes: types, releaseDelayMs: 10 });
+    expect(leaders.deliveries).toMatchObject({ isFull: true, delayed: 20_000 });
+    leaders.deliveries.expireLocks(10);
+    expect(leaders.acquire(1)).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: 2 }]);
+  });
+});
