@@ -15,6 +15,7 @@ export { protocolError } from './errors/protocol-error.ts';
 export type { FetchedBatch, PartitionFetch, StartAt } from './fetching/core/partition-fetch.ts';
 export { Fetcher } from './fetching/fetcher.ts';
 export { ClassicProtocol } from './groups/classic-protocol.ts';
+export { withinDeadline } from './options/callbacks.ts';
 export { readOptions } from './options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './options/connect-options.ts';
 export { checkOptions, hasMethods, isObject, type OptionRule, show } from './options/option-rules.ts';
@@ -27,4 +28,5 @@ export { checkFields, type OutgoingRecord, type SentRecord, toRecordInput } from
 export { encodeRecord } from './topics/encode-record.ts';
 export { checkTopicName } from './topics/topic.ts';
 export type { GroupMember, GroupOffset } from './transactions/commit-offsets.ts';
+export { UnknownCommitError } from './transactions/transaction-errors.ts';
 export { type Transaction, TransactionalProducer } from './transactions/transactional-producer.ts';

@@ -112,6 +112,35 @@ it('notices that a topic no longer delays records', async () => {
   await expect(send()).rejects.toThrow('would ignore delayMs');
 });
 
+it.each([
+  ['false', 'rejected', ['before', 'after']],
+  ['true', 'fulfilled', ['before', 'late', 'after']],
+])('checks a delay again when the topic is recreated with the setting %s', async (value, status, written) => {
+  const fake = await startFake();
+  const { clock, cluster, broker } = fake;
+  reportDelaySetting(fake, 'true');
+  await clock.until(cluster.send('orders', { value: 'old', delayMs: 1000 }));
+  broker.recreateTopic();
+  reportDelaySetting(fake, value);
+  const records = [{ value: 'before' }, { value: 'late', delayMs: 1000 }, { value: 'after' }];
+  const results = await clock.until(Promise.allSettled(records.map((record) => cluster.send('orders', record))));
+  expect(results.map((result) => result.status)).toEqual(['fulfilled', status, 'fulfilled']);
+  expect(broker.partitions[0]).toEqual(written);
+});
+
+it.each([0, 1000])('lets the caller reuse the bytes of a waiting record with delayMs %i', async (delayMs) => {
+  const fake = await startFake();
+  const seen = watchHeaders(fake);
+  reportDelaySetting(fake, 'true');
+  const bytes = Buffer.alloc(1);
+  const sends = ['a', 'b'].map((text) =>
+    fake.cluster.send('orders', { value: bytes.fill(text), headers: { copy: bytes }, delayMs }),
+  );
+  await fake.clock.until(Promise.all(sends));
+  expect(fake.broker.partitions[0]).toEqual(['a', 'b']);
+  expect(seen.map(([first]) => first)).toEqual(['copy=a', 'copy=b']);
+});
+
 it.each(['metadata', 'its batch', 'a codec'])('withdraws an aborted record that waits for %s', async (stage) => {
   const { clock, broker, cluster, send } = await startFake();
   if (stage === 'its batch') await clock.until(send(0, 1));

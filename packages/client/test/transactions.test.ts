@@ -1,4 +1,5 @@
 import { apis, errorCodes } from '@streambus/kafka';
+import { delay } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import type { Transaction } from '../src/index.ts';
 import { startFake } from './support/start-fake.ts';
@@ -61,4 +62,97 @@ it('names the timeout when the cluster aborts a transaction that is to be commit
     retriable: true,
     message: 'the cluster has aborted the transaction of shipping; it may take 5000 ms (timeoutMs)',
   });
+});
+
+const sendOne = ({ send }: Transaction) => send('orders', { value: 'a' });
+
+it.each([
+  ['drop', 'PRODUCER_FENCED'],
+  ['drop', 'INVALID_TXN_STATE'],
+  ['COORDINATOR_NOT_AVAILABLE', 'INVALID_PRODUCER_EPOCH'],
+] as const)('does not know the outcome of a commit after %s and %s', async (first, second) => {
+  const { clock, broker, cluster } = await startFake();
+  const responses = [first, second];
+  broker.override(apis.endTxn, () => {
+    const name = responses.shift();
+    return name === undefined || name === 'drop' ? name : { throttleTimeMs: 0, errorCode: errorCodes[name] };
+  });
+  await expect(clock.until(cluster.transaction('shipping', sendOne))).rejects.toMatchObject({
+    outcome: 'unknown',
+    message: expect.stringContaining('may have been committed'),
+  });
+});
+
+it('aborts a transaction whose commit is refused', async () => {
+  const { clock, broker, cluster } = await startFake();
+  const decisions: boolean[] = [];
+  broker.override(apis.endTxn, ({ committed }) => {
+    decisions.push(committed);
+    return { throttleTimeMs: 0, errorCode: committed ? errorCodes.TRANSACTION_ABORTABLE : 0 };
+  });
+  await expect(clock.until(cluster.transaction('shipping', sendOne))).rejects.toMatchObject({ outcome: 'rejected' });
+  expect(decisions).toEqual([true, false]);
+});
+
+it('does not send the offsets of an aborted transaction during the next one', async () => {
+  const { clock, broker, cluster } = await startFake();
+  const refused = Promise.withResolvers<never>();
+  broker.override(apis.txnOffsetCommit, () => {
+    refused.reject(new Error('cancelled'));
+    const partitions = [{ partitionIndex: 0, errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS }];
+    return { throttleTimeMs: 0, topics: [{ name: 'orders', partitions }] };
+  });
+  const first = cluster.transaction('shipping', ({ commitOffsets }) =>
+    Promise.all([commitOffsets('bakery', [{ topic: 'orders', partition: 0, offset: 1 }]), refused.promise]),
+  );
+  await expect(clock.until(first)).rejects.toThrow('cancelled');
+  broker.requests.length = 0;
+  await clock.until(cluster.transaction('shipping', () => delay(clock, 5000)));
+  expect(broker.requests.map(({ api }) => api)).toEqual(['InitProducerId']);
+});
+
+it('does not add the partitions of an aborted transaction after its end', async () => {
+  const { clock, broker, cluster } = await startFake();
+  const refused = Promise.withResolvers<never>();
+  let attempts = 0;
+  broker.override(apis.addPartitionsToTxn, () => {
+    refused.reject(new Error('cancelled'));
+    return ++attempts === 1 ? 'drop' : undefined;
+  });
+  const aborted = cluster.transaction('shipping', (transaction) =>
+    Promise.all([sendOne(transaction), refused.promise]),
+  );
+  await expect(clock.until(aborted)).rejects.toThrow('cancelled');
+  await clock.advance(5000);
+  const calls = broker.requests.map(({ api }) => api).filter((api) => api.endsWith('Txn'));
+  expect(calls).toEqual(['AddPartitionsToTxn', 'AddPartitionsToTxn', 'EndTxn']);
+});
+
+it('reports why a partition cannot be added, and not that the others were left out', async () => {
+  const { clock, broker, cluster } = await startFake({}, 2);
+  const resultsByPartition = [errorCodes.OPERATION_NOT_ATTEMPTED, errorCodes.TOPIC_AUTHORIZATION_FAILED].map(
+    (partitionErrorCode, partitionIndex) => ({ partitionIndex, partitionErrorCode }),
+  );
+  broker.override(apis.addPartitionsToTxn, () => ({
+    throttleTimeMs: 0,
+    errorCode: 0,
+    resultsByTransaction: [],
+    resultsByTopicV3AndBelow: [{ name: 'orders', resultsByPartition }],
+  }));
+  await expect(clock.until(cluster.transaction('shipping', sendOne))).rejects.toMatchObject({ code: 'CLIENT_DENIED' });
+});
+
+it('gets another epoch when a broker has forgotten the sequence number', async () => {
+  const { clock, broker, cluster } = await startFake();
+  await clock.until(cluster.transaction('shipping', sendOne));
+  broker.recreateTopic();
+  broker.override(apis.initProducerId, ({ producerId, producerEpoch }) => ({
+    throttleTimeMs: 0,
+    errorCode: 0,
+    producerId,
+    producerEpoch: producerEpoch + 1,
+  }));
+  await expect(clock.until(cluster.transaction('shipping', sendOne))).rejects.toThrow('OUT_OF_ORDER_SEQUENCE_NUMBER');
+  await clock.until(cluster.transaction('shipping', sendOne));
+  expect(broker.partitions[0]).toEqual(['a']);
 });

@@ -1,4 +1,5 @@
 import type { RecordInput } from '@streambus/kafka';
+import { copyBytes } from '../records/outgoing-record.ts';
 import type { ChoosePartition } from '../topics/topic.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import type { Receipt } from './receipt.ts';
@@ -21,7 +22,14 @@ export class EarlyRecord {
     choosePartition: ChoosePartition | undefined,
     receipt: Receipt,
   ) {
-    this.input = { ...input };
+    // The caller may reuse its bytes once `send` has returned.
+    const headers = input.headers?.map(({ key, value }) => ({ key, value: copyBytes(value) }));
+    this.input = {
+      ...input,
+      key: copyBytes(input.key ?? null),
+      value: copyBytes(input.value ?? null),
+      ...(headers && { headers }),
+    };
     this.partition = partition;
     this.choosePartition = choosePartition;
     this.receipt = receipt;

@@ -14,6 +14,7 @@ import type { Batch } from './core/batch.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';
 import { Partitioner } from './core/partitioner.ts';
 import { bufferFull, type ProduceAction, ProducerCore } from './core/producer-core.ts';
+import { DelaySupport } from './delay-support.ts';
 import { EarlyRecord, EarlyRecords } from './early-record.ts';
 import { requestProducerId } from './identify.ts';
 import { PromiseReceipt, type Receipt } from './receipt.ts';
@@ -36,6 +37,7 @@ export interface ProducerOptions {
 
 /** Sends records by executing the plans of a {@link ProducerCore}. */
 export class Producer {
+  readonly delays: DelaySupport;
   readonly #link: ClusterLink;
   readonly #transaction: ProducerTransaction | undefined;
   readonly #core: ProducerCore<Receipt>;
@@ -59,6 +61,7 @@ export class Producer {
   /** @param transaction - for a producer whose id and epoch come from {@link identify} */
   constructor(link: ClusterLink, transaction?: ProducerTransaction, { acks, endsAtFailure }: ProducerOptions = {}) {
     this.#link = link;
+    this.delays = new DelaySupport(link);
     this.#transaction = transaction;
     this.#acks = acks;
     const limits = endsAtFailure === true ? { ...link.settings, endsAtFailure } : link.settings;
@@ -177,8 +180,9 @@ export class Producer {
     return early.length + this.#core.failAll(error);
   }
 
+  /** A registration counts, because the next transaction must not take its result for its own. */
   get #isIdle(): boolean {
-    return this.#core.isIdle && this.#results.isEmpty && this.#early.size === 0;
+    return this.#core.isIdle && this.#results.isEmpty && this.#early.size === 0 && !this.#isRegistering;
   }
 
   get #lacksCodec(): boolean {
@@ -280,7 +284,12 @@ export class Producer {
       return encoded;
     };
     const endWatch = watchBroker(this.#link, { broker: request.broker, lane: 'requests', led: request.batches });
-    const answers = await sendProduce(this.#link, request, encode, this.#transaction, this.#acks);
+    const answers = await sendProduce(this.#link, request, {
+      encode,
+      delays: this.delays,
+      transaction: this.#transaction,
+      acks: this.#acks,
+    });
     endWatch();
     this.#core.endRequest(request.broker);
     const nowMs = this.#link.ports.clock.monotonicMs();

@@ -4,6 +4,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
 import type { BatchResult, ProduceAction } from './core/producer-core.ts';
+import type { DelaySupport } from './delay-support.ts';
 
 /** Later versions identify topics only by topic id. */
 const lastVersionWithNames = 12;
@@ -31,18 +32,28 @@ export interface TransactionOfBatches {
 /** The replicas that must have the records before a broker responds: all in-sync replicas (-1), or only the leader. */
 export type Acks = -1 | 1;
 
+export interface ProduceDependencies<Receipt> {
+  encode(batch: Batch<Receipt>): Promise<Uint8Array>;
+  readonly delays: DelaySupport;
+  readonly transaction: TransactionOfBatches | undefined;
+  /** Default -1. */
+  readonly acks: Acks | undefined;
+}
+
 /** Sends a Produce request. Never rejects: every batch has a response, or the reason why there is none. */
 export async function sendProduce<Receipt>(
   link: ClusterLink,
   { broker, batches }: ProduceAction<Receipt>,
-  encode: (batch: Batch<Receipt>) => Promise<Uint8Array>,
-  transaction?: TransactionOfBatches,
-  acks: Acks = -1,
+  { encode, delays, transaction, acks = -1 }: ProduceDependencies<Receipt>,
 ): Promise<BatchResults<Receipt>> {
   const all = (lost: ClientError): BatchResults<Receipt> => new Map(batches.map((batch) => [batch, { lost }]));
   try {
     const connection = await link.connect({ broker });
     const ids = new Map(batches.map(({ topic }) => [topic, link.view.topic(topic)?.id]));
+    const outdated = batches.find(
+      ({ topic, delayed }) => delayed !== undefined && delays.isRecreated(topic, ids.get(topic)),
+    );
+    if (outdated !== undefined) return await holdBack(batches, outdated.topic, delays.recheck(outdated.topic));
     const hasIds = [...ids.values()].every((id) => id !== undefined);
     const topics = new Map([...ids].map(([name, topicId]) => [name, { name, topicId, partitionData: [] as Data[] }]));
     for (const batch of batches) {
@@ -68,6 +79,28 @@ export async function sendProduce<Receipt>(
       new ClientError('CLIENT_INVALID', `records cannot be sent: ${toError(thrown).message}`, { cause: thrown }),
     );
   }
+}
+
+/** Sends nothing until a recreated topic is checked. If it would ignore delays, only the records that have one fail. */
+async function holdBack<Receipt>(
+  batches: readonly Batch<Receipt>[],
+  recreated: string,
+  checked: Promise<void>,
+): Promise<BatchResults<Receipt>> {
+  let invalid: ClientError | undefined;
+  try {
+    await checked;
+  } catch (thrown) {
+    if (!(thrown instanceof ClientError)) throw thrown;
+    if (!thrown.retriable) invalid = thrown;
+  }
+  const lost = new ClientError('CLIENT_TOPIC_MISSING', `the topic ${recreated} was created again`, { retriable: true });
+  return new Map(
+    batches.map((batch): [Batch<Receipt>, BatchResult] => {
+      const indexes = batch.topic === recreated ? batch.delayed : undefined;
+      return [batch, invalid !== undefined && indexes !== undefined ? { invalid, indexes } : { lost }];
+    }),
+  );
 }
 
 function match<Receipt>(

@@ -4,13 +4,18 @@ import { ClientError, toClientError } from '../errors/client-error.ts';
 import { onAbort } from '../options/on-abort.ts';
 import { checkOptions, isObject, show, signalRule } from '../options/option-rules.ts';
 import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
-import { checkFields, copyRecord, type OutgoingRecord, type SentRecord } from '../records/outgoing-record.ts';
+import {
+  checkFields,
+  copyRecord,
+  detachRecord,
+  type OutgoingRecord,
+  type SentRecord,
+} from '../records/outgoing-record.ts';
 import type { AnyCodec } from '../topics/codec.ts';
 import { encodeRecord } from '../topics/encode-record.ts';
 import { checkTopicName, type Topic } from '../topics/topic.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
-import { DelaySupport } from './delay-support.ts';
 import { PreparingRecords } from './preparing-records.ts';
 import type { Producer } from './producer.ts';
 import { PromiseReceipt, type Receipt } from './receipt.ts';
@@ -31,14 +36,12 @@ const maxPreparedAhead = 64;
 export class TopicSender {
   readonly #link: ClusterLink;
   readonly #producer: Producer;
-  readonly #delays: DelaySupport;
   readonly #preparing: PreparingRecords;
   #isClosed = false;
 
   constructor(link: ClusterLink, producer: Producer) {
     this.#link = link;
     this.#producer = producer;
-    this.#delays = new DelaySupport(link);
     this.#preparing = new PreparingRecords(link.ports.clock, (topic, encoded, { choosePartition, receipt }) =>
       producer.add(topic, encoded, choosePartition, receipt),
     );
@@ -146,13 +149,15 @@ export class TopicSender {
     const isRaw = typeof topic === 'string';
     const choosePartition = isRaw ? undefined : topic.choosePartition;
     const encoded = isRaw ? (copyRecord(record) as OutgoingRecord) : encodeRecord(topic, record, this.#link);
-    const checked = option === undefined ? undefined : this.#delays.check(name, option);
+    const checked = option === undefined ? undefined : this.#producer.delays.check(name, option);
     if (!(encoded instanceof Promise) && checked === undefined && !this.#preparing.has(name)) {
       this.#producer.add(name, encoded, choosePartition, receipt);
       return;
     }
     const known = encoded instanceof Promise ? 0 : (encoded.key?.length ?? 0) + (encoded.value?.length ?? 0);
-    const prepared = Promise.all([encoded, checked]).then(([result]) => result);
+    const prepared = Promise.all([encoded instanceof Promise ? encoded : detachRecord(encoded), checked]).then(
+      ([result]) => result,
+    );
     this.#preparing.add(name, { receipt, choosePartition, bytes: known + recordOverheadBytes }, prepared);
   }
 }

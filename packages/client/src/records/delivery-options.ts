@@ -13,6 +13,8 @@ export interface DeliveryOptions {
   readonly deduplicate?: string | { readonly id: string; readonly windowMs?: number | undefined } | undefined;
 }
 
+const delayHeader = 'streambus.delay-ms';
+const deduplicateHeader = 'streambus.deduplicate';
 const maxIdBytes = 255;
 
 const isDuration = (value: unknown): value is number =>
@@ -32,15 +34,19 @@ export function deliveryOptionOf({ delayMs, deduplicate }: DeliveryOptions): key
   return deduplicate === undefined ? undefined : 'deduplicate';
 }
 
+export function isDeliveryHeader({ key }: RecordHeaderInput): boolean {
+  return key === delayHeader || key === deduplicateHeader;
+}
+
 /** Returns the headers that pass the options to the broker. @throws ClientError `CLIENT_INVALID` */
 export function deliveryHeaders({ delayMs = 0, deduplicate }: DeliveryOptions): RecordHeaderInput[] {
   if (!isDuration(delayMs))
     throw new ClientError('CLIENT_INVALID', `delayMs is ${show(delayMs)}; it must be a number of milliseconds from 0`);
-  const headers = delayMs > 0 ? [{ key: 'streambus.delay-ms', value: String(Math.ceil(delayMs)) }] : [];
+  const headers = delayMs > 0 ? [{ key: delayHeader, value: String(Math.ceil(delayMs)) }] : [];
   if (deduplicate === undefined) return headers;
   const options = isObject(deduplicate) ? deduplicate : { id: deduplicate };
   checkOptions('deduplicate', options, deduplicationRules, ['id']);
-  headers.push({ key: 'streambus.deduplicate', value: options.id });
+  headers.push({ key: deduplicateHeader, value: options.id });
   if (options.windowMs !== undefined)
     headers.push({ key: 'streambus.deduplicate-ms', value: String(Math.ceil(options.windowMs)) });
   return headers;

@@ -54,6 +54,17 @@ export function copyRecord<Key, Value>(record: OutgoingRecord<Key, Value>): Outg
   return { key, value, headers, timestamp, partition, delayMs, deduplicate };
 }
 
+/** Copies a record that has to wait, with its bytes, because the caller may reuse them once `send` has returned. */
+export function detachRecord(record: OutgoingRecord): OutgoingRecord {
+  const headers = listHeaders(record.headers ?? []).map(({ key, value }) => [key, copyBytes(value)] as const);
+  return { ...record, key: copyBytes(record.key), value: copyBytes(record.value), headers };
+}
+
+/** Returns anything but bytes as it is. */
+export function copyBytes<T>(content: T): T | Uint8Array {
+  return content instanceof Uint8Array ? Buffer.from(content) : content;
+}
+
 /** Copies a record and adds the headers whose names it does not have yet. */
 export function withHeaders<Key, Value>(
   record: OutgoingRecord<Key, Value>,

@@ -32,17 +32,23 @@ export interface GroupMember {
  */
 const lastVersions = { explicit: 4, implicit: 5 } as const;
 
-/** Commits offsets of a group as a part of a transaction. @throws ClientError */
+/**
+ * Commits offsets of a group as a part of a transaction.
+ *
+ * @param signal - ends the retries, but not a request that is in flight
+ * @throws ClientError
+ */
 export async function commitOffsets(
   link: ClusterLink,
   coordinator: TransactionCoordinator,
   producer: ProducerIdentity,
   member: GroupMember,
   offsets: readonly GroupOffset[],
+  signal: AbortSignal,
 ): Promise<void> {
   const { transactionalId, isImplicit } = coordinator;
   const { groupId, memberId = '', generation = -1, instanceId = null } = member;
-  if (!isImplicit) await coordinator.addGroup(producer, groupId);
+  if (!isImplicit) await coordinator.addGroup(producer, groupId, signal);
   const topicIds = new Map(offsets.map(({ topic, topicId }) => [topic, topicId ?? '']));
   const request = {
     transactionalId,
@@ -82,6 +88,7 @@ export async function commitOffsets(
     for (const code of codes) requireSuccess(what, transactionalId, code);
   };
   await link.retry(what, attempt, {
+    signal,
     onRetry: ({ kafkaError }) => {
       if (kafkaError === undefined || errorCodes[kafkaError] !== errorCodes.CONCURRENT_TRANSACTIONS)
         link.forgetCoordinator('group', groupId);

@@ -1,9 +1,10 @@
-import { apis } from '@streambus/kafka';
+import { apis, errorCodes } from '@streambus/kafka';
 import type { ClusterLink, Target } from '../cluster/cluster-link.ts';
+import { ClientError } from '../errors/client-error.ts';
 import type { ProducerIdentity } from '../producer/core/partition-queue.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { byTopic } from './by-topic.ts';
-import { requireSuccess } from './transaction-errors.ts';
+import { requireSuccess, UnknownCommitError } from './transaction-errors.ts';
 
 /**
  * From this level of `transaction.version` on, brokers add partitions and groups implicitly, and each transaction has
@@ -69,40 +70,68 @@ export class TransactionCoordinator {
     return this.#retry('add partitions to the transaction of', async (what) => {
       const limits = { maxVersion: lastClientVersion };
       const answer = await this.#link.call(this.#target, apis.addPartitionsToTxn, request, limits);
-      for (const { resultsByPartition } of answer.resultsByTopicV3AndBelow) {
-        for (const { partitionErrorCode } of resultsByPartition)
-          requireSuccess(what, transactionalId, partitionErrorCode);
-      }
+      const codes = answer.resultsByTopicV3AndBelow.flatMap(({ resultsByPartition }) =>
+        resultsByPartition.map(({ partitionErrorCode }) => partitionErrorCode),
+      );
+      // If one partition is refused, the others have this code, which does not say why.
+      const causes = codes.filter((code) => code !== errorCodes.OPERATION_NOT_ATTEMPTED);
+      for (const code of [...causes, ...codes]) requireSuccess(what, transactionalId, code);
     });
   }
 
-  addGroup(producer: ProducerIdentity, groupId: string): Promise<void> {
+  addGroup(producer: ProducerIdentity, groupId: string, signal: AbortSignal): Promise<void> {
     const request = { transactionalId: this.transactionalId, ...producer, groupId };
-    return this.#retry('add a group to the transaction of', async (what) => {
+    const attempt = async (what: string): Promise<void> => {
       const { errorCode } = await this.#link.call(this.#target, apis.addOffsetsToTxn, request);
       requireSuccess(what, this.transactionalId, errorCode);
-    });
+    };
+    return this.#retry('add a group to the transaction of', attempt, signal);
   }
 
-  /** @returns the id and epoch of the next transaction */
-  end(producer: ProducerIdentity, committed: boolean): Promise<ProducerIdentity> {
+  /**
+   * @returns the id and epoch of the next transaction
+   * @throws ClientError; an {@link UnknownCommitError} if the transaction may be committed
+   */
+  async end(producer: ProducerIdentity, committed: boolean): Promise<ProducerIdentity> {
     const request = { transactionalId: this.transactionalId, ...producer, committed };
-    return this.#retry(committed ? 'commit the transaction of' : 'abort the transaction of', async (what) => {
+    let mayBeCommitted = false;
+    const attempt = async (what: string): Promise<ProducerIdentity> => {
       const limits = this.#isImplicit ? {} : { maxVersion: lastExplicitEnd };
       const answer = await this.#link.call(this.#target, apis.endTxn, request, limits);
       requireSuccess(what, this.transactionalId, answer.errorCode);
       if (answer.producerId < 0) return producer;
       return { producerId: answer.producerId, producerEpoch: answer.producerEpoch };
-    });
+    };
+    try {
+      return await this.#retry(committed ? 'commit the transaction of' : 'abort the transaction of', (what) =>
+        attempt(what).catch((thrown: unknown) => {
+          mayBeCommitted ||= committed && mayHaveTakenEffect(thrown);
+          throw thrown;
+        }),
+      );
+    } catch (thrown) {
+      // The refusal of a retry says nothing about the earlier attempt.
+      throw mayBeCommitted && thrown instanceof ClientError
+        ? new UnknownCommitError(thrown, this.transactionalId)
+        : thrown;
+    }
   }
 
-  #retry<T>(what: string, attempt: (what: string) => Promise<T>): Promise<T> {
+  #retry<T>(what: string, attempt: (what: string) => Promise<T>, signal?: AbortSignal): Promise<T> {
     const text = `${what} ${this.transactionalId}`;
     return this.#link.retry(text, () => attempt(text), {
+      signal,
       onRetry: ({ kafkaError }) => {
         // CONCURRENT_TRANSACTIONS means that the coordinator is the right one but is still ending the last transaction.
         if (kafkaError !== 'CONCURRENT_TRANSACTIONS') this.#link.forgetCoordinator('transaction', this.transactionalId);
       },
     });
   }
+}
+
+/** A coordinator also returns these two errors when it has written its decision, but could not confirm that in time. */
+function mayHaveTakenEffect(thrown: unknown): boolean {
+  if (!(thrown instanceof ClientError)) return false;
+  const { outcome, kafkaError } = thrown;
+  return outcome === 'unknown' || kafkaError === 'NOT_COORDINATOR' || kafkaError === 'COORDINATOR_NOT_AVAILABLE';
 }

@@ -24,3 +24,17 @@ export function requireSuccess(what: string, transactionalId: string, kafkaCode:
 export function isStale(error: unknown): boolean {
   return error instanceof ClientError && error.kafkaError !== undefined && staleEpoch.has(error.kafkaError);
 }
+
+/** The failure of a commit after an attempt without a clear response, which may have committed the transaction. */
+export class UnknownCommitError extends ClientError {
+  static override readonly classId: string = '@streambus/client/UnknownCommitError';
+
+  constructor(last: ClientError, transactionalId: string) {
+    super(last.code, `${last.message}; the transaction of ${transactionalId} may have been committed`, {
+      cause: last,
+      outcome: 'unknown',
+      retriable: last.retriable || isStale(last),
+      kafkaCode: last.kafkaError && errorCodes[last.kafkaError],
+    });
+  }
+}

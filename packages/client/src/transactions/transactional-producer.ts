@@ -117,6 +117,7 @@ export class TransactionalProducer {
   async #run<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
     await this.#prepare();
     const pending = new Set<Promise<unknown>>();
+    const aborted = new AbortController();
     let failure: unknown;
     let isOpen = true;
     /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
@@ -134,21 +135,47 @@ export class TransactionalProducer {
       send: (topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord) =>
         track(() => this.#sender.send(topic, record)),
       commitOffsets: (group, offsets) =>
-        track(() => {
-          const member = typeof group === 'string' ? { groupId: group } : group;
-          return commitOffsets(this.#link, this.#coordinator, this.#current, member, offsets);
-        }),
+        track(() =>
+          this.#commitOffsets(typeof group === 'string' ? { groupId: group } : group, offsets, aborted.signal),
+        ),
     };
+    let result: T;
     try {
-      const result = await this.#callWork(() => work(transaction));
+      result = await this.#callWork(() => work(transaction));
       isOpen = false;
       await Promise.allSettled(pending);
       if (failure !== undefined) throw failure;
-      await this.#end(true);
-      return result;
     } catch (thrown) {
       isOpen = false;
+      const error = new ClientError('CLIENT_ABORTED', 'the transaction was aborted', { cause: thrown });
+      aborted.abort(error);
+      await this.#sender.abandon(error);
+      // Before Kafka 4, transactions share an epoch, so offsets that arrive late would be committed with the next one.
+      await Promise.allSettled(pending);
       throw await this.#abort(thrown);
+    }
+    await this.#commit();
+    return result;
+  }
+
+  async #commitOffsets(member: GroupMember, offsets: readonly GroupOffset[], signal: AbortSignal): Promise<void> {
+    try {
+      await commitOffsets(this.#link, this.#coordinator, this.#current, member, offsets, signal);
+    } catch (thrown) {
+      // An attempt without a response may still arrive.
+      this.#needsEpoch ||= !this.#coordinator.isImplicit;
+      throw thrown;
+    }
+  }
+
+  async #commit(): Promise<void> {
+    try {
+      await this.#end(true);
+    } catch (thrown) {
+      const isOutOfReach =
+        thrown instanceof ClientError && (thrown.outcome === 'unknown' || thrown.code === 'CLIENT_FENCED');
+      // After any other refusal the transaction is still open, and would hold back readers until its timeout.
+      throw isOutOfReach ? thrown : await this.#abort(thrown);
     }
   }
 
@@ -166,7 +193,6 @@ export class TransactionalProducer {
 
   async #end(committed: boolean): Promise<void> {
     if (!this.#hasBegun) return;
-    this.#hasBegun = false;
     try {
       this.#identity = await this.#coordinator.end(this.#current, committed);
       this.#producer.identify(this.#identity);
@@ -178,7 +204,6 @@ export class TransactionalProducer {
 
   /** @returns the error for the application */
   async #abort(reason: unknown): Promise<unknown> {
-    await this.#sender.abandon(new ClientError('CLIENT_ABORTED', 'the transaction was aborted', { cause: reason }));
     // A batch that may still arrive must not become part of the next transaction.
     const isEnded = isStale(reason);
     this.#needsEpoch ||= this.#producer.isUncertain || isEnded;

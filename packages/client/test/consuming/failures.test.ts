@@ -152,6 +152,19 @@ it('fails the attempt of a codec that hangs', async () => {
   });
 });
 
+it('moves a record to the dead letters if a send fails that its handler does not await', async () => {
+  const [name, dead, results] = [await real.topic(), await real.topic(), await real.topic()];
+  const [group, cluster] = [unique('g'), real.connect()];
+  await cluster.sendAll(name, numbered(3));
+  const options = { group, deadLetterTopic: dead, maxAttempts: 2, retryDelayMs: 0, onError };
+  cluster.runInTransactions(unique('id'), name, options, ({ offset }, { send }) => {
+    void send(results, { value: offset === 1 ? 'x'.repeat(3_000_000) : String(offset) });
+  });
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 3 });
+  await expect.poll(() => real.values(dead)).toEqual(['1']);
+  await expect.poll(() => real.values(results)).toEqual(['0', '2']);
+});
+
 it('makes transactions smaller while handlers keep failing', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.sendAll(name, numbered(60));

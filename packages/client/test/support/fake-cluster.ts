@@ -39,6 +39,7 @@ export class FakeCluster {
   readonly overrides = new Map<string, (request: unknown) => object | 'drop' | undefined>();
   #listener: Listener | undefined;
   readonly #sequences = new Map<string, number>();
+  #topicId = topicId;
   #producers = 0;
   #isHanging = false;
 
@@ -58,6 +59,13 @@ export class FakeCluster {
   /** Answers nothing any more, and keeps its connections. */
   hang(): void {
     this.#isHanging = true;
+  }
+
+  /** Replaces the topic with an empty one that has another id. */
+  recreateTopic(): void {
+    this.#topicId = '66666666-2222-3333-4444-555555555555';
+    this.#sequences.clear();
+    for (const values of this.partitions) values.length = 0;
   }
 
   async close(): Promise<void> {
@@ -129,7 +137,7 @@ export class FakeCluster {
         return {
           errorCode: isKnown ? 0 : errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
           name,
-          topicId: isKnown ? topicId : '00000000-0000-0000-0000-000000000000',
+          topicId: isKnown ? this.#topicId : '00000000-0000-0000-0000-000000000000',
           partitions: isKnown ? this.partitions.map((_, partitionIndex) => ({ ...partition, partitionIndex })) : [],
         };
       }),
@@ -142,7 +150,11 @@ export class FakeCluster {
       responses: topicData.map(({ name, partitionData, ...topic }) => ({
         name,
         topicId: topic.topicId,
-        partitionResponses: partitionData.map(({ index, records }) => this.#append(index, records ?? new Uint8Array())),
+        partitionResponses: partitionData.map(({ index, records }) =>
+          name === '' && topic.topicId !== this.#topicId
+            ? { index, errorCode: errorCodes.UNKNOWN_TOPIC_ID, baseOffset: -1 }
+            : this.#append(index, records ?? new Uint8Array()),
+        ),
       })),
     };
   }

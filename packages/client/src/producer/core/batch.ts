@@ -7,6 +7,7 @@ import {
   stampProducer,
 } from '@streambus/kafka';
 import type { ClientError } from '../../errors/client-error.ts';
+import { isDeliveryHeader } from '../../records/delivery-options.ts';
 
 /** The memory that a record needs in addition to its bytes: its promise and the caller's callbacks. */
 export const recordOverheadBytes = 256;
@@ -30,6 +31,8 @@ export class Batch<Receipt> {
   lastError: ClientError | undefined;
   /** The indexes of records that are removed before the batch is sent. */
   withdrawn: Set<number> | undefined;
+  /** The indexes of records that their topic must delay or deduplicate. */
+  delayed: Set<number> | undefined;
   readonly #builder: RecordBatchBuilder;
   #finished: Uint8Array | undefined;
   #identity: BatchIdentity | undefined;
@@ -67,6 +70,7 @@ export class Batch<Receipt> {
   /** @returns false when the batch is full @throws KafkaError for an invalid record */
   add(record: RecordInput, receipt: Receipt, maxBytes: number): boolean {
     if (this.#finished !== undefined || !this.#builder.add(record, maxBytes)) return false;
+    if (record.headers?.some(isDeliveryHeader)) this.delayed = (this.delayed ?? new Set()).add(this.count - 1);
     this.receipts.push(receipt);
     return true;
   }

@@ -35,7 +35,9 @@ export type BatchResult =
       /** The records that the broker refused, if it named them. */
       readonly refused?: ReadonlyMap<number, string | null>;
     }
-  | { readonly lost: ClientError };
+  | { readonly lost: ClientError }
+  /** The batch was not sent, because these records must not be written. */
+  | { readonly invalid: ClientError; readonly indexes: ReadonlySet<number> };
 
 /** The final result of some records: written, not written, or unknown. */
 export interface Settlement<Receipt> {
@@ -325,6 +327,8 @@ export class ProducerCore<Receipt> {
       batch.isMaybeWritten ||= answer.lost.outcome === 'unknown';
       if (answer.lost.retriable) this.#repeat(queue, batch, answer.lost, nowMs);
       else this.#fail(queue, batch, answer.lost);
+    } else if ('invalid' in answer) {
+      this.#failSome(queue, batch, answer.indexes, answer.invalid);
     } else {
       this.#handleBatchError(queue, batch, answer, nowMs);
     }
@@ -419,13 +423,27 @@ export class ProducerCore<Receipt> {
     } else if (action === 'split' && batch.count > 1) {
       queue.maxBatchBytes = Math.min(queue.maxBatchBytes, Math.ceil(batch.byteLength / 2));
       this.#replace(queue, batch, (index) => index < batch.count >> 1);
-    } else if (refused !== undefined && refused.size > 0 && refused.size < batch.count) {
-      const [bad] = this.#replace(queue, batch, (index) => refused.has(index));
-      queue.waiting.shift();
-      this.#fail(queue, bad, error);
     } else {
-      this.#fail(queue, batch, error);
+      // The next transaction would be refused for the same sequence number, unless it has a new epoch.
+      if (action === 'restart') this.#restart(queue, false);
+      this.#failSome(queue, batch, new Set(refused?.keys()), error);
     }
+  }
+
+  /** Fails the records with these indexes and sends the others again. Without indexes, all records fail. */
+  #failSome(
+    queue: PartitionQueue<Receipt>,
+    batch: Batch<Receipt>,
+    indexes: ReadonlySet<number>,
+    error: ClientError,
+  ): void {
+    if (indexes.size === 0 || indexes.size >= batch.receipts.length) {
+      this.#fail(queue, batch, error);
+      return;
+    }
+    const [bad] = this.#replace(queue, batch, (index) => indexes.has(index));
+    queue.waiting.shift();
+    this.#fail(queue, bad, error);
   }
 
   #replace(
