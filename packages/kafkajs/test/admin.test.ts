@@ -68,7 +68,14 @@ it('sets, resets and fetches the offsets of a group, lists it and deletes it', a
   await admin.setOffsets({ groupId, topic, partitions: [{ partition: 0, offset: '1' }] });
   expect(await offsets()).toEqual(['1', '-1']);
   await admin.resetOffsets({ groupId, topic, earliest: false });
+  expect(await offsets()).toEqual(['-1', '-1']);
+  await testTopic.send('c');
+  expect(await testTopic.lag(groupId)).toBe(1);
+  await admin.fetchOffsets({ groupId, resolveOffsets: true });
   expect(await offsets()).toEqual(['2', '0']);
+  await admin.resetOffsets({ groupId, topic, earliest: true });
+  expect(await offsets()).toEqual(['-2', '-2']);
+  expect(await testTopic.lag(groupId)).toBe(3);
   expect((await admin.listGroups()).groups).toMatchObject([{ groupId }]);
   expect(await admin.deleteGroups([groupId])).toEqual([{ groupId, errorCode: 0 }]);
   await expect(admin.deleteGroups([groupId])).rejects.toMatchObject({

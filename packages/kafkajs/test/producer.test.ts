@@ -1,6 +1,6 @@
 import { startBroker } from 'streambus/testing';
-import { describe, expect, it } from 'vitest';
-import { CompressionTypes, type KafkaJSError } from '../src/index.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { CompressionTypes, type EachBatchPayload, type KafkaJSError } from '../src/index.ts';
 import { payloadsOf, useBroker } from './support/use-broker.ts';
 
 const clients = useBroker();
@@ -96,6 +96,11 @@ describe('brokers as a function', () => {
     expect(await testTopic.records()).toMatchObject([{ value: 'a' }]);
   });
 
+  it('that never returns is a connection error', async () => {
+    const kafka = clients.kafka({ brokers: () => new Promise(() => {}), requestTimeout: 10 });
+    await expect(kafka.producer().connect()).rejects.toMatchObject({ name: 'KafkaJSConnectionError' });
+  });
+
   it('that throws is a connection error', async () => {
     const kafka = clients.kafka({ brokers: () => Promise.reject(new Error('no DNS')) });
     await expect(kafka.producer().connect()).rejects.toMatchObject({ name: 'KafkaJSConnectionError', retriable: true });
@@ -124,6 +129,57 @@ describe('a transaction', () => {
     await expect.poll(() => left).toEqual([{ topics: [] }]);
     await expect.poll(() => parcels.records()).toMatchObject([{ value: 'a' }, { value: 'b' }]);
     await expect.poll(() => orders.lag(orders.name)).toBe(0);
+  });
+
+  it('commits the messages of a send that was not awaited', async () => {
+    const testTopic = await clients.broker.topic();
+    const transaction = await (await clients.producer({ transactionalId: testTopic.name })).transaction();
+    await Promise.all([transaction.send({ topic: testTopic.name, messages: messagesOf('a') }), transaction.commit()]);
+    await expect.poll(() => testTopic.records()).toMatchObject([{ value: 'a' }]);
+  });
+
+  it('is not committed if a send fails that was not awaited', async () => {
+    const { name: topic } = await clients.broker.topic();
+    const transaction = await (await clients.producer({ transactionalId: topic })).transaction();
+    await transaction.send({ topic, messages: messagesOf('a') });
+    const calls = [transaction.send({ topic: 'no spaces', messages: messagesOf('b') }), transaction.commit()];
+    expect(await Promise.allSettled(calls)).toMatchObject([{ status: 'rejected' }, { status: 'rejected' }]);
+    await transaction.abort();
+  });
+
+  it('is not committed after its offsets were refused, and leaves aborted offsets uncommitted', async () => {
+    const orders = await clients.broker.topic();
+    await orders.send('a');
+    const kafka = clients.kafka();
+    const producer = await clients.producer({ transactionalId: orders.name }, kafka);
+    const consumer = await clients.consumer(orders.name, {}, kafka);
+    const processed = Promise.withResolvers<EachBatchPayload>();
+    await consumer.run({ autoCommit: false, eachBatch: async (payload) => processed.resolve(payload) });
+    const { uncommittedOffsets } = await processed.promise;
+    const transaction = await producer.transaction();
+    await transaction.sendOffsets({ consumerGroupId: orders.name, ...uncommittedOffsets() });
+    const topics = [{ topic: orders.name, partitions: [{ partition: 7, offset: '1' }] }];
+    const revoked = { type: 'ILLEGAL_GENERATION' };
+    await expect(transaction.sendOffsets({ consumerGroupId: orders.name, topics })).rejects.toMatchObject(revoked);
+    await expect(transaction.commit()).rejects.toMatchObject(revoked);
+    expect(uncommittedOffsets().topics).toMatchObject([{ partitions: [{ offset: '1' }] }]);
+  });
+
+  it('cannot be aborted after a commit that may have succeeded', async () => {
+    const { name: topic } = await clients.broker.topic();
+    const kafka = clients.kafka({ requestTimeout: 1000, retry: { retries: 1, initialRetryTime: 1 } });
+    const transaction = await (await clients.producer({ transactionalId: topic }, kafka)).transaction();
+    await transaction.send({ topic, messages: messagesOf('a') });
+    await clients.broker.loseAnswers('EndTxn', { times: 100 });
+    onTestFinished(() => clients.broker.clearFaults());
+    await expect(transaction.commit()).rejects.toThrow('may have been committed');
+    await expect(transaction.abort()).rejects.toThrow('may have been committed');
+  });
+
+  it('that is beginning is aborted by disconnect', async () => {
+    const producer = await clients.producer({ transactionalId: 'beginning' });
+    const [transaction] = await Promise.all([producer.transaction(), producer.disconnect()]);
+    expect(transaction.isActive()).toBe(false);
   });
 
   it('that is aborted cannot be used, and consumers skip it as an empty batch', async () => {

@@ -10,6 +10,7 @@ import { KafkaJSDeleteGroupsError } from '../errors/state-errors.ts';
 import type { SeekEntry } from '../types/topics.ts';
 import type { Admin, DeleteGroupsResult, GroupOverview } from './admin-types.ts';
 import { refreshTopic } from './refresh-topic.ts';
+import { asReset, resetOf, type StoredOffset, toStored } from './reset-markers.ts';
 
 const { throwIfAny, withRetries } = operations;
 const ends: ReadonlyMap<number, 'latest' | 'earliest'> = new Map([
@@ -61,14 +62,32 @@ export async function fetchOffsets(
   const byTopic = Map.groupBy(committed, ({ topic }) => topic);
   return Promise.all(
     [...new Set(topics?.length ? topics : byTopic.keys())].map(async (topic) => {
-      const partitions = (byTopic.get(topic) ?? []).map(({ partition, offset, metadata }) => ({
+      const stored = (byTopic.get(topic) ?? []).map(({ partition, offset, metadata }) => ({
         partition,
         offset: String(offset),
         metadata: metadata || null,
       }));
-      return { topic, partitions: resolveOffsets ? await resolveEnds(link, topic, partitions) : partitions };
+      return {
+        topic,
+        partitions: resolveOffsets ? await resolveStored(link, group, topic, stored) : stored.map(asReset),
+      };
     }),
   );
+}
+
+/** Returns actual offsets. Those of a reset are reported as such from then on, unless the group is running. */
+async function resolveStored(
+  link: ClusterLink,
+  group: string,
+  topic: string,
+  stored: readonly StoredOffset[],
+): Promise<StoredOffset[]> {
+  // A group that was reset to the latest offset continues where the end was then, not where it is now.
+  const wanted = stored.map((entry) => (resetOf(entry) === '-1' ? { ...entry, metadata: null } : asReset(entry)));
+  const resolved = await resolveEnds(link, topic, wanted);
+  const resets = resolved.filter((_, at) => resetOf(stored[at] as StoredOffset) !== undefined);
+  if (resets.length > 0 && isStopped(await stateOf(link, group))) await commit(link, group, topic, resets);
+  return resolved;
 }
 
 export async function setOffsets(
@@ -81,16 +100,40 @@ export async function setOffsets(
     checkPlace({ topic, partition });
     checkOffset(offset, true);
   }
-  const [description] = await describeGroups(link, [group]);
-  const state = description?.state ?? 'Dead';
-  if (state !== 'Empty' && state !== 'Dead')
+  const state = await stateOf(link, group);
+  if (!isStopped(state))
     throw new KafkaJSNonRetriableError(
       `cannot set the offsets of the group ${group}, which is ${state}: stop its members first`,
     );
-  const offsets = (await resolveEnds(link, topic, partitions)).map(({ partition, offset }) => ({
+  const resolved = await resolveEnds(link, topic, partitions);
+  await commit(
+    link,
+    group,
     topic,
-    partition: Number(partition),
+    resolved.map((entry, at) => toStored(entry, partitions[at] as SeekEntry)),
+  );
+}
+
+async function stateOf(link: ClusterLink, group: string): Promise<string> {
+  const [description] = await describeGroups(link, [group]);
+  return description?.state ?? 'Dead';
+}
+
+function isStopped(state: string): boolean {
+  return state === 'Empty' || state === 'Dead';
+}
+
+async function commit(
+  link: ClusterLink,
+  group: string,
+  topic: string,
+  entries: readonly StoredOffset[],
+): Promise<void> {
+  const offsets = entries.map(({ partition, offset, metadata }) => ({
+    topic,
+    partition,
     offset: Number(offset),
+    metadata,
   }));
   await withRetries(link, `set the offsets of the group ${group}`, async (transport) =>
     throwIfAny(await operations.commitOffsets(transport, { group }, offsets)),

@@ -1,17 +1,22 @@
-import { type ClusterLink, parseBrokers } from '@streambus/client/parts';
-import { type SocketAddress, toError } from '@streambus/runtime';
+import { type ClusterLink, parseBrokers, withinDeadline } from '@streambus/client/parts';
+import { type Clock, type SocketAddress, toError } from '@streambus/runtime';
 import { KafkaJSConnectionError } from '../errors/errors.ts';
 import type { KafkaConfig } from '../types/connection.ts';
 
 /** Limits calls of the application's function while many connection attempts fail. */
 const minIntervalMs = 250;
 
-/** Resolves the `brokers` option. @throws KafkaJSConnectionError if it is a function that throws */
-export async function resolveBrokers(brokers: KafkaConfig['brokers']): Promise<readonly SocketAddress[]> {
+/** Resolves the `brokers` option. @throws KafkaJSConnectionError if it is a function that throws or hangs */
+export async function resolveBrokers(
+  brokers: KafkaConfig['brokers'],
+  clock: Clock,
+  timeoutMs: number,
+): Promise<readonly SocketAddress[]> {
   if (typeof brokers !== 'function') return parseBrokers(brokers);
   let addresses: string[];
   try {
-    addresses = await brokers();
+    const timeoutError = (): Error => new Error(`it has not finished within ${timeoutMs} ms (requestTimeout)`);
+    addresses = await withinDeadline(brokers(), { clock, timeoutMs, timeoutError });
   } catch (thrown) {
     throw new KafkaJSConnectionError(`the brokers function has failed: ${toError(thrown).message}`, {}, thrown);
   }
@@ -33,7 +38,7 @@ export class BootstrapRefresher {
     if (typeof this.#brokers !== 'function' || link.isClosed) return;
     if (clock.monotonicMs() - this.#calledAtMs < minIntervalMs) return;
     this.#calledAtMs = clock.monotonicMs();
-    resolveBrokers(this.#brokers).then(
+    resolveBrokers(this.#brokers, clock, link.settings.requestTimeoutMs).then(
       (addresses) => link.replaceBootstrap(addresses),
       (err) => logger.warn({ err }, 'cannot refresh the bootstrap addresses; keeping the previous ones'),
     );

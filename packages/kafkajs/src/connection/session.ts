@@ -81,7 +81,7 @@ export class Session {
     const { config, retry, logger } = this.#dependencies;
     const { brokers, sasl, requestTimeout, connectionTimeout } = withDefaults(defaults, config);
     const closeCount = this.#closeCount;
-    const addresses = await resolveBrokers(brokers);
+    const addresses = await resolveBrokers(brokers, this.clock, requestTimeout);
     if (closeCount !== this.#closeCount) throw new KafkaJSNonRetriableError('disconnect() was called while connecting');
     const backoffMs = totalBackoff(retry);
     const settings = readOptions({

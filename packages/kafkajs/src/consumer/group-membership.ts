@@ -109,7 +109,10 @@ export class GroupMembership {
     await this.#link.refresh();
     for (const topic of topics)
       if (this.#link.view.topic(topic) === undefined) await this.#dropIfMissing(topic, topics);
-    const assigned = await assigner.assign({ members: joined, topics: [...topics] });
+    const assigned = await this.#link.awaitCallback(
+      `the partition assigner ${assigner.name}`,
+      assigner.assign({ members: joined, topics: [...topics] }),
+    );
     return assigned.map(({ memberId, memberAssignment }) => ({ memberId, assignment: memberAssignment }));
   }
 

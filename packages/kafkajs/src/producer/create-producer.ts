@@ -72,9 +72,9 @@ class RunningProducer {
   readonly #partitioner;
   #connected: Connected | undefined;
   #isDisconnecting = false;
-  #transactional: TransactionalProducer | undefined;
+  #transactional: { readonly producer: TransactionalProducer; readonly compressor: Compressor } | undefined;
   #transaction: OpenTransaction | undefined;
-  #isBeginning = false;
+  #beginning: Promise<Transaction> | undefined;
 
   constructor(parts: ProducerDependencies) {
     this.#parts = parts;
@@ -100,8 +100,10 @@ class RunningProducer {
     try {
       await this.#connected?.compressor.drain();
       await this.#connected?.sender.drain();
+      // The caller of `transaction` receives its error.
+      await Promise.allSettled([this.#beginning]);
       if (this.#transaction?.isActive === true) await this.#transaction.abort();
-      await Promise.all([this.#connected?.producer.close(), this.#transactional?.close()]);
+      await Promise.all([this.#connected?.producer.close(), this.#transactional?.producer.close()]);
     } finally {
       this.#connected = undefined;
       this.#transactional = undefined;
@@ -124,18 +126,26 @@ class RunningProducer {
     const { transactionalId, transactionTimeout } = withDefaults(defaults, this.#parts.config);
     if (!transactionalId)
       throw new KafkaJSNonRetriableError('transactions need the option transactionalId of the producer');
-    if (this.#transaction?.isActive === true || this.#isBeginning)
+    if (this.#transaction?.isActive === true || this.#beginning !== undefined)
       throw new KafkaJSNonRetriableError('this producer has an open transaction: commit or abort it first');
-    this.#isBeginning = true;
+    if (this.#isDisconnecting) throw new KafkaJSNonRetriableError('cannot begin a transaction during disconnect()');
+    this.#beginning = this.#begin(transactionalId, transactionTimeout);
     try {
-      const link = await this.#parts.session.link();
-      this.#transactional ??= new TransactionalProducer(link, transactionalId, transactionTimeout);
-      const open = await OpenTransaction.begin(this.#transactional);
-      this.#transaction = open;
-      return this.#wrapTransaction(link, open, new Compressor(this.#transactional));
+      return await this.#beginning;
     } finally {
-      this.#isBeginning = false;
+      this.#beginning = undefined;
     }
+  }
+
+  async #begin(transactionalId: string, timeoutMs: number): Promise<Transaction> {
+    const link = await this.#parts.session.link();
+    if (this.#transactional === undefined) {
+      const producer = new TransactionalProducer(link, transactionalId, timeoutMs);
+      this.#transactional = { producer, compressor: new Compressor(producer) };
+    }
+    const { producer, compressor } = this.#transactional;
+    this.#transaction = await OpenTransaction.begin(producer);
+    return this.#wrapTransaction(link, this.#transaction, compressor);
   }
 
   #wrapTransaction(link: ClusterLink, open: OpenTransaction, compressor: Compressor): Transaction {
@@ -145,7 +155,7 @@ class RunningProducer {
         open.requireActive();
         checkBatch(batch, true);
         this.#requireConnected();
-        return compressor.withCodec(batch, () => sender.send(batch));
+        return open.track(compressor.withCodec(batch, () => sender.send(batch)));
       });
     return {
       sendBatch,
@@ -155,9 +165,9 @@ class RunningProducer {
         const { consumerGroupId, topics } = offsets;
         if (!consumerGroupId || !Array.isArray(topics))
           throw new KafkaJSNonRetriableError('sendOffsets needs consumerGroupId and topics');
-        const member = this.#parts.members.find(consumerGroupId, { topics });
-        await open.sendOffsets(member?.identity ?? { groupId: consumerGroupId }, { topics });
-        member?.noteCommitted({ topics });
+        await open.sendOffsets(consumerGroupId, { topics }, () =>
+          this.#parts.members.find(consumerGroupId, { topics }),
+        );
       },
       commit: () => open.commit(),
       abort: () => open.abort(),

@@ -1,4 +1,9 @@
-import type { Transaction as ClientTransaction, GroupMember, TransactionalProducer } from '@streambus/client/parts';
+import {
+  type Transaction as ClientTransaction,
+  type TransactionalProducer,
+  UnknownCommitError,
+} from '@streambus/client/parts';
+import type { RunningMember } from '../consumer/running-members.ts';
 import { convertError } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Offsets } from '../types/topics.ts';
@@ -11,7 +16,14 @@ export class OpenTransaction {
   readonly #transaction: ClientTransaction;
   readonly #work: PromiseWithResolvers<void>;
   readonly #end: Promise<void>;
+  /** Calls whose messages may still wait for metadata, a codec or memory, so that the client does not know them yet. */
+  readonly #sends = new Set<Promise<unknown>>();
+  readonly #afterCommit: (() => void)[] = [];
   #state: 'active' | 'committing' | 'failed' | 'over' = 'active';
+  /** Why the transaction must not be committed. */
+  #refusal: unknown;
+  /** The error of a commit that may have succeeded. */
+  #unknownCommit: Error | undefined;
 
   private constructor(transaction: ClientTransaction, work: PromiseWithResolvers<void>, end: Promise<void>) {
     this.#transaction = transaction;
@@ -35,19 +47,31 @@ export class OpenTransaction {
   }
 
   send(...record: Parameters<ClientTransaction['send']>): ReturnType<ClientTransaction['send']> {
-    this.requireActive();
+    if (this.#state !== 'committing') this.requireActive();
     return this.#transaction.send(...record);
   }
 
-  async sendOffsets(group: GroupMember, { topics }: Offsets): Promise<void> {
+  /** Makes {@link commit} wait for a call that is still running then, and fail if it does. */
+  track<T>(sending: Promise<T>): Promise<T> {
+    const forget = (): boolean => this.#sends.delete(sending);
+    this.#sends.add(sending);
+    sending.then(forget, forget);
+    return sending;
+  }
+
+  /** @param findMember - throws if the partitions were revoked */
+  async sendOffsets(groupId: string, { topics }: Offsets, findMember: () => RunningMember | undefined): Promise<void> {
     this.requireActive();
     const offsets = topics.flatMap(({ topic, partitions }) =>
       partitions.map(({ partition, offset }) => ({ topic, partition: Number(partition), offset: Number(offset) })),
     );
     if (offsets.length === 0) return;
     try {
-      await this.#transaction.commitOffsets(group, offsets);
+      const member = findMember();
+      this.#afterCommit.push(() => member?.noteCommitted({ topics }));
+      await this.#transaction.commitOffsets(member?.identity ?? { groupId }, offsets);
     } catch (thrown) {
+      this.#refusal ??= thrown;
       throw convertError(thrown);
     }
   }
@@ -55,20 +79,25 @@ export class OpenTransaction {
   async commit(): Promise<void> {
     this.requireActive();
     this.#state = 'committing';
-    this.#work.resolve();
+    if (this.#refusal !== undefined) this.#work.reject(this.#refusal);
+    else Promise.all(this.#sends).then(() => this.#work.resolve(), this.#work.reject);
     try {
       await this.#end;
       this.#state = 'over';
     } catch (thrown) {
       this.#state = 'failed';
-      throw convertError(thrown);
+      const error = convertError(thrown);
+      if (thrown instanceof UnknownCommitError) this.#unknownCommit = error;
+      throw error;
     }
+    for (const notify of this.#afterCommit) notify();
   }
 
-  /** Only updates the state after a failed commit, which has already aborted the transaction. */
+  /** A failed commit has already aborted the transaction, unless its outcome is unknown. */
   async abort(): Promise<void> {
     if (this.#state === 'failed') {
       this.#state = 'over';
+      if (this.#unknownCommit !== undefined) throw this.#unknownCommit;
       return;
     }
     this.requireActive();
