@@ -1,6 +1,7 @@
 import { apis, decodeRecords, errorCodes } from '@streambus/kafka';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { connect, type OutgoingRecord, topic } from '../src/index.ts';
+import { topicId } from './support/fake-cluster.ts';
 import { startFake } from './support/start-fake.ts';
 
 type Fake = Awaited<ReturnType<typeof startFake>>;
@@ -281,4 +282,27 @@ it('names the version of Node if that is too old', () => {
   const spy = vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node: '20.19.0' });
   onTestFinished(() => spy.mockRestore());
   expect(() => connect('localhost:9092')).toThrow('needs Node 22 or later; this is 20.19.0');
+});
+
+it('rejects sendAll although its source yields no further record', async () => {
+  const { clock, cluster } = await startFake();
+  async function* events(): AsyncGenerator<OutgoingRecord> {
+    yield { value: 'a' };
+    await new Promise(() => {});
+  }
+  await expect(clock.until(cluster.sendAll('missing', events()))).rejects.toMatchObject({
+    code: 'CLIENT_TOPIC_MISSING',
+  });
+});
+
+it('does not know the outcome of records that are refused after an attempt without a response', async () => {
+  const { clock, broker, cluster } = await startFake();
+  let attempts = 0;
+  const partitionResponses = [{ index: 0, errorCode: errorCodes.MESSAGE_TOO_LARGE, baseOffset: -1 }];
+  broker.override(apis.produce, () =>
+    ++attempts === 1 ? 'drop' : { throttleTimeMs: 0, responses: [{ name: 'orders', topicId, partitionResponses }] },
+  );
+  const sends = ['a', 'b'].map((value) => cluster.send('orders', { value }));
+  const unknown = { reason: { code: 'CLIENT_TOO_LARGE', outcome: 'unknown' } };
+  expect(await clock.until(Promise.allSettled(sends))).toMatchObject([unknown, unknown]);
 });

@@ -40,6 +40,8 @@ class BulkSend<Item> implements Receipt {
   #pending = 0;
   #failure: ClientError | undefined;
   #wake: (() => void) | undefined;
+  /** Resolves after a failure, so that a source without further records does not hold back the error. */
+  readonly #failed = Promise.withResolvers<void>();
   #turnBeganMs: number;
   /** False when the buffer is full or the turn is over. */
   #mayContinue = true;
@@ -51,7 +53,7 @@ class BulkSend<Item> implements Receipt {
 
   async run(records: Iterable<Item | PromiseLike<Item>> | AsyncIterable<Item>): Promise<number> {
     if (Array.isArray(records)) await this.#takeArray(records);
-    else if (Symbol.asyncIterator in records) await this.#takeAsync(records);
+    else if (Symbol.asyncIterator in records) await Promise.race([this.#takeAsync(records), this.#failed.promise]);
     else await this.#takeSync(records);
     while (this.#pending > 0) await this.#nextResult();
     if (this.#failure !== undefined) throw this.#failure;
@@ -66,6 +68,8 @@ class BulkSend<Item> implements Receipt {
   }
 
   failed(error: ClientError): void {
+    // A source that has a record ready is closed within this turn, before the call rejects.
+    if (this.#failure === undefined) this.#dependencies.clock.nextTurn(() => this.#failed.resolve());
     this.#failure ??= error;
     this.written();
   }

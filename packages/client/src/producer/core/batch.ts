@@ -91,7 +91,7 @@ export class Batch<Receipt> {
     this.#builder.release();
   }
 
-  /** Splits a batch that the broker rejected as a whole. Earlier attempts would have been rejected too. */
+  /** Splits a batch that the broker rejected as a whole. An earlier attempt may have met other topic settings. */
   split(isInFirst: (index: number) => boolean): readonly [Batch<Receipt>, Batch<Receipt>] {
     const { topic, partition, createdMs } = this;
     const parts = [
@@ -105,6 +105,7 @@ export class Batch<Receipt> {
       if (receipt !== undefined) part.add(record, receipt, Number.POSITIVE_INFINITY);
       index++;
     }
+    for (const part of parts) part.isMaybeWritten = this.isMaybeWritten;
     return parts;
   }
 }
