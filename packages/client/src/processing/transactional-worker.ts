@@ -50,11 +50,10 @@ export class TransactionalWorker {
   readonly #retries = new WeakMap<HeldPartition, Map<number, Retry>>();
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
-  /** The number of records in the current transaction, and the last of them. */
-  #takenCount = 0;
-  #lastTaken: GroupWork | undefined;
   /** The record that the current transaction is processing, or on which it failed. */
   #current: { readonly work: GroupWork; readonly attempt: CurrentAttempt } | undefined;
+  /** The record whose handler made each failed call of the current transaction. The handler may not have awaited it. */
+  #failedCalls = new Map<unknown, GroupWork>();
   /** Shrinks when handlers fail. Otherwise, occasional failures would abort almost every transaction. */
   #maxRecords = maxTransactionRecords;
   #hasStarted = false;
@@ -77,13 +76,7 @@ export class TransactionalWorker {
         failures = 0;
         this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
       } catch (thrown) {
-        // A send that no handler has awaited fails the commit. Smaller transactions find the record that caused it.
-        const isRefused = this.#current === undefined && isRefusedRecord(thrown);
-        if (isRefused && this.#takenCount > 1) {
-          this.#maxRecords = Math.ceil(this.#takenCount / 4);
-          continue;
-        }
-        const failed = isRefused ? this.#lastTaken : this.#current?.work;
+        const failed = this.#failedCalls.get(thrown) ?? this.#current?.work;
         this.#current = undefined;
         if (isFatal(thrown, failed !== undefined)) throw thrown;
         if (failed !== undefined) this.#handleFailure(failed, thrown);
@@ -98,8 +91,7 @@ export class TransactionalWorker {
   async #fill(transaction: Transaction, inputs: TransactionInputs): Promise<void> {
     const { consumer } = this.#dependencies;
     this.#retried = [];
-    this.#takenCount = 0;
-    this.#lastTaken = undefined;
+    this.#failedCalls = new Map();
     this.#current = undefined;
     // Join only after acquiring the transactional id, which aborts any transaction left open by the previous process.
     if (!this.#hasStarted) await consumer.start();
@@ -117,17 +109,30 @@ export class TransactionalWorker {
     const retry = this.#retries.get(held)?.get(record.offset);
     const attempt = new CurrentAttempt((retry?.attempts ?? 0) + 1);
     this.#current = { work, attempt };
-    this.#lastTaken = work;
-    this.#takenCount++;
     if (retry !== undefined) this.#retried.push(work);
     if (retry?.final === undefined) {
       const invocation = { method: 'runInTransactions', group, records: [record], attempt: attempt.attempt } as const;
-      await invokeHandler(link, invocation, () => handler(record, transaction, attempt));
+      const own = this.#attributeTo(work, transaction);
+      await invokeHandler(link, invocation, () => handler(record, own, attempt));
     } else if (deadLetterTopic !== undefined) {
       const failed = { record, group, attempts: retry.attempts, cause: retry.final.cause };
       await transaction.send(asRawTopic(deadLetterTopic), toDeadLetter(failed, omissions[retry.omission]));
     }
     this.#current = undefined;
+  }
+
+  #attributeTo(work: GroupWork, transaction: Transaction): Transaction {
+    const failedCalls = this.#failedCalls;
+    const watch = <T>(result: Promise<T>): Promise<T> => {
+      result.catch((thrown) => {
+        if (!failedCalls.has(thrown)) failedCalls.set(thrown, work);
+      });
+      return result;
+    };
+    return {
+      send: (...call: Parameters<Transaction['send']>) => watch(transaction.send(...call)),
+      commitOffsets: (group, offsets) => watch(transaction.commitOffsets(group, offsets)),
+    } as Transaction;
   }
 
   #handleFailure({ held, record }: GroupWork, thrown: unknown): void {
@@ -167,10 +172,6 @@ export class TransactionalWorker {
     consumer.lastError = thrown;
     callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
   }
-}
-
-function isRefusedRecord(thrown: unknown): boolean {
-  return isTooLarge(thrown) || (thrown instanceof ClientError && thrown.code === 'CLIENT_SCHEMA');
 }
 
 /** Whatever a handler throws is retried, unless another process has taken over the transactional id. */

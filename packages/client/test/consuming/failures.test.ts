@@ -158,7 +158,7 @@ it('moves a record to the dead letters if a send fails that its handler does not
   await cluster.sendAll(name, numbered(3));
   const options = { group, deadLetterTopic: dead, maxAttempts: 2, retryDelayMs: 0, onError };
   cluster.runInTransactions(unique('id'), name, options, ({ offset }, { send }) => {
-    void send(results, { value: offset === 1 ? 'x'.repeat(3_000_000) : String(offset) });
+    void send(results, { value: String(offset), partition: offset === 1 ? -1 : 0 });
   });
   await expect.poll(() => real.committed(group, name)).toEqual({ 0: 3 });
   await expect.poll(() => real.values(dead)).toEqual(['1']);
