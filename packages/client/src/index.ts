@@ -55,6 +55,26 @@ export type { OpenTelemetryApi } from './options/open-telemetry-api.ts';
 export type { ProcessingTransaction } from './processing/processing-transactions.ts';
 export type { TransactionalRunOptions } from './processing/transactional-run.ts';
 export type { SendOptions } from './producer/sending.ts';
+export type {
+  AddedJob,
+  AddOptions,
+  BackoffOptions,
+  FailedJob,
+  Job,
+  JobCounts,
+  JobError,
+  JobHandler,
+  JobRetryOptions,
+  JobState,
+  Queue,
+  QueuedJob,
+  QueueOptions,
+  QueueSchedule,
+  QueueStatus,
+  QueueWorkOptions,
+  RateLimit,
+  ScheduleTiming,
+} from './queues/queue.ts';
 export type { MissingPart, ReadFrom, ReadLimits, ReadOptions } from './reading/read-options.ts';
 export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './reading/received-record.ts';
 export type { Reading } from './readings.ts';

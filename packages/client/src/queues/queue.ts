@@ -1,0 +1,208 @@
+import type { Attempt } from '../handlers/attempt.ts';
+import type { WorkHandle } from '../handlers/consumer-handle.ts';
+import type { Signal } from '../options/node-types.ts';
+import type { StandardSchema } from '../topics/standard-schema.ts';
+
+/** An exponential backoff: it doubles after each failed attempt. For a fixed one, set both to the same value. */
+export interface BackoffOptions {
+  /** The delay after the first failure, in milliseconds. Default 1000. */
+  readonly initialMs?: number | undefined;
+  /** The longest delay, up to a year. Default: an hour, or `initialMs` if that is longer. */
+  readonly maxMs?: number | undefined;
+}
+
+/** How often and when a job whose handler failed runs again. */
+export interface JobRetryOptions {
+  /** The maximum number of attempts, the first one included. Default 5. */
+  readonly attempts?: number | undefined;
+  readonly backoff?: BackoffOptions | undefined;
+}
+
+/** Options of `cluster.queue`. `attempts` and `backoff` apply to the workers that are started from it. */
+export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryOptions {
+  /** Any Standard Schema. It checks the JSON form of the data when a job is added, and again before it runs. */
+  readonly schema?: StandardSchema<Input, Output> | undefined;
+  /** For a queue that does not exist yet. Default 1. */
+  readonly partitions?: number | undefined;
+  /** For a queue that does not exist yet. Default: the cluster's. */
+  readonly replicationFactor?: number | undefined;
+  /** Topic settings for a queue that does not exist yet, such as `streambus.queue.max.jobs`. */
+  readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
+}
+
+/** Options of one job. `attempts` and `backoff` override those of the worker's queue. */
+export interface AddOptions extends JobRetryOptions {
+  /**
+   * 1 to 255 bytes, not starting with `@`. While a job with this id is waiting, delayed or active, no other is added.
+   * Default: the job's position, such as `@0-42`.
+   */
+  readonly id?: string | undefined;
+  /** Runs the job after this many milliseconds at the earliest. */
+  readonly delayMs?: number | undefined;
+  /** Runs the job at this time at the earliest: a date, or Unix time in milliseconds. */
+  readonly runAt?: Date | number | undefined;
+  /** Replaces the job that has this `id`. If that one is active, it finishes its attempt and is not retried. */
+  readonly replace?: boolean | undefined;
+}
+
+export interface AddedJob {
+  readonly id: string;
+  /** False if another job has the id. */
+  readonly added: boolean;
+}
+
+/** A job that a handler receives. */
+export interface Job<Data = unknown> {
+  readonly id: string;
+  readonly queue: string;
+  readonly data: Data;
+  /** The number of this attempt, from 1. */
+  readonly attempt: number;
+  /** The maximum number of attempts. */
+  readonly maxAttempts: number;
+  /** The name of the schedule that added the job, if one did. */
+  readonly schedule: string | undefined;
+}
+
+/** Options of `queue.work`. */
+export interface QueueWorkOptions<Data = unknown> {
+  /** The number of jobs that this worker runs at the same time. Default 1. */
+  readonly concurrency?: number | undefined;
+  /** Fails an attempt after this many milliseconds, and aborts its `signal`. Default: none. */
+  readonly timeoutMs?: number | undefined;
+  /** Fetches the jobs of the next 100 ms before a handler is free. They count as active. Default true. */
+  readonly prefetch?: boolean | undefined;
+  /** Receives the error of each failed attempt. Default: a process warning. */
+  readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
+  /** Closes the worker when it is aborted. */
+  readonly signal?: Signal | undefined;
+}
+
+/**
+ * Runs a job. The job is done when the handler returns. If it throws, the job is retried after its backoff; with a
+ * `NonRetryableError` it fails at once, and with `RetryAfter` it runs again later without using an attempt.
+ */
+export type JobHandler<Data> = (job: Job<Data>, attempt: Attempt) => unknown;
+
+export type JobState = 'waiting' | 'active' | 'delayed' | 'failed';
+
+/** The number of jobs in each state. `delayed` includes jobs in a backoff. */
+export type JobCounts = Readonly<Record<JobState, number>>;
+
+/** What a handler threw. */
+export interface JobError {
+  readonly name: string;
+  readonly message: string;
+  readonly stack: string | undefined;
+}
+
+/** A job as the broker has it. */
+export interface QueuedJob<Data = unknown> {
+  readonly id: string;
+  readonly state: JobState;
+  /** As it was added, without the schema's conversions. A string if another producer has sent something else than JSON. */
+  readonly data: Data;
+  /** The number of failed attempts. */
+  readonly failedAttempts: number;
+  readonly addedAt: Date;
+  /** When a delayed job is due. */
+  readonly runAt: Date | undefined;
+}
+
+/** A job that has used up its attempts. It is kept until it is retried or deleted, or its retention ends. */
+export interface FailedJob<Data = unknown> extends QueuedJob<Data> {
+  readonly state: 'failed';
+  readonly failedAt: Date;
+  /** The error of the last attempt. */
+  readonly error: JobError;
+  /** Makes the job wait again, with all of its attempts. `id-taken`: a newer job has its id. */
+  retry(): Promise<'retried' | 'id-taken' | 'not-found'>;
+  delete(): Promise<'deleted' | 'not-found'>;
+}
+
+/** When a schedule adds its job. */
+export type ScheduleTiming = (
+  | {
+      /** Five fields, such as `0 3 * * *`. */
+      readonly cron: string;
+      /** A name of the tz database. Default `UTC`. */
+      readonly timeZone?: string | undefined;
+    }
+  | { readonly everyMs: number }
+) & {
+  /** Whether runs that were missed while the cluster was down or the schedule paused are dropped. Default false. */
+  readonly skipMissed?: boolean | undefined;
+};
+
+export interface QueueSchedule {
+  readonly name: string;
+  readonly cron: string | undefined;
+  readonly timeZone: string | undefined;
+  readonly everyMs: number | undefined;
+  readonly nextRunAt: Date | undefined;
+  readonly isPaused: boolean;
+}
+
+/** At most `max` jobs start within `perMs` milliseconds, on all workers together. */
+export interface RateLimit {
+  readonly max: number;
+  readonly perMs: number;
+}
+
+export interface QueueStatus {
+  readonly counts: JobCounts;
+  readonly isPaused: boolean;
+  readonly rateLimit: RateLimit | undefined;
+}
+
+/**
+ * A job queue. It is created at the first call.
+ *
+ * Every method rejects with a `ClientError`: `CLIENT_INVALID` for a bad argument, `CLIENT_UNSUPPORTED` if the cluster has
+ * no queues.
+ */
+export interface Queue<Input = unknown, Output = Input> {
+  readonly name: string;
+  /**
+   * Adds a job, and resolves when it is on the disks of the cluster. Concurrent calls share requests.
+   *
+   * @throws ClientError `CLIENT_SCHEMA`, `CLIENT_TOO_LARGE`; `CLIENT_REFUSED` if the queue is full
+   */
+  add(data: Input, options?: AddOptions): Promise<AddedJob>;
+  /** Removes a waiting or delayed job, and frees its id. `active`: a worker already has it. */
+  cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
+  /** Makes a delayed job due now. */
+  promote(id: string): Promise<'promoted' | 'not-found'>;
+  /** The waiting, delayed or active job with this id. */
+  get(id: string): Promise<QueuedJob<Input> | undefined>;
+  /** Runs jobs until the worker or the client is closed. */
+  work(options: QueueWorkOptions<Output>, handler: JobHandler<Output>): WorkHandle;
+  work(handler: JobHandler<Output>): WorkHandle;
+  /**
+   * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes.
+   *
+   * @throws ClientError `CLIENT_INVALID` for a bad cron expression or time zone; `CLIENT_SCHEMA`, `CLIENT_TOO_LARGE`
+   */
+  schedule(
+    name: string,
+    timing: ScheduleTiming,
+    ...data: undefined extends Input ? [data?: Input] : [data: Input]
+  ): Promise<void>;
+  /** Deletes a schedule. @returns whether it existed */
+  unschedule(name: string): Promise<boolean>;
+  schedules(): Promise<QueueSchedule[]>;
+  counts(): Promise<JobCounts>;
+  status(): Promise<QueueStatus>;
+  /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing. */
+  jobs(state: JobState): AsyncIterable<QueuedJob<Input>>;
+  failed(): AsyncIterable<FailedJob<Input>>;
+  /** Retries all failed jobs. @returns their number */
+  retryFailed(): Promise<number>;
+  /** Removes all jobs in a state. @returns their number */
+  clear(state: 'waiting' | 'delayed' | 'failed'): Promise<number>;
+  /** Gives no worker further jobs until {@link resume}. Jobs can still be added. */
+  pause(): Promise<void>;
+  resume(): Promise<void>;
+  /** Sets the rate limit; `null` removes it. */
+  setRateLimit(limit: RateLimit | null): Promise<void>;
+}
