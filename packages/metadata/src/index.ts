@@ -70,6 +70,7 @@ export {
   effectiveTopicConfigs,
   validateConfigs,
 } from './settings/effective-configs.ts';
+export { isQueue } from './settings/queues.ts';
 export { backupIdentitySetting, hasRemoteStorage } from './settings/remote-storage.ts';
 export { type StartupSettings, startupSettings } from './settings/startup-settings.ts';
 export { contentOf, emptyState, stateFromContent } from './state/content.ts';

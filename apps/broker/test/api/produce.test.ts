@@ -47,6 +47,7 @@ describe('Produce', () => {
           logAppendTimeMs: -1,
           logStartOffset: start,
           recordErrors: [],
+          duplicateRecords: [],
           errorMessage: null,
         });
       }

@@ -3,6 +3,8 @@
  *
  * @packageDocumentation
  */
+
+export { manageSchedules, type ScheduleAction, scheduleActions } from '@streambus/kafka';
 export { answerClient } from './apis/answer-client.ts';
 export { answerRegistry } from './apis/answer-registry.ts';
 export { checkReassignments } from './apis/check-reassignments.ts';
@@ -29,7 +31,6 @@ export {
   readMirrorSettings,
   writeMirrorSettings,
 } from './apis/manage-mirrors.ts';
-export { manageSchedules, type ScheduleAction, scheduleActions } from './apis/manage-schedules.ts';
 export { manageUpgrade } from './apis/manage-upgrade.ts';
 export { readClock } from './apis/read-clock.ts';
 export { readSchemas } from './apis/read-schemas.ts';

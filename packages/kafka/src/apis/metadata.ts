@@ -42,6 +42,8 @@ export const metadata = {
         name: { type: 'string', versions: '0+', nullable: '12+' },
         topicId: { type: 'uuid', versions: '10+' },
         isInternal: { type: 'boolean', versions: '1+', default: false },
+        /** A StreamBus extension: the topic is a job queue. */
+        isQueue: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false },
         partitions: {
           type: 'array',
           versions: '0+',

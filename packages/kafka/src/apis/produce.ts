@@ -64,6 +64,8 @@ export const produce = {
                 leaderEpoch: { type: 'int32', versions: '10+', default: -1 },
               },
             },
+            /** A StreamBus extension: the indexes of the records that a queue has dropped, because their id is taken. */
+            duplicateRecords: { type: 'array', versions: '9+', tag: 10_000, tagged: '9+', items: 'int32' },
           },
         },
       },

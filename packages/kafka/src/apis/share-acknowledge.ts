@@ -29,6 +29,8 @@ export const shareAcknowledge = {
                 firstOffset: { type: 'int64', versions: '0+' },
                 lastOffset: { type: 'int64', versions: '0+' },
                 acknowledgeTypes: { type: 'array', versions: '0+', items: 'int8' },
+                /** A StreamBus extension for queues: why the jobs failed, as JSON with `name`, `message` and `stack`. */
+                failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
                 /**
                  * A StreamBus extension: how long released records wait until they are available. Other brokers ignore
                  * it.

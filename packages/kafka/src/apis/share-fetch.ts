@@ -57,6 +57,11 @@ export const shareFetch = {
      * Its other deliveries do not count.
      */
     reportsAttempts: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
+    /**
+     * A StreamBus extension for queues: the member decides when a job has failed for good. The broker applies this limit
+     * only if the member crashes.
+     */
+    maxAttempts: { type: 'int16', versions: '0+', tag: 10_010, tagged: '0+', default: 0 },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },

@@ -17,6 +17,7 @@ import {
   submitChange,
 } from './config-resource.ts';
 import { withoutMarks } from './mirror-marks.ts';
+import { requireQueueChange } from './queue-settings.ts';
 import { requireRemoteChange } from './remote-storage.ts';
 
 export const describeTopicConfigs: DescribeResource = ({ store, topicConfigs }, resource, request) => {
@@ -59,6 +60,7 @@ export const alterTopicConfigs: AlterResource = async (services, { resourceName:
   const refusal = refusedSettings(services.store.state, command);
   if (refusal !== undefined) throw new MetadataError(refusal.code, refusal.message);
   requireRemoteChange(services, command);
+  requireQueueChange(services.store.state, command);
   await submitChange(services, command, validateOnly);
   if (validateOnly) return;
   const set = changes.changes.flatMap((change) =>

@@ -7,7 +7,7 @@ import {
   type MetadataRequest,
   type MetadataResponseInput,
 } from '@streambus/kafka';
-import { type MetadataState, type Partition, type Topic, topicNameProblem } from '@streambus/metadata';
+import { isQueue, type MetadataState, type Partition, type Topic, topicNameProblem } from '@streambus/metadata';
 import { mapInTurns } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
@@ -242,6 +242,7 @@ function describeTopic(state: MetadataState, topic: Topic): TopicInput {
     name: topic.name,
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
+    isQueue: isQueue(topic.configs),
     partitions: topic.partitions.map((partition, index) => describePartition(state, partition, index)),
   };
 }

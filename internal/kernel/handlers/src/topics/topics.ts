@@ -16,6 +16,7 @@ import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
 import { configSourceCode } from '../configs/config-codes.ts';
 import { unmarked } from '../configs/mirror-marks.ts';
+import { requireQueueSettings } from '../configs/queue-settings.ts';
 import { requireRemoteSettings } from '../configs/remote-storage.ts';
 import { warnWithoutEffect } from '../configs/topic-configs.ts';
 import { exceedsMutationQuota, mutationRefusal } from '../quotas/mutation-quota.ts';
@@ -134,7 +135,9 @@ function topicToCreate(services: Services, topic: CreatableTopic): TopicToCreate
     }),
   );
   requireTopicSettings(state, configs);
-  requireRemoteSettings(services, new Map(Object.entries(configs)));
+  const values = new Map(Object.entries(configs));
+  requireRemoteSettings(services, values);
+  requireQueueSettings(state, values);
   return { name, placement: placementOf(services, topic), configs: unmarked(configs) };
 }
 

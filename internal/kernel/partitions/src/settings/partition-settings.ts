@@ -5,6 +5,7 @@ import {
   type ConfigValue,
   type ConfigValues,
   effectiveTopicConfig,
+  isQueue,
   type MetadataState,
   metadataLevel,
   remoteStorageFromLevel,
@@ -52,7 +53,7 @@ export function partitionSettings(
   const maxMessageBytes = count('max.message.bytes');
   const isRemote = get('remote.storage.enable') === true;
   // A remote topic can inherit `compact` from a broker's default. Its objects in the bucket cannot be compacted.
-  const compacted = policies.includes('compact') && !isRemote;
+  const compacted = policies.includes('compact') && !isRemote && !isQueue(configs);
   const maxCompactionLagMs = count('max.compaction.lag.ms');
   const mirroredBy = configs.get('mirror.name');
   return {
@@ -71,7 +72,9 @@ export function partitionSettings(
     maxMessageBytes,
     maxRecordBytes: count('max.decompressed.message.bytes'),
     ...compressionSetting(get),
-    timestampType: get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
+    // The delay of a job starts at its timestamp.
+    timestampType:
+      isQueue(configs) || get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
     timestampBeforeMaxMs: count('message.timestamp.before.max.ms'),
     timestampAfterMaxMs: count('message.timestamp.after.max.ms'),
     minInsyncReplicas: count('min.insync.replicas'),

@@ -16,14 +16,27 @@ export * from './configs.ts';
 export * from './describe-groups.ts';
 export * from './group-offsets.ts';
 export { deleteGroup, type GroupRef, type ListedGroup, listGroups } from './groups.ts';
+export * from './jobs.ts';
 export * from './metadata.ts';
 export * from './offsets.ts';
 export * from './partitions.ts';
 export * from './progress.ts';
+export {
+  describeQueue,
+  ensureQueue,
+  type JobCounts,
+  listQueues,
+  type NewQueue,
+  type QueueDescription,
+  type RateLimit,
+  setQueuePaused,
+  setQueueRateLimit,
+} from './queues.ts';
 export * from './quotas.ts';
 export * from './reassignments.ts';
 export * from './reset.ts';
 export { type Errors, inBatches, kafkaErrorOf, type Results, throwIfAny, valueAt, valuesOf } from './results.ts';
+export * from './schedules.ts';
 export * from './topics.ts';
 export { type AdminTransport, requestAt } from './transport.ts';
 export * from './users.ts';

@@ -14,6 +14,8 @@ export interface TopicMetadata {
   /** Undefined for brokers before Kafka 2.8. */
   readonly id: string | undefined;
   readonly isInternal: boolean;
+  /** Set for a StreamBus job queue. */
+  readonly isQueue?: true;
   /** In index order. */
   readonly partitions: readonly PartitionMetadata[];
 }
@@ -58,7 +60,13 @@ export async function readMetadata(transport: AdminTransport, names?: readonly s
       }))
       .sort((one, other) => one.partition - other.partition);
     const id = entry.topicId === zeroUuid ? undefined : entry.topicId;
-    topics.set(topic, { name: topic, id, isInternal: entry.isInternal, partitions });
+    topics.set(topic, {
+      name: topic,
+      id,
+      isInternal: entry.isInternal,
+      ...(entry.isQueue && { isQueue: true }),
+      partitions,
+    });
   }
   for (const name of names ?? []) {
     if (!topics.has(name) && !errors.has(name)) errors.set(name, omittedError(`cannot describe the topic ${name}`));

@@ -20,6 +20,7 @@ function describeTopic(view: ClusterView, leaderEpoch: number, topicId: string):
         name: 'orders',
         topicId,
         isInternal: false,
+        isQueue: false,
         topicAuthorizedOperations: 0,
         partitions: [0, 1].map((partitionIndex) => ({
           errorCode: 0,

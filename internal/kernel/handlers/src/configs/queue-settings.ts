@@ -1,0 +1,41 @@
+import {
+  applyCommand,
+  type CommandOf,
+  type ConfigValues,
+  isQueue,
+  MetadataError,
+  type MetadataState,
+  metadataLevel,
+  queuesFromLevel,
+} from '@streambus/metadata';
+
+/** Validates a change of a topic's settings: {@link requireQueueSettings}. */
+export function requireQueueChange(state: MetadataState, command: CommandOf<'configureTopic'>): void {
+  const before = state.topics.get(command.name)?.configs;
+  if (before === undefined) return;
+  const after = applyCommand(state, command).state.topics.get(command.name)?.configs;
+  if (after === undefined) return;
+  // An ordinary share group would run finished and delayed jobs, and retention would remove unfinished ones.
+  if (isQueue(before) && !isQueue(after))
+    throw refused(`${command.name} is a queue, so streambus.queue.enable must stay true; delete the topic instead`);
+  requireQueueSettings(state, after);
+}
+
+/** Validates the settings of a topic that is a job queue. @throws MetadataError `INVALID_CONFIG` */
+export function requireQueueSettings(state: MetadataState, configs: ConfigValues): void {
+  if (!isQueue(configs)) return;
+  const level = metadataLevel(state);
+  if (level < queuesFromLevel) {
+    throw refused(
+      `streambus.queue.enable needs metadata level ${queuesFromLevel}, and the cluster is at level ${level}; finish its upgrade first`,
+    );
+  }
+  if (configs.get('cleanup.policy')?.includes('compact'))
+    throw refused(`cleanup.policy is ${configs.get('cleanup.policy')}; for a queue it must be delete`);
+  if (configs.get('message.timestamp.type')?.trim() === 'CreateTime')
+    throw refused('message.timestamp.type is CreateTime; for a queue it must be LogAppendTime');
+}
+
+function refused(message: string): MetadataError {
+  return new MetadataError('INVALID_CONFIG', message);
+}

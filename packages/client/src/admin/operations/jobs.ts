@@ -1,0 +1,222 @@
+import {
+  type JobState,
+  jobHeaders,
+  jobRef,
+  jobStates,
+  parseJobRef,
+  type QueueAction,
+  type RecordHeader,
+} from '@streambus/kafka';
+import { ClientError } from '../../errors/client-error.ts';
+import type { PartitionMetadata } from './metadata.ts';
+import { callQueue, partitionsOfQueue, type QueueResponse } from './queues.ts';
+import type { AdminTransport } from './transport.ts';
+
+/** Why an attempt failed. */
+export interface JobFailure {
+  readonly name: string;
+  readonly message: string;
+  /** Empty if the worker sent none. */
+  readonly stack: string;
+}
+
+/** An unfinished or failed job. */
+export interface StoredJob {
+  /** The id that the job was added with, or else {@link ref}. */
+  readonly id: string;
+  /** Names this job alone, wherever an id is accepted. Several failed jobs can have the same id. */
+  readonly ref: string;
+  readonly state: JobState;
+  readonly partition: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+  /** The number of failed attempts. */
+  readonly attempts: number;
+  readonly addedMs: number;
+  /** When the job is or was due; undefined if it has failed. */
+  readonly dueMs: number | undefined;
+  readonly failedMs: number | undefined;
+  /** The error of the last failed attempt. */
+  readonly error: JobFailure | undefined;
+}
+
+export interface ListJobsOptions {
+  readonly state: JobState;
+  /** From 1 to 1,000. Default 100. A page of large jobs has fewer. */
+  readonly limit?: number | undefined;
+  /** From the previous page. */
+  readonly cursor?: string | undefined;
+}
+
+export interface JobPage {
+  readonly jobs: readonly StoredJob[];
+  /** Undefined on the last page. */
+  readonly cursor: string | undefined;
+}
+
+const maxPageJobs = 1000;
+
+/** Lists the jobs in one state, partition by partition, in the order of the log. */
+export async function listJobs(
+  transport: AdminTransport,
+  name: string,
+  { state, limit = 100, cursor = jobRef(0, 0) }: ListJobsOptions,
+): Promise<JobPage> {
+  const from = parseJobRef(cursor);
+  if (from === undefined) throw invalid(`the cursor is ${JSON.stringify(cursor)}; it must come from the previous page`);
+  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageJobs)
+    throw invalid(`the limit is ${limit}; it must be an integer from 1 to ${maxPageJobs}`);
+  const code = codeOf(state);
+  const jobs: StoredJob[] = [];
+  for (const led of (await partitionsOfQueue(transport, name)).slice(from.partition)) {
+    const { partition } = led;
+    if (jobs.length === limit) return { jobs, cursor: jobRef(partition, 0) };
+    const fromOffset = partition === from.partition ? from.offset : 0;
+    const page = await callQueue(transport, led, 'list', { state: code, fromOffset, limit: limit - jobs.length });
+    jobs.push(...page.jobs.map((job) => toJob(partition, job)));
+    if (page.nextOffset >= 0) return { jobs, cursor: jobRef(partition, page.nextOffset) };
+  }
+  return { jobs, cursor: undefined };
+}
+
+/** Returns the unfinished job with an id, or else the one that failed last. */
+export async function getJob(transport: AdminTransport, name: string, id: string): Promise<StoredJob | undefined> {
+  const found = await Promise.all(
+    (await partitionsWith(transport, name, id)).map(async (led) => {
+      const { jobs } = await callQueue(transport, led, 'get', { id });
+      return jobs.map((job) => toJob(led.partition, job));
+    }),
+  );
+  const jobs = found.flat();
+  return jobs.find(({ state }) => state !== 'failed') ?? jobs[0];
+}
+
+/** Removes a waiting or delayed job. `cancelled` means that no worker will start it; `active` that a worker holds it. */
+export async function cancelJob(
+  transport: AdminTransport,
+  name: string,
+  id: string,
+): Promise<'cancelled' | 'active' | 'not-found'> {
+  const { changed, skipped } = await changeOne(transport, name, 'cancel', id);
+  return skipped ? 'active' : changed ? 'cancelled' : 'not-found';
+}
+
+/** Makes a failed job wait again, with all its attempts. `id-taken`: an unfinished job has its id by now. */
+export async function retryJob(
+  transport: AdminTransport,
+  name: string,
+  id: string,
+): Promise<'retried' | 'id-taken' | 'not-found'> {
+  const { changed, skipped } = await changeOne(transport, name, 'retry', id);
+  return changed ? 'retried' : skipped ? 'id-taken' : 'not-found';
+}
+
+export async function deleteFailedJob(
+  transport: AdminTransport,
+  name: string,
+  id: string,
+): Promise<'deleted' | 'not-found'> {
+  return (await changeOne(transport, name, 'delete', id)).changed ? 'deleted' : 'not-found';
+}
+
+/** Makes a delayed job due now. */
+export async function promoteJob(
+  transport: AdminTransport,
+  name: string,
+  id: string,
+): Promise<'promoted' | 'not-found'> {
+  return (await changeOne(transport, name, 'promote', id)).changed ? 'promoted' : 'not-found';
+}
+
+/** Retries all failed jobs whose id is free. @returns their number */
+export function retryFailedJobs(transport: AdminTransport, name: string): Promise<number> {
+  return changeAll(transport, name, 'retry', 'failed');
+}
+
+/** @returns the number of deleted jobs */
+export function deleteFailedJobs(transport: AdminTransport, name: string): Promise<number> {
+  return changeAll(transport, name, 'delete', 'failed');
+}
+
+/** Makes all delayed jobs due now. @returns their number */
+export function promoteDelayedJobs(transport: AdminTransport, name: string): Promise<number> {
+  return changeAll(transport, name, 'promote', 'delayed');
+}
+
+/** Cancels all jobs in a state. @returns their number */
+export function cancelJobs(transport: AdminTransport, name: string, state: 'waiting' | 'delayed'): Promise<number> {
+  return changeAll(transport, name, 'cancel', state);
+}
+
+async function changeOne(
+  transport: AdminTransport,
+  name: string,
+  action: QueueAction,
+  id: string,
+): Promise<{ readonly changed: boolean; readonly skipped: boolean }> {
+  const partitions = await partitionsWith(transport, name, id);
+  const all = await Promise.all(partitions.map((led) => callQueue(transport, led, action, { id })));
+  return { changed: all.some(({ changed }) => changed > 0), skipped: all.some(({ skipped }) => skipped > 0) };
+}
+
+async function changeAll(
+  transport: AdminTransport,
+  name: string,
+  action: QueueAction,
+  state: JobState,
+): Promise<number> {
+  const code = codeOf(state);
+  let total = 0;
+  for (const led of await partitionsOfQueue(transport, name)) {
+    for (let fromOffset = 0; fromOffset >= 0; ) {
+      const { changed, nextOffset } = await callQueue(transport, led, action, { state: code, fromOffset });
+      total += changed;
+      fromOffset = nextOffset;
+    }
+  }
+  return total;
+}
+
+/** An id may be in any partition: producers choose it, and partitions can be added. */
+async function partitionsWith(
+  transport: AdminTransport,
+  name: string,
+  id: string,
+): Promise<readonly PartitionMetadata[]> {
+  if (typeof id !== 'string') throw invalid(`the id of the job is ${String(id)}; it must be a string`);
+  const partitions = await partitionsOfQueue(transport, name);
+  const ref = parseJobRef(id);
+  return ref === undefined ? partitions : partitions.filter(({ partition }) => partition === ref.partition);
+}
+
+function toJob(partition: number, job: QueueResponse['jobs'][number]): StoredJob {
+  const { key, value, headers, attempts, addedMs, timeMs, failure } = job;
+  const ref = jobRef(partition, job.origin);
+  const id = headers.findLast((header) => header.key === jobHeaders.id)?.value;
+  const state = jobStates[job.state] ?? 'waiting';
+  return {
+    id: id ? new TextDecoder().decode(id) : ref,
+    ref,
+    state,
+    partition,
+    key,
+    value,
+    headers,
+    attempts,
+    addedMs,
+    dueMs: state === 'failed' ? undefined : timeMs,
+    failedMs: state === 'failed' ? timeMs : undefined,
+    error: failure === '' ? undefined : (JSON.parse(failure) as JobFailure),
+  };
+}
+
+function codeOf(state: JobState): number {
+  const code = jobStates.indexOf(state);
+  if (code < 0) throw invalid(`the state is ${JSON.stringify(state)}; it must be one of ${jobStates.join(', ')}`);
+  return code;
+}
+
+function invalid(message: string): ClientError {
+  return new ClientError('CLIENT_INVALID', message);
+}

@@ -1,0 +1,169 @@
+import {
+  errorCodes,
+  type JobState,
+  jobStates,
+  manageQueue,
+  type QueueAction,
+  queueActions,
+  queueSettings,
+  type RequestInputOf,
+  type ResponseOf,
+} from '@streambus/kafka';
+import { ClientError } from '../../errors/client-error.ts';
+import { protocolError } from '../../errors/protocol-error.ts';
+import { alterConfigs, describeConfig } from './configs.ts';
+import { type PartitionMetadata, readMetadata } from './metadata.ts';
+import { kafkaErrorOf, requireSuccess, throwIfAny, valueAt } from './results.ts';
+import { createTopics } from './topics.ts';
+import type { AdminTransport } from './transport.ts';
+
+export interface NewQueue {
+  /** Default 1. */
+  readonly partitions?: number | undefined;
+  /** Default: the cluster's default. */
+  readonly replicationFactor?: number | undefined;
+  /** Further topic settings. */
+  readonly configs?: Readonly<Record<string, string>> | undefined;
+}
+
+/** At most `max` jobs start in any `perMs` milliseconds, on all workers together. */
+export interface RateLimit {
+  readonly max: number;
+  readonly perMs: number;
+}
+
+export type JobCounts = Readonly<Record<JobState, number>>;
+
+export interface QueueDescription {
+  readonly counts: JobCounts;
+  /** For how long the oldest waiting job has been due; 0 if none waits. */
+  readonly oldestWaitingMs: number;
+  /** The size of the unfinished and failed jobs. */
+  readonly bytes: number;
+  readonly isPaused: boolean;
+  readonly rateLimit: RateLimit | undefined;
+}
+
+/**
+ * Creates a queue unless it exists. An existing queue keeps its settings, and the user needs only Describe on it.
+ *
+ * @throws ClientError `CLIENT_UNSUPPORTED` if the cluster has no queues, `CLIENT_INVALID` if the topic is not a queue
+ */
+export async function ensureQueue(transport: AdminTransport, name: string, options: NewQueue = {}): Promise<void> {
+  const missing = await partitionsOfQueue(transport, name).then(
+    () => undefined,
+    (thrown: unknown) => {
+      if (kafkaErrorOf(thrown) === 'UNKNOWN_TOPIC_OR_PARTITION') return thrown;
+      throw thrown;
+    },
+  );
+  if (missing === undefined) return;
+  const configs = Object.entries({ ...options.configs, [queueSettings.enable]: 'true' });
+  const topic = { name, partitions: options.partitions ?? 1, replicas: options.replicationFactor, configs };
+  const error = (await createTopics(transport, [topic])).errors.get(name);
+  if (error === undefined) return;
+  if (kafkaErrorOf(error) === 'INVALID_CONFIG' && error.message.includes(queueSettings.enable))
+    throw unsupported(name, error.message.includes('metadata level') ? error.message : undefined);
+  if (kafkaErrorOf(error) !== 'TOPIC_ALREADY_EXISTS') throw error;
+  // Another client was faster, perhaps with an ordinary topic.
+  await partitionsOfQueue(transport, name);
+}
+
+/** The names of the queues that the user may describe, in order. */
+export async function listQueues(transport: AdminTransport): Promise<readonly string[]> {
+  const { topics } = await readMetadata(transport);
+  return [...topics.values()].filter(({ isQueue }) => isQueue).map(({ name }) => name);
+}
+
+export async function describeQueue(transport: AdminTransport, name: string): Promise<QueueDescription> {
+  const partitions = await partitionsOfQueue(transport, name);
+  const all = await Promise.all(partitions.map((partition) => callQueue(transport, partition, 'describe')));
+  const sum = (of: (response: QueueResponse) => number): number => all.reduce((total, one) => total + of(one), 0);
+  const count = (state: JobState): number => sum(({ counts }) => counts[jobStates.indexOf(state)] ?? 0);
+  const limited = all.find(({ rateMax }) => rateMax > 0);
+  return {
+    counts: { waiting: count('waiting'), active: count('active'), delayed: count('delayed'), failed: count('failed') },
+    oldestWaitingMs: Math.max(...all.map(({ oldestWaitingMs }) => oldestWaitingMs)),
+    bytes: sum(({ bytes }) => bytes),
+    isPaused: all.every(({ isPaused }) => isPaused),
+    rateLimit: limited && { max: limited.rateMax, perMs: limited.rateMs },
+  };
+}
+
+/** Resolves when every leader has applied the change. Workers still finish the jobs that they hold. */
+export async function setQueuePaused(transport: AdminTransport, name: string, isPaused: boolean): Promise<void> {
+  await configure(transport, name, [[queueSettings.paused, isPaused ? 'true' : null]]);
+}
+
+/** @param limit - undefined removes the limit */
+export async function setQueueRateLimit(
+  transport: AdminTransport,
+  name: string,
+  limit: RateLimit | undefined,
+): Promise<void> {
+  for (const [field, value] of limit === undefined ? [] : Object.entries({ max: limit.max, perMs: limit.perMs })) {
+    if (Number.isSafeInteger(value) && value > 0) continue;
+    throw new ClientError('CLIENT_INVALID', `${field} of the rate limit is ${value}; it must be a positive integer`);
+  }
+  await configure(transport, name, [
+    [queueSettings.rateMax, limit === undefined ? null : String(limit.max)],
+    [queueSettings.rateMs, limit === undefined ? null : String(limit.perMs)],
+  ]);
+}
+
+async function configure(
+  transport: AdminTransport,
+  name: string,
+  changes: readonly (readonly [string, string | null])[],
+): Promise<void> {
+  const partitions = await partitionsOfQueue(transport, name);
+  throwIfAny(await alterConfigs(transport, 'topic', [name], changes));
+  await Promise.all(partitions.map((partition) => callQueue(transport, partition, 'sync')));
+}
+
+export type QueueResponse = ResponseOf<typeof manageQueue>;
+
+/** Also protects other clusters from ManageQueue: they close the connection on an unknown request. */
+export async function partitionsOfQueue(
+  transport: AdminTransport,
+  name: string,
+): Promise<readonly PartitionMetadata[]> {
+  const { topics, errors } = await readMetadata(transport, [name]);
+  const { isQueue, partitions } = valueAt({ values: topics, errors }, name);
+  if (isQueue) return partitions;
+  if (await lacksQueues(transport, name)) throw unsupported(name);
+  throw new ClientError(
+    'CLIENT_INVALID',
+    `the topic ${name} is not a queue; choose another name, or make its records jobs with ${queueSettings.enable}=true`,
+  );
+}
+
+/** False also if the user may not find out. */
+async function lacksQueues(transport: AdminTransport, name: string): Promise<boolean> {
+  try {
+    return (await describeConfig(transport, 'topic', name, { keys: [queueSettings.enable] })).length === 0;
+  } catch (thrown) {
+    if (kafkaErrorOf(thrown) === 'TOPIC_AUTHORIZATION_FAILED') return false;
+    throw thrown;
+  }
+}
+
+function unsupported(name: string, reason = 'it is Apache Kafka, or an older version of StreamBus'): ClientError {
+  return new ClientError('CLIENT_UNSUPPORTED', `the cluster cannot hold the queue ${name}: ${reason}`);
+}
+
+export async function callQueue(
+  transport: AdminTransport,
+  { topic, partition, leader }: PartitionMetadata,
+  action: QueueAction,
+  fields: Pick<RequestInputOf<typeof manageQueue>, 'id' | 'state' | 'fromOffset' | 'limit'> = {},
+): Promise<QueueResponse> {
+  const isOfQueue = action === 'describe' || action === 'sync';
+  const what = `cannot ${isOfQueue ? 'describe' : `${action} jobs of`} the queue ${topic}`;
+  if (leader < 0) throw protocolError(what, errorCodes.LEADER_NOT_AVAILABLE);
+  const request = { ...fields, action: queueActions.indexOf(action), topic, partition };
+  // ApiVersions does not list the APIs of StreamBus.
+  const response = await transport.call({ broker: leader }, manageQueue, request, { version: 0 });
+  requireSuccess(response, what);
+  return response;
+}

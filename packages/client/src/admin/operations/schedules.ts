@@ -1,0 +1,112 @@
+import {
+  manageSchedules,
+  type RequestInputOf,
+  type ResponseOf,
+  type ScheduleAction,
+  scheduleActions,
+} from '@streambus/kafka';
+import { ClientError } from '../../errors/client-error.ts';
+import { kafkaErrorOf, omittedError, requireSuccess } from './results.ts';
+import type { AdminTransport } from './transport.ts';
+
+export interface NewSchedule {
+  /** Unique in the cluster. */
+  readonly name: string;
+  readonly topic: string;
+  /** Either this or `everyMs`. */
+  readonly cron?: string | undefined;
+  /** Runs at the multiples of this interval in Unix time. */
+  readonly everyMs?: number | undefined;
+  /** Default UTC. */
+  readonly timeZone?: string | undefined;
+  readonly key?: Uint8Array | null | undefined;
+  readonly value: Uint8Array | null;
+  /** Whether runs that a pause or an outage has missed are sent later. Default: true for `cron`, false for `everyMs`. */
+  readonly sendsMissed?: boolean | undefined;
+}
+
+export interface Schedule {
+  readonly name: string;
+  readonly topic: string;
+  /** Undefined for an interval. */
+  readonly cron: string | undefined;
+  readonly everyMs: number | undefined;
+  readonly timeZone: string;
+  /** Key and value are null unless the user may read the topic. */
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly sendsMissed: boolean;
+  readonly isPaused: boolean;
+  /** The next run, as Unix time in milliseconds; undefined while the schedule is paused. */
+  readonly nextMs: number | undefined;
+}
+
+/** Creates or replaces a schedule. An existing one stays paused, and keeps its next run unless its times change. */
+export async function upsertSchedule(transport: AdminTransport, schedule: NewSchedule): Promise<Schedule> {
+  const { name, topic, cron, everyMs, timeZone = 'UTC', key = null, value } = schedule;
+  if ((cron === undefined) === (everyMs === undefined))
+    throw new ClientError('CLIENT_INVALID', `the schedule ${name} needs either cron or everyMs`);
+  const sendsMissed = schedule.sendsMissed ?? cron !== undefined;
+  const request = { name, topic, cron: cron ?? `@every ${everyMs}ms`, timeZone, key, value, sendsMissed };
+  const [stored] = await call(transport, 'replace', request);
+  if (stored === undefined) throw omittedError(`cannot store the schedule ${name}`);
+  return stored;
+}
+
+/** Lists the schedules of one topic, or of all that the user may describe, in name order. */
+export async function listSchedules(
+  transport: AdminTransport,
+  { topic }: { readonly topic?: string | undefined } = {},
+): Promise<readonly Schedule[]> {
+  return (await call(transport, 'list', { name: '' }))
+    .filter((schedule) => topic === undefined || schedule.topic === topic)
+    .sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+/** @returns whether the schedule existed */
+export async function deleteSchedule(transport: AdminTransport, name: string): Promise<boolean> {
+  try {
+    await call(transport, 'delete', { name });
+    return true;
+  } catch (thrown) {
+    if (kafkaErrorOf(thrown) === 'RESOURCE_NOT_FOUND') return false;
+    throw thrown;
+  }
+}
+
+export async function pauseSchedule(transport: AdminTransport, name: string): Promise<void> {
+  await call(transport, 'pause', { name });
+}
+
+export async function resumeSchedule(transport: AdminTransport, name: string): Promise<void> {
+  await call(transport, 'resume', { name });
+}
+
+/** Sends the record of a schedule now, in addition to its regular runs. */
+export async function runSchedule(transport: AdminTransport, name: string): Promise<void> {
+  await call(transport, 'run', { name });
+}
+
+async function call(
+  transport: AdminTransport,
+  action: ScheduleAction,
+  fields: Omit<RequestInputOf<typeof manageSchedules>, 'action'>,
+): Promise<Schedule[]> {
+  const request = { ...fields, action: scheduleActions.indexOf(action) };
+  // ApiVersions does not list the APIs of StreamBus.
+  const response = await transport.call('any', manageSchedules, request, { version: 0 });
+  const verb = action === 'replace' ? 'store' : action;
+  requireSuccess(
+    response,
+    action === 'list' ? 'cannot list the schedules' : `cannot ${verb} the schedule ${fields.name}`,
+  );
+  return response.schedules.map(toSchedule);
+}
+
+function toSchedule(stored: ResponseOf<typeof manageSchedules>['schedules'][number]): Schedule {
+  const { name, topic, timeZone, key, value, sendsMissed, isPaused, nextTimes } = stored;
+  const interval = /^@every (\d+)ms$/.exec(stored.cron)?.[1];
+  const cron = interval === undefined ? stored.cron : undefined;
+  const everyMs = interval === undefined ? undefined : Number(interval);
+  return { name, topic, cron, everyMs, timeZone, key, value, sendsMissed, isPaused, nextMs: nextTimes[0] };
+}

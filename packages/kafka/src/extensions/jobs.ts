@@ -1,0 +1,39 @@
+/** The headers with which a producer describes a job for a StreamBus queue. Their values are text. */
+export const jobHeaders = {
+  /** The id of the job: 1 to 255 bytes that do not begin with `@`. */
+  id: 'streambus.job.id',
+  /** `true`: the job takes the place of an unfinished job with the same id, instead of being dropped. */
+  replace: 'streambus.job.replace',
+  /** The delay in milliseconds. */
+  delayMs: 'streambus.delay-ms',
+  /** The due time, as Unix time in milliseconds. */
+  deliverAt: 'streambus.deliver-at',
+} as const;
+
+/** The topic settings of a queue. */
+export const queueSettings = {
+  enable: 'streambus.queue.enable',
+  paused: 'streambus.queue.paused',
+  rateMax: 'streambus.queue.rate.max',
+  rateMs: 'streambus.queue.rate.ms',
+  maxJobs: 'streambus.queue.max.jobs',
+  maxBytes: 'streambus.queue.max.bytes',
+  failedRetentionMs: 'streambus.queue.failed.retention.ms',
+} as const;
+
+/**
+ * The header with the {@link jobRef} of a job without an id, if the broker has moved the job to another offset. It is
+ * absent otherwise.
+ */
+export const jobRefHeader = 'streambus.job.ref';
+
+/** Names a job by the position at which it was added. It is accepted wherever an id is. */
+export function jobRef(partition: number, offset: number): string {
+  return `@${partition}-${offset}`;
+}
+
+/** The inverse of {@link jobRef}; undefined for any other string. */
+export function parseJobRef(text: string): { readonly partition: number; readonly offset: number } | undefined {
+  const match = /^@(\d{1,9})-(\d{1,15})$/.exec(text);
+  return match === null ? undefined : { partition: Number(match[1]), offset: Number(match[2]) };
+}
