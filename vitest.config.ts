@@ -7,7 +7,8 @@ import { workspaceFolders } from './scripts/workspace.ts';
 
 const repositoryRoot = import.meta.dirname;
 // Tests run from source; what is published is tested from packed tarballs by `pnpm verify`.
-const conditions = ['@streambus/source', 'node', 'import', 'default'];
+// Node gets these too, so `import` is not among them: it would make `require` load the ESM entry of a package.
+const conditions = ['@streambus/source', 'node', 'default'];
 
 const include = ['src/**/*.test.ts', 'test/**/*.test.ts'];
 /** `npm test` runs the quick ones, `npm run test:long` the others, vitest by itself both. */

@@ -40,6 +40,7 @@ export const publishedLayers: readonly PackageLayer[] = [
   { name: '@streambus/server', layer: 2, uses: ['@streambus/runtime', '@streambus/kafka', '@streambus/security'] },
 
   { name: '@streambus/kafkajs', layer: 3, uses: ['@streambus/runtime', '@streambus/kafka', '@streambus/client'] },
+  { name: '@streambus/outbox', layer: 3, uses: ['@streambus/runtime', '@streambus/client'] },
   {
     name: '@streambus/raft-node',
     layer: 3,

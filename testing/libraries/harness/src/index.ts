@@ -10,6 +10,7 @@ export {
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { type LineProcess, startLineProcess } from './line-process.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
+export { hasPostgres, type PostgresServer, startPostgres } from './postgres.ts';
 export { hasProgram, type ProgramOptions, type ProgramResult, runProgram } from './program.ts';
 export { type Api, answerCalls, type Remote, type RemoteOptions, startRemote } from './remote-process.ts';
 export {

@@ -1,0 +1,3 @@
+import { bundlePackage } from '../../client/scripts/bundle-package.ts';
+
+await bundlePackage(new URL('..', import.meta.url));

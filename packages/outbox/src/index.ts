@@ -1,0 +1,11 @@
+/**
+ * A transactional outbox for PostgreSQL and any cluster that speaks the Kafka protocol.
+ *
+ * @packageDocumentation
+ */
+export type { Database, DatabaseConnection, DatabasePool, Queryable } from './database.ts';
+export { createOutbox, type Outbox } from './outbox.ts';
+export type { Relay, RelayOptions } from './relay.ts';
+export { outboxIdHeader } from './rows.ts';
+export type { RelayCluster } from './send-batch.ts';
+export type { FailedRow, OutboxOptions } from './table.ts';

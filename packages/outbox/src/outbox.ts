@@ -1,0 +1,85 @@
+import type { AnyCodec, OutgoingRecord, RecordFor, Topic } from '@streambus/client';
+import {
+  ClientError,
+  checkFields,
+  checkOptions,
+  checkTopicName,
+  encodeRecord,
+  hasMethods,
+  isObject,
+} from '@streambus/client/parts';
+import { randomUuid } from '@streambus/runtime';
+import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+import type { Database, Queryable } from './database.ts';
+import { integerRule, OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
+import { toRow } from './rows.ts';
+import { type FailedRow, type OutboxOptions, OutboxTable } from './table.ts';
+
+/** A table of records that are sent if, and only if, the transaction that inserted them commits. */
+export interface Outbox {
+  /** The statement that creates the table, for a migration. */
+  readonly createTableSql: string;
+  /** Creates the table unless it exists. Several processes may call it at once. */
+  install(database: Database): Promise<void>;
+  /**
+   * Encodes a record with the codecs of its topic, and inserts it in the application's transaction.
+   *
+   * @returns the id of the row, which the record has in the header `streambus.outbox-id`
+   * @throws ClientError for an invalid record, before the transaction is used; errors of the database unchanged
+   */
+  send<Key extends AnyCodec, Value extends AnyCodec>(
+    transaction: Queryable,
+    topic: Topic<Key, Value>,
+    record: RecordFor<Key, Value>,
+  ): Promise<string>;
+  /** Inserts a string or bytes for a topic given by name. */
+  send(transaction: Queryable, topic: string, record: OutgoingRecord): Promise<string>;
+  /** Starts a relay. Of all relays of a table, one is active at a time. */
+  relay(options: RelayOptions): Relay;
+  /** Lists the oldest rows that were set aside, by default 100. */
+  failed(database: Database, options?: { readonly limit?: number | undefined }): Promise<FailedRow[]>;
+  /** Returns a row that was set aside to the relay. @returns false if there is no such row */
+  retry(database: Database, id: string): Promise<boolean>;
+  /** Returns all rows that were set aside to the relay. @returns their number */
+  retryAll(database: Database): Promise<number>;
+}
+
+/** Describes an outbox. It does not connect to anything. @throws ClientError `CLIENT_INVALID` */
+export function createOutbox(options: OutboxOptions = {}): Outbox {
+  const table = new OutboxTable(options);
+  return {
+    createTableSql: table.definition,
+    install: async (database) => table.install(checkQueryable('install', database)),
+    async send(transaction: Queryable, topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord) {
+      checkQueryable('send', transaction);
+      const name = checkTopicName(isObject(topic) ? topic.name : topic);
+      checkFields(record);
+      const encoded = typeof topic === 'string' ? record : encode(topic, record);
+      // Without an asynchronous codec, the rows are inserted in the order of the calls.
+      const row = toRow(randomUuid(nodeRandom), name, encoded instanceof Promise ? await encoded : encoded);
+      await table.insert(transaction, row);
+      return row.id;
+    },
+    relay: (relayOptions) => new OutboxRelay(table, relayOptions, nodeClock, nodeRandom),
+    async failed(database, listOptions = {}) {
+      checkOptions('failed', listOptions, { limit: integerRule(1) });
+      return await table.failed(checkQueryable('failed', database), listOptions.limit ?? 100);
+    },
+    retry: async (database, id) => (await table.retry(checkQueryable('retry', database), String(id))) > 0,
+    retryAll: async (database) => table.retry(checkQueryable('retryAll', database), null),
+  };
+}
+
+function encode(topic: Topic<AnyCodec, AnyCodec>, record: OutgoingRecord): OutgoingRecord | Promise<OutgoingRecord> {
+  if (topic.choosePartition !== undefined && record.partition === undefined) {
+    const message = `the topic ${topic.name} has choosePartition, which a row cannot store; set partition of the record`;
+    throw new ClientError('CLIENT_INVALID', message);
+  }
+  return encodeRecord(topic, record, { awaitCallback: (_what, result) => Promise.resolve(result) });
+}
+
+function checkQueryable<T extends Queryable>(call: string, value: T): T {
+  if (hasMethods(value, ['query'])) return value;
+  const message = `the first argument of ${call} has no method query(text, values); the README has adapters for Drizzle and Prisma`;
+  throw new ClientError('CLIENT_INVALID', message);
+}

@@ -1,0 +1,209 @@
+import { ClientError, checkOptions, hasMethods, type OptionRule } from '@streambus/client/parts';
+import { Backoff, backoffMs, type Clock, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
+import type { DatabasePool } from './database.ts';
+import type { Row } from './rows.ts';
+import { type BatchResult, type RelayCluster, sendBatch } from './send-batch.ts';
+import { Session } from './session.ts';
+import type { OutboxTable } from './table.ts';
+
+export interface RelayOptions {
+  /** The relay keeps one connection of this pool. It must be a session of its own, not one of a transaction pooler. */
+  readonly pool: DatabasePool;
+  readonly cluster: RelayCluster;
+  /** How often the relay reads the table without a notification, and a standby tries the lock. Default 1000. */
+  readonly pollIntervalMs?: number | undefined;
+  /** The timeout for connecting and for each query, after which the relay connects again. Default 30,000. */
+  readonly databaseTimeoutMs?: number | undefined;
+  /** Default 500. */
+  readonly maxBatchRows?: number | undefined;
+  /** A batch ends with the row that reaches this size. Default 8 MiB. */
+  readonly maxBatchBytes?: number | undefined;
+  /** Receives every error, with the row if it was set aside. Default: a process warning. */
+  readonly onError?: ((error: Error, row?: { readonly id: string; readonly topic: string }) => void) | undefined;
+}
+
+/** Sends the rows of an outbox until it is closed. */
+export interface Relay extends AsyncDisposable {
+  /** `standby`: another relay has the lock. */
+  readonly state: 'connecting' | 'standby' | 'active' | 'closed';
+  /**
+   * Waits for the rows in flight, deletes the acknowledged ones and releases the lock. All others stay in the table.
+   *
+   * @param options - `timeoutMs` is the time after which the rows in flight are abandoned. Default 10,000
+   */
+  close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
+}
+
+export function integerRule(min: number): OptionRule {
+  const max = 2 ** 31 - 1;
+  return {
+    allowed: `an integer from ${min} to ${max}`,
+    isAllowed: (value) => typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max,
+  };
+}
+
+const rules: Readonly<Record<keyof RelayOptions, OptionRule>> = {
+  // A connection string given by mistake may contain a password.
+  pool: { allowed: 'a Pool of pg', isAllowed: isPool, isSecret: true },
+  cluster: {
+    allowed: 'the result of connect() of @streambus/client',
+    isAllowed: (value) => hasMethods(value, ['send']),
+  },
+  pollIntervalMs: integerRule(1),
+  databaseTimeoutMs: integerRule(1),
+  maxBatchRows: integerRule(1),
+  maxBatchBytes: integerRule(1),
+  onError: { allowed: 'a function', isAllowed: (value) => typeof value === 'function' },
+};
+
+/** A `Client` of pg has `connect` too. */
+function isPool(value: unknown): boolean {
+  return hasMethods(value, ['connect']) && !hasMethods(value, ['escapeIdentifier']);
+}
+
+const retryBounds = { minMs: 100, maxMs: 10_000 };
+/** After these errors the relay releases its lock, because a relay in another process may be able to send. */
+const errorsOfThisClient: ReadonlySet<string> = new Set(['CLIENT_UNREACHABLE', 'CLIENT_TLS', 'CLIENT_LOGIN']);
+
+export class OutboxRelay implements Relay {
+  readonly #table: OutboxTable;
+  readonly #options: RelayOptions;
+  readonly #clock: Clock;
+  readonly #backoff: Backoff;
+  readonly #stop = new AbortController();
+  /** Topics whose rows wait after an error, so that they do not fill every batch. */
+  readonly #failingTopics = new Map<string, { readonly failures: number; readonly retryAtMs: number }>();
+  readonly #running: Promise<void>;
+  #state: Relay['state'] = 'connecting';
+  #session: Session | undefined;
+  #isNotified = false;
+  #wake: (() => void) | undefined;
+
+  constructor(table: OutboxTable, options: RelayOptions, clock: Clock, random: Random) {
+    checkOptions('relay', options, rules, ['pool', 'cluster']);
+    this.#table = table;
+    this.#options = { ...options };
+    this.#clock = clock;
+    this.#backoff = new Backoff(retryBounds, random);
+    this.#running = this.#run();
+  }
+
+  get state(): Relay['state'] {
+    return this.#state;
+  }
+
+  async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
+    checkOptions('close', options, { timeoutMs: integerRule(0) });
+    this.#stop.abort();
+    this.#wake?.();
+    if (this.#state !== 'active') this.#session?.end();
+    const timer = this.#clock.setTimer(options.timeoutMs ?? 10_000, () => this.#session?.end());
+    await this.#running;
+    timer.cancel();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#stop.signal.aborted) {
+      const session = new Session(this.#clock, this.#options.databaseTimeoutMs ?? 30_000);
+      this.#session = session;
+      try {
+        await this.#acquireLock(session);
+        while (!this.#stop.signal.aborted) await this.#relayBatch(session);
+      } catch (thrown) {
+        reportIfProgrammingError(thrown);
+        if (!this.#stop.signal.aborted) this.#report(toError(thrown));
+      }
+      session.end();
+      this.#state = 'connecting';
+      await this.#sleep(this.#backoff.next());
+    }
+    this.#state = 'closed';
+  }
+
+  async #acquireLock(session: Session): Promise<void> {
+    const notify = (): void => {
+      this.#isNotified = true;
+      if (this.#session === session && this.#state !== 'connecting') this.#wake?.();
+    };
+    session.ended.addEventListener('abort', notify);
+    await session.open(this.#options.pool, notify);
+    while (!(await this.#table.tryLock(session))) {
+      this.#state = 'standby';
+      this.#backoff.reset();
+      await this.#sleep(this.#pollIntervalMs);
+    }
+    await this.#table.listen(session);
+    // On a read replica or without the permission to delete, the relay would send the same rows again and again.
+    await this.#table.delete(session, []);
+    this.#state = 'active';
+  }
+
+  async #relayBatch(session: Session): Promise<void> {
+    const { cluster, maxBatchRows = 500, maxBatchBytes = 8 * 1024 * 1024 } = this.#options;
+    const nowMs = this.#clock.monotonicMs();
+    const waiting = [...this.#failingTopics].filter(([, { retryAtMs }]) => retryAtMs > nowMs);
+    const skippedTopics = waiting.map(([topic]) => topic);
+    this.#isNotified = false;
+    const rows = await this.#table.read(session, maxBatchRows, maxBatchBytes, skippedTopics);
+    if (rows.length > 0) {
+      const result = await sendBatch(cluster, rows, { stop: this.#stop.signal, abort: session.ended });
+      await this.#finishBatch(session, result);
+    }
+    this.#backoff.reset();
+    if (rows.length > 0 || this.#isNotified) return;
+    if (waiting.length === 0) this.#failingTopics.clear();
+    await this.#sleep(waiting.reduce((ms, [, { retryAtMs }]) => Math.min(ms, retryAtMs - nowMs), this.#pollIntervalMs));
+  }
+
+  async #finishBatch(session: Session, { acknowledged, refused, errors }: BatchResult): Promise<void> {
+    session.ended.throwIfAborted();
+    if (acknowledged.length > 0) await this.#table.delete(session, acknowledged);
+    for (const [row, error] of refused) {
+      await this.#table.setAside(session, row, `${error.code}: ${error.message}`);
+      this.#report(error, row);
+    }
+    for (const { topic } of acknowledged) if (!errors.has(topic)) this.#failingTopics.delete(topic);
+    for (const [topic, error] of errors) {
+      const code = error instanceof ClientError ? error.code : '';
+      if (errorsOfThisClient.has(code)) throw error;
+      if (code === 'CLIENT_CLOSED') this.#stop.abort();
+      const failures = (this.#failingTopics.get(topic)?.failures ?? 0) + 1;
+      const retryAtMs = this.#clock.monotonicMs() + backoffMs(failures, retryBounds);
+      this.#failingTopics.set(topic, { failures, retryAtMs });
+      this.#report(error);
+    }
+  }
+
+  get #pollIntervalMs(): number {
+    return this.#options.pollIntervalMs ?? 1000;
+  }
+
+  /** Ends early at a notification, at the loss of the connection, and when the relay closes. */
+  async #sleep(delayMs: number): Promise<void> {
+    if (this.#stop.signal.aborted) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = this.#clock.setTimer(delayMs, resolve);
+    this.#wake = resolve;
+    await promise;
+    timer.cancel();
+  }
+
+  #report(error: Error, row?: Row): void {
+    const { onError } = this.#options;
+    if (onError === undefined) {
+      warn(row === undefined ? error.message : `row ${row.id} was set aside: ${error.message}`);
+      return;
+    }
+    // A callback that throws or rejects must not end the relay.
+    const call = async (): Promise<void> => onError(error, row && { id: row.id, topic: row.topic });
+    call().catch((thrown) => warn(`onError failed: ${toError(thrown).message}`));
+  }
+}
+
+function warn(message: string): void {
+  process.emitWarning(`outbox relay: ${message}`, 'StreamBusWarning');
+}

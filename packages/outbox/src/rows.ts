@@ -1,0 +1,95 @@
+import { ClientError, deliveryHeaders, type OutgoingRecord, show, toRecordInput } from '@streambus/client/parts';
+
+/** The header that has the id of a record's row, a UUID. A record that is sent again has the same one. */
+export const outboxIdHeader = 'streambus.outbox-id';
+
+/** A row to insert. Bytes are in Base64. */
+export interface NewRow {
+  readonly id: string;
+  readonly topic: string;
+  readonly key: string | null;
+  readonly value: string | null;
+  /** {@link StoredOptions} as JSON. */
+  readonly options: string;
+  /** The remaining delay. */
+  readonly delayMs: string | null;
+}
+
+export interface Row extends NewRow {
+  readonly position: string;
+}
+
+interface StoredOptions extends Pick<OutgoingRecord, 'partition' | 'timestamp' | 'deduplicate'> {
+  readonly headers?: readonly (readonly [name: string, value: string | null])[];
+}
+
+/** No broker accepts a larger request, and a much larger row would not fit into a string of the relay. */
+const maxRowBytes = 100 * 1024 * 1024;
+/** 100 years, which keeps the due time within the range of PostgreSQL's timestamps. */
+const maxDelayMs = 100 * 365 * 86_400_000;
+
+/** @throws ClientError `CLIENT_INVALID`, `CLIENT_TOO_LARGE` */
+export function toRow(id: string, topic: string, record: OutgoingRecord): NewRow {
+  const { key = null, value, partition, delayMs = 0, deduplicate } = record;
+  // The relay passes the delivery options to the client, which verifies that the topic supports them.
+  deliveryHeaders(record);
+  const input = toRecordInput({ value, partition, headers: record.headers, timestamp: record.timestamp }, 0);
+  if (!Number.isSafeInteger(input.timestamp) || input.timestamp < 0)
+    throw invalid(`timestamp is ${show(record.timestamp)}; it must be a Date or a Unix time in milliseconds`);
+  if (delayMs > maxDelayMs) throw invalid(`delayMs is ${delayMs}; it must be at most ${maxDelayMs} (100 years)`);
+  const options: StoredOptions = {
+    // A forwarded record may have the id of another row.
+    headers: (input.headers ?? [])
+      .filter((header) => header.key !== outboxIdHeader)
+      .map((header) => [String(header.key), toBase64(`the header ${header.key}`, header.value)]),
+    partition,
+    timestamp: record.timestamp === undefined ? undefined : input.timestamp,
+    deduplicate,
+  };
+  return {
+    id,
+    topic,
+    key: toBase64('the key', key),
+    value: toBase64('the value', value),
+    options: JSON.stringify(options),
+    delayMs: delayMs === 0 ? null : String(delayMs),
+  };
+}
+
+export function toRecord(row: Row): OutgoingRecord {
+  const { headers = [], partition, timestamp, deduplicate } = JSON.parse(row.options) as StoredOptions;
+  return {
+    key: fromBase64(row.key),
+    value: fromBase64(row.value),
+    headers: [...headers.map(([name, value]) => [name, fromBase64(value)] as const), [outboxIdHeader, row.id]],
+    partition,
+    timestamp,
+    deduplicate,
+    delayMs: Number(row.delayMs),
+  };
+}
+
+/** Rows with the same result must be sent in order. */
+export function orderingKey(row: Row): string {
+  const { partition } = JSON.parse(row.options) as StoredOptions;
+  if (row.key !== null) return `${row.topic} key ${row.key}`;
+  return partition === undefined ? row.id : `${row.topic} partition ${partition}`;
+}
+
+function toBase64(what: string, content: unknown): string | null {
+  if (content === null) return null;
+  const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+  if (!ArrayBuffer.isView(bytes))
+    throw invalid(`${what} is of type ${typeof content}; it must be a string, a Uint8Array or null`);
+  if (bytes.byteLength > maxRowBytes)
+    throw new ClientError('CLIENT_TOO_LARGE', `${what} has ${bytes.byteLength} bytes; the limit is 100 MiB`);
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64');
+}
+
+function fromBase64(text: string | null): Uint8Array | null {
+  return text === null ? null : Buffer.from(text, 'base64');
+}
+
+function invalid(message: string): ClientError {
+  return new ClientError('CLIENT_INVALID', message);
+}

@@ -1,0 +1,87 @@
+import { ClientError, type OutgoingRecord } from '@streambus/client/parts';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
+import { orderingKey, type Row, toRecord } from './rows.ts';
+
+/** The result of `connect()` of `@streambus/client`. */
+export interface RelayCluster {
+  send(topic: string, record: OutgoingRecord, options: { readonly signal: AbortSignal }): Promise<unknown>;
+}
+
+export interface BatchResult {
+  readonly acknowledged: Row[];
+  /** Rows that the cluster will never accept as they are. */
+  readonly refused: Map<Row, ClientError>;
+  /** The first other error of each topic. Its remaining rows must be sent again. */
+  readonly errors: Map<string, Error>;
+}
+
+export interface BatchSignals {
+  /** No further row is sent. */
+  readonly stop: AbortSignal;
+  /** Rows in flight are abandoned. */
+  readonly abort: AbortSignal;
+}
+
+/**
+ * Sends rows. Different keys are sent concurrently, and a row only after the previous one of its key is acknowledged or
+ * refused: the client may deliver a record although an earlier one has timed out.
+ */
+export async function sendBatch(
+  cluster: RelayCluster,
+  rows: readonly Row[],
+  { stop, abort }: BatchSignals,
+): Promise<BatchResult> {
+  const result: BatchResult = { acknowledged: [], refused: new Map(), errors: new Map() };
+  const maySend = (row: Row): boolean => !stop.aborted && !abort.aborted && !result.errors.has(row.topic);
+
+  /** Removes the row from its chain once it is acknowledged. @returns the error if it was refused */
+  async function send(row: Row, chain: Row[]): Promise<ClientError | undefined> {
+    try {
+      const record = toRecord(row);
+      const refusal = await cluster.send(row.topic, record, { signal: abort }).then(
+        () => undefined,
+        (thrown: unknown) => (isRefusal(thrown, record) ? thrown : Promise.reject(thrown)),
+      );
+      if (refusal !== undefined) return refusal;
+      result.acknowledged.push(row);
+      chain.shift();
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
+      if (!result.errors.has(row.topic)) result.errors.set(row.topic, toError(thrown));
+    }
+    return undefined;
+  }
+
+  const chains = [...Map.groupBy(rows, orderingKey).values()];
+  await Promise.all(
+    chains.map(async (chain) => {
+      for (const row of [...chain]) if (!maySend(row) || (await send(row, chain)) !== undefined) return;
+    }),
+  );
+  // A broker refuses a whole record batch for one invalid record, so only a row that is refused alone is set aside.
+  for (const chain of chains) {
+    const [row] = chain;
+    if (row === undefined || !maySend(row)) continue;
+    const refusal = await send(row, chain);
+    if (refusal !== undefined) result.refused.set(row, refusal);
+  }
+  return result;
+}
+
+/** Whether the error concerns the record itself, and not the state of its topic or of the cluster. */
+function isRefusal(thrown: unknown, record: OutgoingRecord): thrown is ClientError {
+  if (!(thrown instanceof ClientError) || thrown.outcome !== 'rejected') return false;
+  switch (thrown.code) {
+    case 'CLIENT_INVALID':
+    case 'CLIENT_SCHEMA':
+    case 'CLIENT_TOO_LARGE':
+      return true;
+    case 'CLIENT_REFUSED':
+      return thrown.kafkaError === 'INVALID_RECORD' || thrown.kafkaError === 'INVALID_TIMESTAMP';
+    case 'CLIENT_TOPIC_MISSING':
+      // The code also stands for a missing partition, which must not block the rest of the topic.
+      return record.partition !== undefined;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,164 @@
+import { checkOptions, type OptionRule } from '@streambus/client/parts';
+import type { Database, Queryable } from './database.ts';
+import type { NewRow, Row } from './rows.ts';
+
+export interface OutboxOptions {
+  /** The name of the table, without quotes or a schema. Default `streambus_outbox`. */
+  readonly table?: string | undefined;
+  /** The schema of the table. Default: found through `search_path`. */
+  readonly schema?: string | undefined;
+  /** The channel of `NOTIFY`. With `false`, the relay only polls. Default: the name of the table. */
+  readonly channel?: string | false | undefined;
+}
+
+/** A row that the cluster has refused. */
+export interface FailedRow {
+  readonly id: string;
+  readonly topic: string;
+  /** The error code and message. */
+  readonly error: string;
+}
+
+/** PostgreSQL silently truncates longer names. */
+const maxNameBytes = 63;
+
+const nameRule: OptionRule = {
+  allowed: `a string of 1 to ${maxNameBytes} bytes without NUL`,
+  isAllowed: (value) =>
+    typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes,
+};
+
+const rules: Readonly<Record<keyof OutboxOptions, OptionRule>> = {
+  table: nameRule,
+  schema: nameRule,
+  channel: {
+    allowed: `false or ${nameRule.allowed}`,
+    isAllowed: (value) => value === false || nameRule.isAllowed(value),
+  },
+};
+
+/** The first key of the advisory lock, "SBOX" in ASCII. The second is the OID of the table, or 0 during `install`. */
+const lockClass = 0x53424f58;
+
+/** All SQL of an outbox. Values and results are strings, so that a driver's type conversions do not matter. */
+export class OutboxTable {
+  /** The statement that creates the table. */
+  readonly definition: string;
+  readonly #name: string;
+  /** The name as a value of the type `regclass`, which has no Unicode escapes. */
+  readonly #regclass: string;
+  readonly #channel: string | false;
+
+  constructor(options: OutboxOptions) {
+    checkOptions('createOutbox', options, rules);
+    const { table = 'streambus_outbox', schema, channel = table } = options;
+    const path = schema === undefined ? [table] : [schema, table];
+    this.#name = path.map(quoteInStatement).join('.');
+    this.#regclass = path.map(quote).join('.');
+    this.#channel = channel;
+    // With a cache above 1, a later transaction of another connection could get a lower position.
+    this.definition = `create table if not exists ${this.#name} (
+  position bigint generated always as identity (cache 1),
+  id uuid not null,
+  topic text not null,
+  key bytea,
+  value bytea,
+  options json not null,
+  due_at timestamptz,
+  created_at timestamptz not null default clock_timestamp(),
+  failed boolean not null default false,
+  error text,
+  primary key (failed, position)
+)`;
+  }
+
+  /** Concurrent `create table if not exists` statements can fail, so a lock serializes them. */
+  async install(database: Queryable): Promise<void> {
+    await database.query(`select pg_advisory_xact_lock(${lockClass}, 0); ${this.definition}`, []);
+  }
+
+  async insert(transaction: Queryable, row: NewRow): Promise<void> {
+    const insert = `insert into ${this.#name} (id, topic, key, value, options, due_at)
+      values ($1::text::uuid, $2::text, decode($3::text, 'base64'), decode($4::text, 'base64'), $5::text::json,
+        clock_timestamp() + $6::text::float8 * interval '1 millisecond')`;
+    const values = [row.id, row.topic, row.key, row.value, row.options, row.delayMs];
+    if (this.#channel === false) await transaction.query(insert, values);
+    else
+      await transaction.query(`with inserted as (${insert}) select pg_notify($7::text, '')::text`, [
+        ...values,
+        this.#channel,
+      ]);
+  }
+
+  /** Takes the relay's lock, which lasts until the connection ends. @returns false if another relay has it */
+  async tryLock(connection: Database): Promise<boolean> {
+    const text = `select 1 where pg_try_advisory_lock(${lockClass}, $1::text::regclass::oid::int)`;
+    return (await connection.query(text, [this.#regclass])).rows.length > 0;
+  }
+
+  async listen(connection: Database): Promise<void> {
+    if (this.#channel !== false) await connection.query(`listen ${quote(this.#channel)}`, []);
+  }
+
+  /**
+   * Reads the oldest committed rows. It always starts at the beginning: positions are assigned before the commit, so a
+   * cursor would skip rows that commit late.
+   */
+  async read(connection: Database, maxRows: number, maxBytes: number, skippedTopics: string[]): Promise<Row[]> {
+    const text = `select position::text, id::text, topic, encode(key, 'base64') as key,
+        encode(value, 'base64') as value, options::text,
+        greatest(0, ceil(extract(epoch from due_at - clock_timestamp()) * 1000))::bigint::text as "delayMs"
+      from (
+        select *, sum(bytes) over (order by position) - bytes as bytes_before
+        from (
+          select *, coalesce(length(key), 0) + coalesce(length(value), 0) + octet_length(options::text) as bytes
+          from ${this.#name} where not failed and topic <> all($3::text::text[]) order by position limit $1::text::int
+        ) as oldest
+      ) as batch
+      where bytes_before < $2::text::bigint order by batch.position`;
+    const { rows } = await connection.query(text, [String(maxRows), String(maxBytes), toArray(skippedTopics)]);
+    return rows as Row[];
+  }
+
+  /** Matches the ids too, because `truncate … restart identity` gives the same positions to other rows. */
+  async delete(connection: Database, rows: readonly Row[]): Promise<void> {
+    const text = `delete from ${this.#name}
+      where not failed and position = any($1::text::bigint[]) and id = any($2::text::uuid[])`;
+    await connection.query(text, [toArray(rows.map((row) => row.position)), toArray(rows.map((row) => row.id))]);
+  }
+
+  async setAside(connection: Database, { position, id }: Row, error: string): Promise<void> {
+    const text = `update ${this.#name} set failed = true, error = $3::text
+      where not failed and position = $1::text::bigint and id = $2::text::uuid`;
+    await connection.query(text, [position, id, error.replaceAll('\0', '\ufffd')]);
+  }
+
+  async failed(database: Database, limit: number): Promise<FailedRow[]> {
+    const text = `select id::text, topic, error from ${this.#name} where failed order by position limit $1::text::int`;
+    return (await database.query(text, [String(limit)])).rows as FailedRow[];
+  }
+
+  async retry(database: Database, id: string | null): Promise<number> {
+    const text = `with retried as (
+        update ${this.#name} set failed = false, error = null
+        where failed and ($1::text is null or id::text = $1::text) returning 1
+      ) select count(*)::text as count from retried`;
+    const [result] = (await database.query(text, [id])).rows as { count: string }[];
+    return Number(result?.count);
+  }
+}
+
+function quote(identifier: string): string {
+  return `"${identifier.replaceAll('"', '""')}"`;
+}
+
+/** Also escapes `$`, because adapters for query builders search the statement for `$1`. */
+function quoteInStatement(name: string): string {
+  const quoted = quote(name);
+  return name.includes('$') ? `U&${quoted.replaceAll('\\', '\\\\').replaceAll('$', '\\0024')}` : quoted;
+}
+
+/** Formats an array literal. */
+function toArray(values: readonly string[]): string {
+  return `{${values.map((value) => `"${value.replaceAll(/["\\]/g, '\\$&')}"`).join(',')}}`;
+}

@@ -1,0 +1,288 @@
+import { ClientError, connect, json, text, topic } from '@streambus/client';
+import { hasPostgres } from '@streambus-testing/harness';
+import pg from 'pg';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createOutbox, outboxIdHeader, type RelayCluster, type RelayOptions } from '../src/index.ts';
+import {
+  countPending,
+  disconnectRelay,
+  inTransaction,
+  readTopic,
+  untilRelayed,
+  useServers,
+} from './support/use-servers.ts';
+
+describe('invalid input', () => {
+  it.each([{ table: '' }, { table: 'é'.repeat(32) }, { schema: 'a\0b' }, { channel: '' }])(
+    '%j is refused',
+    (options) => {
+      expect(() => createOutbox(options)).toThrow(/1 to 63 bytes/);
+    },
+  );
+
+  it.each([
+    ['a topic', { value: 'x' }, /name of a topic/],
+    ['t', {}, /has no value/],
+    ['t', { value: { total: 1 } }, /the value is of type object/],
+    ['t', { value: 'x', key: 7 }, /the key is of type number/],
+    ['t', { value: 'x', partition: -1 }, /partition is -1/],
+    ['t', { value: 'x', timestamp: new Date(Number.NaN) }, /timestamp is Invalid Date/],
+    ['t', { value: 'x', delayMs: 2 ** 50 }, /100 years/],
+    [topic('t', { choosePartition: () => 0 }), { value: 'x' }, /choosePartition/],
+  ])('%j with %j is refused before the transaction is used', async (name, record, message) => {
+    const query = vi.fn();
+    await expect(createOutbox().send({ query }, name as string, record as never)).rejects.toThrow(message);
+    expect(query).not.toHaveBeenCalled();
+  });
+
+  it('a relay needs a pool, and its error shows no password', () => {
+    for (const pool of ['postgres://ann:secret@localhost', new pg.Client()]) {
+      const options = { pool: pool as never, cluster: { send: vi.fn() } };
+      expect(() => createOutbox().relay(options)).toThrow('pool of relay is not valid; allowed: a Pool of pg');
+    }
+  });
+});
+
+describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
+  const servers = useServers();
+
+  /** Creates a table and a topic with the same name. */
+  async function setUp(name: string, config: Record<string, string> = {}) {
+    const { pool, cluster } = servers;
+    const outbox = createOutbox({ table: name });
+    await outbox.install(pool);
+    await cluster.admin.createTopic(name, { partitions: 1, config });
+    const errors: Error[] = [];
+    return {
+      outbox,
+      errors,
+      send: (value: string, key = 'key') => outbox.send(pool, name, { key, value }),
+      startRelay(options: Partial<RelayOptions> = {}) {
+        const onError = (error: Error): void => void errors.push(error);
+        const relay = outbox.relay({ pool, cluster, pollIntervalMs: 20, onError, ...options });
+        onTestFinished(() => relay.close({ timeoutMs: 0 }));
+        return relay;
+      },
+      async relayed(): Promise<string[]> {
+        await untilRelayed(pool, name);
+        return (await readTopic(cluster, name)).map(({ value }) => value);
+      },
+    };
+  }
+
+  /** A cluster whose acknowledgements wait for `release`. */
+  function holdAcknowledgements() {
+    const written = Promise.withResolvers<void>();
+    const released = Promise.withResolvers<void>();
+    const cluster: RelayCluster = {
+      async send(name, record, { signal }) {
+        await servers.cluster.send(name, record);
+        written.resolve();
+        signal.addEventListener('abort', () => released.reject(signal.reason));
+        await released.promise;
+      },
+    };
+    return { cluster, written: written.promise, release: released.resolve };
+  }
+
+  it('sends a row that commits after a later one, and no row that is rolled back', async () => {
+    const { outbox, send, startRelay, relayed, errors } = await setUp('commits');
+    startRelay();
+    await inTransaction(servers.pool, 'commit', async (slow) => {
+      await outbox.send(slow, 'commits', { value: 'slow' });
+      await inTransaction(servers.pool, 'rollback', (undone) => outbox.send(undone, 'commits', { value: 'undone' }));
+      await send('fast');
+      expect(await relayed()).toEqual(['fast']);
+    });
+    expect(await relayed()).toEqual(['fast', 'slow']);
+    expect(errors).toEqual([]);
+  });
+
+  it('keeps every part of a record, and uses the codecs of a topic', async () => {
+    const { outbox, startRelay, relayed } = await setUp('parts');
+    const { pool, cluster } = servers;
+    const bytes = Buffer.from(Array.from({ length: 256 }, (_, index) => index));
+    const timestamp = Date.now() - 5000;
+    const headers = { 'a\0': ['1', '2'], none: null, [outboxIdHeader]: 'forwarded' };
+    const id = await outbox.send(pool, 'parts', { key: bytes.subarray(1), value: bytes, headers, timestamp });
+    await outbox.send(pool, 'parts', { key: '', value: null, partition: 0 });
+    await outbox.send(pool, topic('parts', { key: text, value: json() }), { key: 'k', value: { total: 1 } });
+    startRelay({ maxBatchBytes: 1 });
+    await relayed();
+    const records = [];
+    for await (const record of cluster.read('parts', { until: 'end' })) records.push({ ...record });
+    expect(records).toMatchObject([
+      { key: bytes.subarray(1), value: bytes, timestamp },
+      { key: Buffer.alloc(0), value: null },
+      { value: Buffer.from('{"total":1}') },
+    ]);
+    expect(records[0]?.headers).toEqual({
+      'a\0': [Buffer.from('1'), Buffer.from('2')],
+      none: null,
+      [outboxIdHeader]: Buffer.from(id),
+    });
+  });
+
+  it('counts a delay from the insert', async () => {
+    const { outbox, startRelay, relayed } = await setUp('delays');
+    const hour = 3_600_000;
+    await outbox.send(servers.pool, 'delays', { key: 'k', value: 'later', delayMs: 5 * hour });
+    await outbox.send(servers.pool, 'delays', { key: 'k', value: 'due', delayMs: hour });
+    await servers.pool.query(`update delays set due_at = due_at - interval '2.5 hours'`);
+    const hours: number[] = [];
+    startRelay({ cluster: { send: async (_topic, { delayMs = -hour }) => hours.push(Math.ceil(delayMs / hour)) } });
+    await relayed();
+    expect(hours).toEqual([3, 0]);
+  });
+
+  it('treats names as text, and is woken by a notification', async () => {
+    const { pool, cluster } = servers;
+    const name = `A"'; drop table x; -- $1 \\ .`;
+    await pool.query(`create schema ${pg.escapeIdentifier(name)}`);
+    const outbox = createOutbox({ table: name, schema: name });
+    await Promise.all([outbox.install(pool), outbox.install(pool), outbox.install(pool)]);
+    await using relay = outbox.relay({ pool, cluster, pollIntervalMs: 2 ** 31 - 1 });
+    await expect.poll(() => relay.state).toBe('active');
+    const table = `${pg.escapeIdentifier(name)}.${pg.escapeIdentifier(name)}`;
+    for (const value of ['one', 'two']) {
+      await outbox.send(pool, 'names', { key: 'k', value });
+      await expect.poll(async () => (await pool.query(`select from ${table}`)).rowCount).toBe(0);
+    }
+    expect((await readTopic(cluster, 'names')).map(({ value }) => value)).toEqual(['one', 'two']);
+  });
+
+  it('polls for rows without a notification', async () => {
+    const { startRelay, relayed } = await setUp('polls');
+    const relay = startRelay();
+    await expect.poll(() => relay.state).toBe('active');
+    await createOutbox({ table: 'polls', channel: false }).send(servers.pool, 'polls', { value: 'quiet' });
+    expect(await relayed()).toEqual(['quiet']);
+  });
+
+  it('deletes a row only after its acknowledgement, also while it closes', async () => {
+    const { send, startRelay } = await setUp('acks');
+    await send('first');
+    await send('second');
+    const abandoned = holdAcknowledgements();
+    const hurried = startRelay({ cluster: abandoned.cluster });
+    await abandoned.written;
+    await hurried.close({ timeoutMs: 0 });
+    expect(await countPending(servers.pool, 'acks')).toBe(2);
+
+    const held = holdAcknowledgements();
+    const relay = startRelay({ cluster: held.cluster });
+    await held.written;
+    const closing = relay.close({ timeoutMs: 300_000 });
+    held.release();
+    await closing;
+    expect([relay.state, await countPending(servers.pool, 'acks')]).toEqual(['closed', 1]);
+  });
+
+  it('has one active relay, and the standby takes over', async () => {
+    const { send, startRelay, relayed } = await setUp('two');
+    const first = startRelay();
+    await expect.poll(() => first.state).toBe('active');
+    const second = startRelay();
+    await expect.poll(() => second.state).toBe('standby');
+    const values = Array.from({ length: 20 }, (_, index) => String(index));
+    for (const value of values) {
+      await send(value);
+      if (value === '10') await first.close();
+    }
+    expect(await relayed()).toEqual(values);
+    expect(second.state).toBe('active');
+  });
+
+  it('connects again after losing its connection, and repeats the row in flight with the same id', async () => {
+    const { send, startRelay, relayed, errors } = await setUp('lost');
+    const ids = [await send('one'), await send('two')];
+    const held = holdAcknowledgements();
+    let cluster = held.cluster;
+    startRelay({ cluster: { send: (...parameters) => cluster.send(...parameters) } });
+    await held.written;
+    cluster = servers.cluster;
+    await disconnectRelay(servers.pool, 'lost');
+    expect(await relayed()).toEqual(['one', 'one', 'two']);
+    expect((await readTopic(servers.cluster, 'lost')).map(({ id }) => id)).toEqual([ids[0], ...ids]);
+    expect(errors).toMatchObject([{ code: '57P01' }]);
+  });
+
+  it('connects again when the database does not respond', async () => {
+    const { send, startRelay, relayed, errors } = await setUp('blocked');
+    await send('one');
+    await inTransaction(servers.pool, 'commit', async (transaction) => {
+      await transaction.query('lock table blocked');
+      const relay = startRelay({ databaseTimeoutMs: 50 });
+      await expect
+        .poll(() => errors.filter(({ message }) => message.includes('within 50 ms')).length)
+        .toBeGreaterThan(1);
+      await relay.close();
+    });
+    startRelay();
+    expect(await relayed()).toEqual(['one']);
+  });
+
+  it('sends nothing from a database in which it cannot delete', async () => {
+    const { send, startRelay, errors } = await setUp('replica');
+    await send('one');
+    const pool = new pg.Pool({ connectionString: servers.url, options: '-c default_transaction_read_only=on' });
+    const relay = startRelay({ pool });
+    await expect.poll(() => errors[0]?.message).toMatch(/read-only/);
+    await relay.close();
+    await pool.end();
+    expect(await readTopic(servers.cluster, 'replica')).toEqual([]);
+  });
+
+  it('sets aside refused rows but not the others of their batch, and retries them on request', async () => {
+    const { pool, cluster } = servers;
+    const config = { 'cleanup.policy': 'compact', 'max.message.bytes': '1000' };
+    const { outbox, send, startRelay, relayed } = await setUp('refused', config);
+    await send('before', 'a');
+    const keyless = await outbox.send(pool, 'refused', { value: 'no key' });
+    const large = await send('x'.repeat(2000), 'b');
+    await send('after', 'b');
+    const reported: unknown[] = [];
+    startRelay({ onError: (_error, row) => reported.push(row?.id) });
+    expect(await relayed()).toEqual(['before', 'after']);
+    expect(reported).toEqual([keyless, large]);
+    expect(await outbox.failed(pool)).toEqual([
+      { id: keyless, topic: 'refused', error: expect.stringContaining('INVALID_RECORD') },
+      { id: large, topic: 'refused', error: expect.stringContaining('CLIENT_TOO_LARGE') },
+    ]);
+
+    await cluster.admin.configure({ topic: 'refused' }, { 'cleanup.policy': 'delete', 'max.message.bytes': 9000 });
+    expect([await outbox.retry(pool, keyless), await outbox.retry(pool, 'unknown')]).toEqual([true, false]);
+    expect(await outbox.retryAll(pool)).toBe(1);
+    expect(await relayed()).toHaveLength(4);
+  });
+
+  it('keeps the order of a key while its topic fails, and sends to other topics meanwhile', async () => {
+    const { outbox, send, startRelay, relayed, errors } = await setUp('failing');
+    for (const value of ['1', '2', '3']) await send(value);
+    await outbox.send(servers.pool, 'healthy', { value: 'passes' });
+    let isFailing = true;
+    const cluster: RelayCluster = {
+      async send(name, record) {
+        if (isFailing && String(record.value) === '1') throw new ClientError('CLIENT_TIMEOUT', 'no leader');
+        await servers.cluster.send(name, record);
+      },
+    };
+    startRelay({ cluster, maxBatchRows: 2 });
+    await expect.poll(() => countPending(servers.pool, 'failing')).toBe(3);
+    isFailing = false;
+    expect(await relayed()).toEqual(['1', '2', '3']);
+    expect(errors[0]?.message).toBe('no leader');
+  });
+
+  it('closes and releases the lock when its client is closed', async () => {
+    const { send, startRelay, relayed, errors } = await setUp('closed');
+    const cluster = connect(servers.broker.bootstrap);
+    await cluster.close();
+    await send('one');
+    const relay = startRelay({ cluster });
+    await expect.poll(() => relay.state).toBe('closed');
+    expect(errors).toMatchObject([{ code: 'CLIENT_CLOSED' }]);
+    startRelay();
+    expect(await relayed()).toEqual(['one']);
+  });
+});

@@ -1,0 +1,14 @@
+// A relay in a process of its own: node service.ts DATABASE_URL BOOTSTRAP TABLE. It prints a line for each
+// acknowledged record.
+import { connect } from '@streambus/client';
+import pg from 'pg';
+import { createOutbox } from '../../src/index.ts';
+
+const [connectionString, bootstrap = '', table] = process.argv.slice(2);
+const cluster = connect(bootstrap);
+createOutbox({ table }).relay({
+  pool: new pg.Pool({ connectionString }),
+  cluster: { send: (topic, record, options) => cluster.send(topic, record, options).then(() => console.log('sent')) },
+  pollIntervalMs: 20,
+});
+process.stdin.on('end', () => process.exit()).resume();
