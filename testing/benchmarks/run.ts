@@ -12,6 +12,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   failover: () => import('./failover/bench.ts'),
   metadata: () => import('./metadata/bench.ts'),
   mirror: () => import('./mirror/bench.ts'),
+  queues: () => import('./queues/bench.ts'),
   raft: () => import('./raft/bench.ts'),
   scale: () => import('./scale/bench.ts'),
   'share-groups': () => import('./share-groups/bench.ts'),

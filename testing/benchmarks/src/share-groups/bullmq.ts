@@ -1,10 +1,6 @@
-import { mkdir } from 'node:fs/promises';
-import { freePort, startLineProcess } from '@streambus-testing/harness';
 import { Queue, Worker } from 'bullmq';
+import { type RedisSync, startRedis } from '../redis.ts';
 import type { WorkQueue } from './work-queue.ts';
-
-/** Names of Redis for when a write reaches the disk. */
-export type RedisSync = 'always' | 'everysec';
 
 /** Starts a Redis server, and uses it by BullMQ. @param retryMs - pause before a job is tried again that has failed */
 export async function startBullMq(
@@ -12,14 +8,8 @@ export async function startBullMq(
   sync: RedisSync,
   retryMs: number,
 ): Promise<WorkQueue & AsyncDisposable> {
-  const port = await freePort();
-  const data = `${folder}/redis-${port}`;
-  await mkdir(data);
-  const settings = { port, bind: '127.0.0.1', dir: data, appendonly: 'yes', appendfsync: sync, save: '' };
-  const parameters = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
-  const server = startLineProcess('redis-server', parameters);
-  await server.until('Redis is ready', (lines) => lines.some((line) => line.includes('Ready to accept connections')));
-  const connection = { host: '127.0.0.1', port, maxRetriesPerRequest: null };
+  const server = await startRedis(folder, sync);
+  const { connection } = server;
   return {
     name: `BullMQ, Redis with appendfsync ${sync}`,
     pid: server.pid,

@@ -1,0 +1,114 @@
+import { parseArgs } from 'node:util';
+import { hasPostgres, hasProgram, makeTemporaryFolder } from '@streambus-testing/harness';
+import { printMachine } from '../src/machine.ts';
+import { readNumber, readParts } from '../src/options.ts';
+import { startBullMq } from '../src/queues/bullmq.ts';
+import type { Contender } from '../src/queues/contender.ts';
+import { type Load, measureBacklog, measureLatency, measureThroughput, type Plan } from '../src/queues/measure.ts';
+import { startPgBoss } from '../src/queues/pg-boss.ts';
+import { median } from '../src/statistics.ts';
+import { printTable } from '../src/table.ts';
+
+/** Job queues: throughput, latency, and a large backlog of delayed jobs. */
+const { values } = parseArgs({
+  options: {
+    only: { type: 'string' },
+    cells: { type: 'string', default: 'plain,ids,retry,latency' },
+    seconds: { type: 'string', default: '5' },
+    rounds: { type: 'string', default: '3' },
+    callers: { type: 'string', default: '50' },
+    concurrency: { type: 'string', default: '100' },
+    'retry-seconds': { type: 'string', default: '1' },
+    rate: { type: 'string', default: '200' },
+    'delayed-jobs': { type: 'string', default: '1000000' },
+  },
+});
+const products = readParts('only', values.only, ['bullmq', 'pg-boss']);
+const cells = readParts('cells', values.cells, ['plain', 'ids', 'retry', 'latency', 'backlog']);
+const rounds = readNumber('rounds', values.rounds);
+const delayedJobs = readNumber('delayed-jobs', values['delayed-jobs']);
+const plan: Plan = {
+  callers: readNumber('callers', values.callers),
+  concurrency: readNumber('concurrency', values.concurrency),
+  seconds: readNumber('seconds', values.seconds, 0),
+  retrySeconds: readNumber('retry-seconds', values['retry-seconds'], 0),
+  rate: readNumber('rate', values.rate),
+};
+
+await using stack = new AsyncDisposableStack();
+const directory = stack.use(await makeTemporaryFolder()).path;
+const contenders: Contender[] = [];
+if (products.includes('bullmq')) {
+  if (!hasProgram('redis-server')) console.log('BullMQ is skipped: redis-server is not installed');
+  else
+    for (const sync of ['always', 'everysec'] as const) contenders.push(stack.use(await startBullMq(directory, sync)));
+}
+if (products.includes('pg-boss')) {
+  if (!hasPostgres()) console.log('pg-boss is skipped: the PostgreSQL server is not installed');
+  else contenders.push(stack.use(await startPgBoss(plan.callers)));
+}
+
+/**
+ * Prints the medians of each contender's figures. The contenders take turns, so that a disturbance affects them all.
+ *
+ * @param best - picks the best of the first figures, to which all are compared
+ */
+async function compare(
+  title: string,
+  headings: readonly string[],
+  best: (...figures: number[]) => number,
+  measure: (contender: Contender) => Promise<readonly number[]>,
+): Promise<void> {
+  const measured = contenders.map((contender) => ({ contender, results: [] as (readonly number[])[] }));
+  for (let round = 0; round < rounds; round++)
+    for (const { contender, results } of measured) results.push(await measure(contender));
+  const rows = measured.map(({ contender, results }) => ({
+    contender,
+    figures: headings.map((_, column) => median(results.map((result) => result[column] ?? Number.NaN))),
+  }));
+  const peers = rows.filter(({ contender }) => contender.isDurable && contender.name !== 'StreamBus');
+  const bar = peers.length === 0 ? Number.NaN : best(...peers.map(({ figures }) => figures[0] ?? Number.NaN));
+  const advantage = ([figure = Number.NaN]: number[]): number => (best === Math.max ? figure / bar : bar / figure);
+  printTable(
+    title,
+    ['product', ...headings, 'times the best durable peer'],
+    rows.map(({ contender, figures }) => [contender.name, ...figures, advantage(figures)]),
+  );
+}
+
+const titles: Readonly<Record<Load, string>> = {
+  plain: 'Jobs without ids',
+  ids: 'Jobs with ids',
+  retry: 'Jobs that fail once',
+};
+
+printMachine();
+for (const contender of contenders)
+  await measureThroughput(contender, { ...plan, seconds: Math.min(plan.seconds, 1) }, 'plain');
+for (const cell of cells) {
+  if (cell === 'backlog') {
+    const rows: (string | number)[][] = [];
+    for (const contender of contenders) {
+      const { cancel, counts, serverMiB } = await measureBacklog(contender, plan, delayedJobs);
+      rows.push([contender.name, cancel.p50Ms, cancel.p99Ms, counts.p50Ms, counts.p99Ms, serverMiB]);
+    }
+    const headings = ['product', 'cancel p50, ms', 'p99', 'counts p50, ms', 'p99', 'server, MiB'];
+    printTable(`${delayedJobs.toLocaleString('en')} delayed jobs`, headings, rows);
+  } else if (cell === 'latency') {
+    await compare(
+      `From add to handler, at ${plan.rate} jobs/s`,
+      ['p99, ms', 'p50, ms'],
+      Math.min,
+      async (contender) => {
+        const { p99Ms, p50Ms } = await measureLatency(contender, plan);
+        return [p99Ms, p50Ms];
+      },
+    );
+  } else {
+    await compare(`${titles[cell]}, ${plan.callers} callers`, ['jobs/s', 'adds/s'], Math.max, async (contender) => {
+      const { jobsPerSecond, addsPerSecond } = await measureThroughput(contender, plan, cell);
+      return [jobsPerSecond, addsPerSecond];
+    });
+  }
+}
+printMachine();

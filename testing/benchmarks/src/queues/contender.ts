@@ -1,0 +1,26 @@
+export interface JobData {
+  /** Identifies the job within its queue, from 0. */
+  readonly index: number;
+  readonly padding: string;
+}
+
+/** A product with its own server. */
+export interface Contender extends AsyncDisposable {
+  readonly name: string;
+  /** Whether a job is on the disk when `add` resolves. */
+  readonly isDurable: boolean;
+  /** The server's process, if it has only one. */
+  readonly pid: number | undefined;
+  /** Creates a queue whose jobs have two attempts, with this backoff between them. */
+  openQueue(name: string, retrySeconds: number): Promise<JobQueue>;
+}
+
+export interface JobQueue extends AsyncDisposable {
+  add(data: JobData, options: { readonly id?: string; readonly delayMs?: number }): Promise<unknown>;
+  /** Starts a worker. @returns a function that stops it, once the server has the results of its jobs */
+  work(concurrency: number, handler: (data: JobData) => Promise<void>): Promise<() => Promise<unknown>>;
+  /** @returns whether the job was cancelled */
+  cancel(id: string): Promise<boolean>;
+  /** Reads the counts of all states. @returns the number of delayed jobs */
+  countDelayed(): Promise<number>;
+}

@@ -1,0 +1,140 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { residentBytes } from '../broker/process-usage.ts';
+import { Latencies, type LatencySummary } from '../statistics.ts';
+import type { Contender, JobData, JobQueue } from './contender.ts';
+
+export interface Plan {
+  readonly callers: number;
+  readonly concurrency: number;
+  readonly seconds: number;
+  readonly retrySeconds: number;
+  /** Jobs per second while latency is measured. */
+  readonly rate: number;
+}
+
+export type Load = 'plain' | 'ids' | 'retry';
+
+/** Makes a job about 100 bytes of JSON. */
+const padding = '.'.repeat(75);
+/** A run fails when jobs are outstanding and none has finished for this long. */
+const maxStallMs = 60_000;
+let queues = 0;
+
+function openQueue(contender: Contender, { retrySeconds }: Plan): Promise<JobQueue> {
+  return contender.openQueue(`queue-${++queues}`, retrySeconds);
+}
+
+/** Runs a worker until it is stopped, and knows which jobs have succeeded. */
+async function startWorker(queue: JobQueue, concurrency: number, handler: (data: JobData) => void) {
+  const finished = new Set<number>();
+  let isReady = false;
+  const stop = await queue.work(concurrency, async (data) => {
+    if (data.index < 0) isReady = true;
+    else {
+      handler(data);
+      finished.add(data.index);
+    }
+  });
+  const waitFor = async (count: () => number, wanted: number): Promise<void> => {
+    let last = { count: count(), ms: performance.now() };
+    while (count() < wanted) {
+      await sleep(1);
+      if (count() > last.count) last = { count: count(), ms: performance.now() };
+      if (performance.now() - last.ms > maxStallMs) throw new Error(`only ${count()} of ${wanted} jobs have finished`);
+    }
+  };
+  // Timing starts after the worker has received a first job.
+  await queue.add({ index: -1, padding }, {});
+  await waitFor(() => Number(isReady), 1);
+  return {
+    async stopAfter(jobs: number): Promise<void> {
+      await waitFor(() => finished.size, jobs);
+      await stop();
+    },
+  };
+}
+
+/** Callers add jobs one at a time while a worker runs. Timing ends when the server has the result of the last job. */
+export async function measureThroughput(
+  contender: Contender,
+  plan: Plan,
+  load: Load,
+): Promise<{ readonly addsPerSecond: number; readonly jobsPerSecond: number }> {
+  await using queue = await openQueue(contender, plan);
+  const failedOnce = new Set<number>();
+  const worker = await startWorker(queue, plan.concurrency, ({ index }) => {
+    if (load !== 'retry' || failedOnce.has(index)) return;
+    failedOnce.add(index);
+    throw new Error('the first attempt fails');
+  });
+  let jobs = 0;
+  const startMs = performance.now();
+  const perSecond = (): number => (jobs / (performance.now() - startMs)) * 1000;
+  const call = async (): Promise<void> => {
+    do await queue.add({ index: jobs++, padding }, load === 'ids' ? { id: randomUUID() } : {});
+    while (performance.now() - startMs < plan.seconds * 1000);
+  };
+  await Promise.all(Array.from({ length: plan.callers }, call));
+  const addsPerSecond = perSecond();
+  await worker.stopAfter(jobs);
+  return { addsPerSecond, jobsPerSecond: perSecond() };
+}
+
+/** The time from `add` to the handler. Jobs are added at a fixed rate, also while earlier calls are still pending. */
+export async function measureLatency(contender: Contender, plan: Plan): Promise<LatencySummary> {
+  await using queue = await openQueue(contender, plan);
+  const addedMs: number[] = [];
+  const latencies = new Latencies();
+  const worker = await startWorker(queue, plan.concurrency, ({ index }) =>
+    latencies.add(performance.now() - (addedMs[index] ?? Number.NaN)),
+  );
+  const jobs = Math.max(1, Math.round(plan.rate * plan.seconds));
+  const adds: Promise<unknown>[] = [];
+  const startMs = performance.now();
+  for (let index = 0; index < jobs; index++) {
+    const waitMs = startMs + (index * 1000) / plan.rate - performance.now();
+    if (waitMs > 0) await sleep(waitMs);
+    addedMs.push(performance.now());
+    adds.push(queue.add({ index, padding }, {}));
+  }
+  await Promise.all(adds);
+  await worker.stopAfter(jobs);
+  return latencies.summary();
+}
+
+export interface BacklogFigures {
+  readonly cancel: LatencySummary;
+  readonly counts: LatencySummary;
+  readonly serverMiB: number;
+}
+
+/** Cancels and counts in a queue with many delayed jobs. */
+export async function measureBacklog(contender: Contender, plan: Plan, jobs: number): Promise<BacklogFigures> {
+  await using queue = await openQueue(contender, plan);
+  // pg-boss accepts only UUIDs as ids.
+  const idOf = (index: number): string => `00000000-0000-4000-8000-${String(index).padStart(12, '0')}`;
+  let added = 0;
+  const call = async (): Promise<void> => {
+    for (let index = added++; index < jobs; index = added++)
+      await queue.add({ index, padding }, { id: idOf(index), delayMs: 86_400_000 + index });
+  };
+  await Promise.all(Array.from({ length: 1000 }, call));
+  const [cancel, counts] = [new Latencies(), new Latencies()];
+  const samples = Math.min(jobs, 200);
+  for (let sample = 0; sample < samples; sample++) {
+    const id = idOf(Math.floor((sample * jobs) / samples));
+    const startMs = performance.now();
+    const isCancelled = await queue.cancel(id);
+    const cancelledMs = performance.now();
+    const delayed = await queue.countDelayed();
+    counts.add(performance.now() - cancelledMs);
+    cancel.add(cancelledMs - startMs);
+    if (!isCancelled) throw new Error(`${contender.name} has not cancelled the job ${id}`);
+    // A product may cache its counts, so they can lag behind the cancellations.
+    if (!(delayed >= jobs - samples && delayed <= jobs))
+      throw new Error(`${contender.name} counts ${delayed} delayed jobs, not ${jobs - sample - 1}`);
+  }
+  const serverMiB = contender.pid === undefined ? Number.NaN : residentBytes(contender.pid) / 2 ** 20;
+  return { cancel: cancel.summary(), counts: counts.summary(), serverMiB };
+}

@@ -1,0 +1,53 @@
+import { startPostgres } from '@streambus-testing/harness';
+import { type Job, type JobResult, PgBoss } from 'pg-boss';
+import type { Contender, JobData } from './contender.ts';
+
+/** Fetch loops of one worker, so that one fetches while another reports its results. */
+const fetchLoops = 2;
+
+/** @param callers - each gets a connection, so that PostgreSQL can sync their commits together */
+export async function startPgBoss(callers: number): Promise<Contender> {
+  await using stack = new AsyncDisposableStack();
+  const max = callers + 10;
+  const settings = { max_connections: String(max + 10), shared_buffers: '1GB', max_wal_size: '4GB' };
+  const server = stack.use(await startPostgres(settings));
+  const boss = new PgBoss({ connectionString: server.url, max, useListenNotify: true });
+  boss.on('error', (error) => console.error(error));
+  await boss.start();
+  stack.defer(() => boss.stop());
+  const resources = stack.move();
+  return {
+    name: 'pg-boss',
+    isDurable: true,
+    pid: undefined,
+    async openQueue(name, retrySeconds) {
+      await boss.createQueue(name, { notify: true, partition: true, retryLimit: 1, retryDelay: retrySeconds });
+      return {
+        add: (data, { id, delayMs }) =>
+          boss.send(name, data, { ...(id && { id }), ...(delayMs && { startAfter: new Date(Date.now() + delayMs) }) }),
+        async work(concurrency, handler) {
+          const run = ({ id, data }: Job<JobData>): Promise<JobResult> =>
+            handler(data).then(
+              () => ({ id, status: 'completed' }),
+              (output) => ({ id, status: 'failed', output }),
+            );
+          const options = {
+            localConcurrency: fetchLoops,
+            batchSize: Math.ceil(concurrency / fetchLoops),
+            burstWhenBatchFull: true,
+            perJobResults: true,
+            // The shortest allowed. Retries that become due are found only by polling.
+            pollingIntervalSeconds: 0.5,
+            notifyPollingIntervalSeconds: 0.5,
+          } as const;
+          await boss.work(name, options, (jobs: Job<JobData>[]) => Promise.all(jobs.map(run)));
+          return () => boss.offWork(name, { wait: true });
+        },
+        cancel: async (id) => (await boss.cancel(name, id)).affected === 1,
+        countDelayed: async () => (await boss.getQueueStats(name, { force: true }))[0]?.deferredCount ?? Number.NaN,
+        [Symbol.asyncDispose]: () => boss.deleteQueue(name),
+      };
+    },
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
+  };
+}
