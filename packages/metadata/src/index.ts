@@ -120,6 +120,7 @@ export {
   copiedOffsetsKey,
   copiedOffsetsOf,
   formatCopiedOffsets,
+  isBeforeTruncation,
   isReturning,
 } from './topics/copied-offsets.ts';
 export { formatRestoreLoss, type RestoreLoss, restoreLossesKey, restoreLossesOf } from './topics/restore-losses.ts';

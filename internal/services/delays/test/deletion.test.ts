@@ -168,7 +168,7 @@ it('does not confuse a new record with a pending one whose offset was truncated'
 });
 
 it.each(['none', 'gzip'] as const)(
-  'queues a delivered record again only once, if it was accepted before the offset: %s',
+  'queues the records that were delivered after an offset again, each once: %s',
   async (type) => {
     const { world, finish } = await createBusyWorld();
     const { clock, jobs } = world;
@@ -183,34 +183,34 @@ it.each(['none', 'gzip'] as const)(
       await clock.until(world.crash());
     }
     jobs.configure({ ...jobs.settings, mirroredBy: undefined });
-    expect(await finish()).toEqual(['accepted later', 'delayed', 'delayed', 'scheduled', 'scheduled']);
+    expect(await finish()).toEqual([
+      'accepted later',
+      'accepted later',
+      'delayed',
+      'delayed',
+      'scheduled',
+      'scheduled',
+    ]);
   },
 );
 
-it('queues a delivered record again although an identical one was sent after the offset and aborted', async () => {
+it('queues a delivered record again although a duplicate of it was sent after the offset', async () => {
   const world = await createWorld(1);
   const { clock, jobs } = world;
   await clock.advance(100);
-  const timestamp = clock.wallTimeMs();
-  const deliverAt = String(timestamp + minuteMs);
-  await clock.until(
-    world.produce(batchOf([{ value: 'job', headers: { 'streambus.deliver-at': deliverAt } }], timestamp, 0)),
-  );
+  const headers = { 'streambus.deliver-at': String(clock.wallTimeMs() + minuteMs), 'streambus.deduplicate': 'id' };
+  const send = (sequence: number) =>
+    clock.until(world.produce(batchOf([{ value: 'job', headers }], clock.wallTimeMs(), sequence)));
+  await send(0);
   const sinceOffset = jobs.logEndOffset;
-  const producer = { producerId: 9, producerEpoch: 0 };
-  const aborted = encodeRecordBatch([{ value: 'job', headers: [{ key: 'streambus.deliver-at', value: deliverAt }] }], {
-    ...producer,
-    timestamp,
-    baseSequence: 0,
-    isTransactional: true,
-  });
-  const guard = jobs.verifyTransaction(9, 0, 0);
-  await clock.until(world.produce(aborted, guard && { guard }));
-  jobs.endTransaction({ ...producer, coordinatorEpoch: 0, committed: false }, { transactionVersion: 0 });
-  await clock.advance(2 * minuteMs);
-  jobs.configure({ ...jobs.settings, mirroredBy: 'back' });
-  expect(await clock.until(world.delays.requeueDelivered(jobs, sinceOffset))).toBe(true);
-  jobs.configure({ ...jobs.settings, mirroredBy: undefined });
+  await send(1);
+  // The first attempt at a failback is stopped before the record is due.
+  for (const waitMs of [0, 2 * minuteMs]) {
+    await clock.advance(waitMs);
+    jobs.configure({ ...jobs.settings, mirroredBy: 'back' });
+    expect(await clock.until(world.delays.requeueDelivered(jobs, sinceOffset))).toBe(true);
+    jobs.configure({ ...jobs.settings, mirroredBy: undefined });
+  }
   await clock.advance(minuteMs);
   expect((await clock.until(world.read())).map(({ value }) => value)).toEqual(['job', 'job']);
   await clock.until(world.close());

@@ -3,10 +3,10 @@ import { connect } from '@streambus/client';
 import { apis, errorCodes } from '@streambus/kafka';
 import { connectClient, createTopic, given, produceValues, useBroker, valuesFrom } from '@streambus-testing/broker';
 import { ShareConsumer, startBroker } from 'streambus';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { beginTransaction, mirrorCalls } from './mirror-calls.ts';
 
-const config = { offsetsTopicNumPartitions: 1, transactionStateLogNumPartitions: 1 };
+const config = { offsetsTopicNumPartitions: 1, transactionStateLogNumPartitions: 1, logCleanerBackoffMs: 50 };
 const first = useBroker({ config });
 const second = useBroker({ config });
 
@@ -80,10 +80,10 @@ it('forgets the deduplication ids of truncated records, and keeps the others', a
   await send('to bob');
   await expect.poll(delivered).toEqual(['to ann', 'to bob']);
   await failBack('mails');
-  expect(await delivered()).toEqual(['to ann']);
+  await expect.poll(delivered).toEqual(['to ann', 'to bob']);
   await send('to ann');
   await send('to bob');
-  await expect.poll(delivered).toEqual(['to ann', 'to bob']);
+  await expect.poll(delivered).toEqual(['to ann', 'to bob', 'to bob']);
 });
 
 it('does not truncate a topic that is compacted by the default of its cluster', async () => {
@@ -96,6 +96,85 @@ it('does not truncate a topic that is compacted by the default of its cluster', 
   await using protocol = await connectClient(broker.bootstrap);
   const settings = { 'bootstrap.servers': second.broker.bootstrap, topics: 'prices', truncate: 'true' };
   expect((await mirrorCalls(protocol, 'back').call('create', settings)).errorMessage).toContain('has compaction');
+});
+
+describe('a compacted topic', () => {
+  const compacted = { 'cleanup.policy': 'compact', 'segment.ms': '1', 'min.cleanable.dirty.ratio': '0' };
+
+  /** Replaces the key's value until compaction has removed the first one. */
+  async function replaceValue({ broker, client }: typeof first, topic: string): Promise<void> {
+    await using producer = connect(broker.bootstrap);
+    const values = async () => {
+      await producer.send(topic, { key: 'tea', value: 'later' });
+      return valuesFrom(client, topic);
+    };
+    await producer.send(topic, { key: 'tea', value: 'replaced' });
+    await expect.poll(values).not.toContain('replaced');
+  }
+
+  async function failOverWithKey(topic: string, settings = {}): Promise<void> {
+    await createTopic(first.client, topic, 1, { ...compacted, ...settings });
+    await using client = connect(first.broker.bootstrap);
+    await client.send(topic, { key: 'tea', value: 'copied' });
+    await failOver(topic);
+  }
+
+  it('fails back within the retention of its tombstones', async () => {
+    await failOverWithKey('early');
+    await replaceValue(second, 'early');
+    await failBack('early');
+  });
+
+  it('is not called complete after a later failback', async () => {
+    await failOverWithKey('late', { 'delete.retention.ms': '1' });
+    await replaceValue(second, 'late');
+    const mirror = mirrorCalls(first.client, 'late');
+    await mirror.create(second.broker.bootstrap, 'late', { truncate: 'true' });
+    await mirror.whenMissing(expect.stringContaining('may have missed tombstones'));
+  });
+
+  it('is not truncated after its cleanup policy was changed', async () => {
+    await failOverWithKey('changed');
+    await replaceValue(first, 'changed');
+    const configs = [{ name: 'cleanup.policy', configOperation: 0, value: 'delete' }];
+    const resources = [{ resourceType: 2, resourceName: 'changed', configs }];
+    await first.client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+    const mirror = mirrorCalls(first.client, 'changed');
+    await mirror.create(second.broker.bootstrap, 'changed', { truncate: 'true' });
+    await expect.poll(async () => (await mirror.succeed('list')).problem).toContain('changed was compacted');
+    expect(await valuesFrom(first.client, 'changed')).toContain('later');
+  });
+});
+
+it('names a failback that a stop interrupts, and leaves no group beyond the end', async () => {
+  await createTopic(first.client, 'visits');
+  await produceValues(first.client, 'visits', ['copied']);
+  await failOver('visits');
+  await produceValues(first.client, 'visits', ['a', 'b', 'c', 'd']);
+  await using client = connect(first.broker.bootstrap);
+  await client.admin.setGroupOffsets('counter', [{ topic: 'visits', partition: 0, offset: 5 }]);
+  const member = { groupId: 'counter', memberId: 'one', rebalanceTimeoutMs: 60_000, subscribedTopicNames: ['visits'] };
+  const heartbeat = (memberEpoch: number) =>
+    first.client.call(apis.consumerGroupHeartbeat, 1, { ...member, memberEpoch, topicPartitions: [] });
+  await heartbeat(0);
+  const mirror = mirrorCalls(first.client, 'visits');
+  await mirror.create(second.broker.bootstrap, 'visits', { truncate: 'true' });
+  await expect.poll(async () => (await mirror.succeed('list')).problem).toContain('stop the consumers of counter');
+  await mirror.succeed('pause');
+  await heartbeat(-1);
+  const { missing } = await mirror.stop({ acceptLoss: true });
+  expect(missing?.at(-1)?.message).toContain('visits: its failback is not finished');
+  expect(await client.admin.groupOffsets('counter')).toMatchObject([{ offset: 2 }]);
+});
+
+it('ends a transaction in a topic that is read-only and not truncated yet', async () => {
+  await createTopic(first.client, 'invoices');
+  await failOver('invoices');
+  const end = await beginTransaction(first.client, 'invoices', 'never copied');
+  // A paused mirror takes no further step of the failback.
+  const mirror = mirrorCalls(first.client, 'invoices');
+  await mirror.create(second.broker.bootstrap, 'invoices', { truncate: 'true', state: 'paused' });
+  await end(true);
 });
 
 it('aborts a transaction whose records are truncated, and no other', async () => {

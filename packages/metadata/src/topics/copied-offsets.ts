@@ -36,3 +36,8 @@ export function copiedOffsetsOf(configs: ConfigValues): CopiedOffsets | undefine
   parsed.set(configs, copied);
   return copied;
 }
+
+/** Whether a topic that fails back is read-only already, and not truncated yet. */
+export function isBeforeTruncation(configs: ConfigValues): boolean {
+  return configs.has('mirror.name') && configs.has(copiedOffsetsKey) && !configs.has('streambus.mirror.state');
+}

@@ -92,7 +92,7 @@ export class Appender {
   /** Appends a marker. See {@link Partition.endTransaction}. */
   endTransaction(marker: TransactionMarker, transactionVersion: number, leadership: Leadership): AppendResult {
     const { partitionState, clock } = this.#parts;
-    const unavailable = this.#unavailable(leadership);
+    const unavailable = this.#unavailable(leadership, { isMarker: true });
     if (unavailable !== undefined) return unavailable;
     const refusal = partitionState.producers.checkMarker(marker, transactionVersion);
     if (refusal !== undefined) return refused(refusal.error, refusal.message);
@@ -214,13 +214,13 @@ export class Appender {
     return { kind: 'appended', firstOffset, endOffset, recordCount: batch.recordCount, logAppendTimeMs };
   }
 
-  /** The reason to refuse every append at the moment, if there is one. */
-  #unavailable({ leaderEpoch, lacksReplicas }: Leadership): AppendResult | undefined {
+  /** The reason to refuse an append at the moment, if there is one. */
+  #unavailable({ leaderEpoch, lacksReplicas }: Leadership, options?: { isMarker: true }): AppendResult | undefined {
     const { name, gate } = this.#parts;
-    const { mirroredBy } = this.#settings;
+    const { mirroredBy, isBeforeTruncation } = this.#settings;
     if (leaderEpoch < 0) return refused('NOT_LEADER_OR_FOLLOWER', `this broker is not the leader of ${name}`);
     if (gate.state.kind !== 'open') return this.#closedGate(gate.state);
-    if (mirroredBy !== undefined) {
+    if (mirroredBy !== undefined && !(options?.isMarker && isBeforeTruncation)) {
       const message = `${name} is read-only: the mirror ${mirroredBy} copies it from another cluster until "streambus mirror stop"`;
       return refused('POLICY_VIOLATION', message);
     }

@@ -81,4 +81,9 @@ export interface PartitionSettings {
   readonly producerExpirationMs: number;
   /** The mirror that copies the records of another cluster (`mirror.name`). Producers are refused while it is set. */
   readonly mirroredBy?: string | undefined;
+  /**
+   * A failback has made the partition read-only, and has not truncated it yet. Its open transactions are still those
+   * of this cluster, so it accepts their markers.
+   */
+  readonly isBeforeTruncation?: boolean;
 }

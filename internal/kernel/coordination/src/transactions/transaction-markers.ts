@@ -88,7 +88,8 @@ export function createTransactionMarkers(dependencies: TransactionMarkersDepende
 
 /**
  * A partition that has a marker of a later epoch of the producer, or of a later coordinator, never accepts this one.
- * A partition that has become a mirror gets its markers from the source cluster.
+ * A mirrored partition refuses it only when it has no records of this cluster's open transactions: it never had any, or
+ * a failback has truncated them.
  */
 function isFinal(error: ErrorName): boolean {
   return (

@@ -5,6 +5,7 @@ import {
   type ConfigValue,
   type ConfigValues,
   effectiveTopicConfig,
+  isBeforeTruncation,
   isQueue,
   type MetadataState,
   metadataLevel,
@@ -93,6 +94,7 @@ export function partitionSettings(
       local: localRetention(get, config.remoteLogStorageSystemEnable && metadataLevel(state) >= remoteStorageFromLevel),
     }),
     ...(mirroredBy && { mirroredBy }),
+    ...(isBeforeTruncation(configs) && { isBeforeTruncation: true }),
   };
 }
 

@@ -62,7 +62,7 @@ export class Collector {
   /** Records below this offset were written before this broker became leader, and must be scanned. */
   #searchedTo = 0;
   #isReady = false;
-  #requeuing: Promise<void> | undefined;
+  #requeuing: { readonly range: string; readonly done: Promise<void> } | undefined;
   #running = true;
   #hasChanged = false;
 
@@ -93,15 +93,17 @@ export class Collector {
     return this.#expected.find((offset) => offset >= this.#readTo) ?? Number.POSITIVE_INFINITY;
   }
 
-  /**
-   * Requeues the records that were accepted before `fromOffset` and delivered at or after it. The log must be complete.
-   */
+  /** Requeues the records that were delivered at or after `fromOffset`. The whole log must be replicated. */
   requeueDelivered(fromOffset: number): Promise<void> {
-    this.#requeuing ??= this.#requeue(fromOffset).catch((thrown: unknown) => {
+    // The log has grown if an earlier failback was stopped before its truncation.
+    const range = `${fromOffset} ${this.#dependencies.partition.logEndOffset}`;
+    if (this.#requeuing?.range === range) return this.#requeuing.done;
+    const done = this.#requeue(fromOffset).catch((thrown: unknown) => {
       this.#requeuing = undefined;
       throw thrown;
     });
-    return this.#requeuing;
+    this.#requeuing = { range, done };
+    return done;
   }
 
   async #requeue(fromOffset: number): Promise<void> {

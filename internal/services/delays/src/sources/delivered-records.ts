@@ -4,7 +4,6 @@ import {
   batchCompression,
   batchIsControl,
   batchIsTransactional,
-  batchLastOffset,
   batchProducerId,
   type Compression,
   createRecordProcessor,
@@ -17,10 +16,10 @@ import { type Clock, createTurns, type Random } from '@streambus/runtime';
 import { deduplicateHeader, deduplicateTimeHeader } from '../headers/deduplication.ts';
 import { deliverAtHeader } from '../headers/due-time.ts';
 import { batchesIn } from '../queue/logged-records.ts';
-import { decodeHeldBack, type HeldBackRecords } from '../records/held-back.ts';
+import { decodeHeldBack } from '../records/held-back.ts';
 import { detachedOffset, type WaitingRecord } from '../records/stored-records.ts';
 import { scheduleHeader } from '../schedules/schedules.ts';
-import { isAborted, type ReaderDependencies, recordsOf } from './held-back-reader.ts';
+import { type ReaderDependencies, recordsOf } from './held-back-reader.ts';
 
 const readBytes = 64 * 1024;
 /** Repeating the search within this time, even on another leader, does not queue a record twice. */
@@ -29,36 +28,23 @@ const deduplicateMs = 7 * 24 * 3_600_000;
 type Dependencies = Pick<ReaderDependencies, 'clock' | 'processor'> & { readonly random: Random };
 
 /**
- * Finds the delayed records that a partition accepted before an offset and delivered at or after it. A delivered record
- * does not identify its origin, so these are the records that match no later held-back record and no schedule. @throws
- * PartitionError, KafkaError
+ * Finds the delayed records that were delivered to a partition at or after an offset, except those of schedules. A
+ * delivered record does not identify its origin, so nothing proves that it was also accepted after that offset.
+ *
+ * @throws PartitionError, KafkaError
  */
 export async function* findDeliveredSince(
-  partition: Pick<Partition, 'abortedTransactions' | 'earliestOffset' | 'epochOf' | 'highWatermark' | 'read'>,
+  partition: Pick<Partition, 'earliestOffset' | 'epochOf' | 'highWatermark' | 'read'>,
   sinceOffset: number,
   dependencies: Dependencies,
 ): AsyncGenerator<readonly WaitingRecord[]> {
-  const acceptedLater = new Map<string, number>();
-  const count = (identity: string, change: number): void => {
-    const total = (acceptedLater.get(identity) ?? 0) + change;
-    if (total === 0) acceptedLater.delete(identity);
-    else acceptedLater.set(identity, total);
-  };
   const turns = createTurns(dependencies.clock, undefined, 1);
   for (let fromOffset = Math.max(sinceOffset, partition.earliestOffset); fromOffset < partition.highWatermark; ) {
     const { chunks, nextOffset } = await partition.read({ fromOffset, maxBytes: readBytes, minOneBatch: true });
     const found: WaitingRecord[] = [];
     for (const batch of batchesIn(chunks)) {
-      const held = decodeHeldBack(batch);
-      // An aborted record is never delivered, so it must not be matched with the delivery of an identical one.
-      const isAccepted = held !== undefined && !isAborted(partition, held.batch, producerOffset(batch, held));
-      for (const waiting of isAccepted ? await recordsOf(fromOffset, held, dependencies) : [])
-        for (const record of decodeRecords(waiting.batch)) count(identityOf(record, waiting.dueMs), 1);
-      for (const { record, dueMs } of await deliveredIn(batch, dependencies.processor)) {
-        const identity = identityOf(record, dueMs);
-        if (acceptedLater.has(identity)) count(identity, -1);
-        else found.push(waitingAgain(record, dueMs, partition.epochOf(record.offset), dependencies));
-      }
+      for (const { record, dueMs } of await deliveredIn(batch, dependencies.processor))
+        found.push(waitingAgain(record, dueMs, partition.epochOf(record.offset), dependencies));
     }
     if (found.length > 0) yield found;
     if (turns.isOver()) await turns.next();
@@ -111,11 +97,6 @@ async function deliveredIn(batch: Uint8Array, compression: Compression) {
       found.push({ record, dueMs });
   }
   return found;
-}
-
-/** The offset of the batch that carries the producer's id: the next one, if only some of its records were held back. */
-function producerOffset(control: Uint8Array, { othersCount }: HeldBackRecords): number {
-  return othersCount > 0 ? batchLastOffset(control) + 1 : batchBaseOffset(control);
 }
 
 function identityOf({ key, value }: KafkaRecord, dueMs: number): string {

@@ -5,7 +5,8 @@ import { topicMarks } from '../topics/topic-marks.ts';
 import { findMissing } from './find-missing.ts';
 import type { SourceState } from './read-source.ts';
 
-it('does not call a topic complete whose transaction has ended after its delayed records were listed', () => {
+/** A partition with two offsets in both clusters. */
+function equalClusters() {
   const configs = new Map([[topicMarks.topicId, 'id']]);
   const topic = { name: 'jobs', configs, partitions: [{}] } as unknown as Topic;
   const ends = new Map([['jobs-0', 2]]);
@@ -16,6 +17,7 @@ it('does not call a topic complete whose transaction has ended after its delayed
     endOffsets: ends,
     stableOffsets: ends,
     delayed: new Map(),
+    undecided: [],
     schedules: [],
   } as unknown as SourceState;
   const copy = {
@@ -34,7 +36,21 @@ it('does not call a topic complete whose transaction has ended after its delayed
     partitions: new Map([['jobs-0', copy]]),
     effectiveSetting: () => undefined,
   };
-  expect(findMissing({ ...source, undecided: [] }, target)).toEqual([]);
+  return { source, target };
+}
+
+it('names a source that has lost records before the leader of the copy has noticed it', () => {
+  const { source, target } = equalClusters();
+  const shorter = { ...source, endOffsets: new Map([['jobs-0', 1]]) };
+  expect(findMissing(shorter, target)).toEqual([]);
+  expect(findMissing(shorter, { ...target, isOlderThanSource: true })).toMatchObject([
+    { message: 'jobs-0: the source cluster has lost records: it ends at offset 1' },
+  ]);
+});
+
+it('does not call a topic complete whose transaction has ended after its delayed records were listed', () => {
+  const { source, target } = equalClusters();
+  expect(findMissing(source, target)).toEqual([]);
   expect(findMissing({ ...source, undecided: ['jobs'] }, target)).toMatchObject([
     { kind: 'delayed', isTemporary: true },
   ]);

@@ -22,6 +22,8 @@ export interface TargetState extends Pick<MirrorDependencies, 'effectiveSetting'
   readonly topics: readonly Topic[];
   /** The partitions as reported by their leaders, by `topic-partition`. */
   readonly partitions: ReadonlyMap<string, DescribedPartition>;
+  /** Whether they were reported before the source cluster was read, so that none can be ahead of it. */
+  readonly isOlderThanSource?: boolean;
 }
 
 /** The location and size of a {@link Difference}. */
@@ -83,7 +85,7 @@ function comparePartition(
   { name: topic, configs }: Topic,
   partition: number,
   source: SourceState | undefined,
-  { definition, partitions }: TargetState,
+  { definition, partitions, isOlderThanSource }: TargetState,
 ): readonly Difference[] {
   const where = { topic, partition, isTemporary: true };
   const here = partitions.get(`${topic}-${partition}`);
@@ -96,6 +98,10 @@ function comparePartition(
       ? compareEnds(where, endOffset, here.sourceEndOffset)
       : compareWithSource(where, endOffset, source);
   if (here.problem !== '') return [difference('partition', here.problem, where), ...found];
+  const sourceEnd = source?.endOffsets.get(`${topic}-${partition}`) ?? endOffset;
+  // The leader notices this only with its next fetch. The source may have got other records at the lost offsets.
+  if (isOlderThanSource && endOffset > sourceEnd && here.state !== 'returning')
+    return [difference('partition', `the source cluster has lost records: it ends at offset ${sourceEnd}`, where)];
   // Equal end offsets do not prove equal records until the leader has compared its last batch.
   const isChecked = here.sourceEndOffset >= 0 || isStopping || definition.state === 'paused';
   if (found.length > 0 || source === undefined || isChecked) return found;

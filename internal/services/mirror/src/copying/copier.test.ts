@@ -42,6 +42,8 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
       logEndOffset: 0,
       logStartOffset: 0,
       highWatermark: 0,
+      lastStableOffset: 0,
+      producers: [],
       settings: {},
       whenAcknowledged: async () => {},
       copies: {

@@ -1,17 +1,17 @@
-import { isReturning, type Topic } from '@streambus/metadata';
+import { copiedOffsetsOf, isBeforeTruncation, isReturning, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import type { DescribedPartition } from '../ports/dependencies.ts';
-import { isBeforeTruncation } from '../returning/begin-return.ts';
 
 /** Describes a partition that is not being copied. */
-export function describeUncopied(topic: Topic, { partition, highWatermark }: Partition): DescribedPartition {
-  return {
-    topic: topic.name,
-    partition,
-    state: isReturning(topic.configs) || isBeforeTruncation(topic.configs) ? 'returning' : 'paused',
-    endOffset: highWatermark,
-    sourceEndOffset: -1,
-    lagMs: -1,
-    problem: '',
-  };
+export function describeUncopied(
+  { name, configs }: Topic,
+  { partition, highWatermark, compactedOffset }: Partition,
+): DescribedPartition {
+  const described = { topic: name, partition, endOffset: highWatermark, sourceEndOffset: -1, lagMs: -1, problem: '' };
+  if (!isBeforeTruncation(configs)) return { ...described, state: isReturning(configs) ? 'returning' : 'paused' };
+  const sharedEnd = copiedOffsetsOf(configs)?.ends[partition] ?? 0;
+  if (compactedOffset <= sharedEnd) return { ...described, state: 'returning' };
+  // Changing `cleanup.policy` does not bring back the shared records that compaction has replaced with later ones.
+  const problem = `${name} was compacted with records that were never copied, from offset ${sharedEnd} on (save them, and delete the topic here to copy it again)`;
+  return { ...described, state: 'failed', problem };
 }

@@ -5,6 +5,7 @@ import {
   batchDeleteHorizon,
   batchHeaderBytes,
   batchLastOffset,
+  batchMaxTimestamp,
   batchPartitionLeaderEpoch,
   batchProducerId,
   batchRecordCount,
@@ -16,6 +17,7 @@ export interface LastBatch {
   /** One of its offsets. */
   readonly offset: number;
   readonly crc: number;
+  readonly timestampMs: number;
   /** Set if compaction may have changed the batch in one of the clusters. */
   readonly compacted?: { readonly origin: string; readonly isOriginal: boolean };
 }
@@ -31,7 +33,12 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
     // An empty batch fills offsets that are absent in the source cluster.
     if (batch === undefined || batchRecordCount(batch) === 0) return undefined;
     const compacted = { origin: originOf(batch), isOriginal: isOriginal(batch) };
-    return { offset, crc: batchCrc(batch), ...(settings.compacted && { compacted }) };
+    return {
+      offset,
+      crc: batchCrc(batch),
+      timestampMs: batchMaxTimestamp(batch),
+      ...(settings.compacted && { compacted }),
+    };
   } catch (thrown) {
     if (thrown instanceof PartitionError) return undefined;
     throw thrown;

@@ -13,6 +13,7 @@ it('skips to the start of an empty source only if no batch can lie across it', (
     earliestOffset: 0,
     logStartOffset: 0,
     highWatermark: 0,
+    lastStableOffset: 0,
     settings: {},
     whenAcknowledged: async () => {},
     copies: {

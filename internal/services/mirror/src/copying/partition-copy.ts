@@ -8,6 +8,7 @@ import { Inflow } from './inflow.ts';
 import { isOtherBatch, type LastBatch, readLastBatch, receivedEpochs } from './last-batch.ts';
 import { type NotesStore, PartitionNotes } from './partition-notes.ts';
 import { planAppend } from './plan-append.ts';
+import { TombstoneCheck } from './tombstone-check.ts';
 
 export interface PartitionCopyDependencies {
   readonly clock: Clock;
@@ -44,10 +45,13 @@ export class PartitionCopy {
   /** The last stable offset of the source, up to which records can be fetched. */
   #stableOffset = -1;
   #sourceEndOffset = -1;
-  /** The oldest end offset of the source that the copy has not reached, and when it was requested. */
-  #awaited: { readonly endOffset: number; readonly askedMs: number } | undefined;
+  /** The oldest end offset of the source that the copy has not reached, its stable offset then, and the request's time. */
+  #awaited: { readonly endOffset: number; readonly stableOffset: number; readonly askedMs: number } | undefined;
+  /** The copy has passed the offsets of the markers of all transactions that begin before this one. */
+  #endedBefore = 0;
   #isWritingNotes = false;
   readonly #notes: PartitionNotes;
+  readonly #tombstones: TombstoneCheck;
   #completeMs: number;
   #pendingBytes = 0;
   /** Since when the source cluster has returned none of the records that it reports having. */
@@ -65,6 +69,8 @@ export class PartitionCopy {
     this.sourceTopicId = sourceTopicId;
     this.#parts = parts;
     this.#notes = new PartitionNotes(parts.store, partition);
+    this.#tombstones = new TombstoneCheck(partition, parts.clock);
+    this.#tombstones.advance(this.#notes.createdMs);
     this.#completeMs = parts.clock.monotonicMs();
     void this.#open();
   }
@@ -72,6 +78,7 @@ export class PartitionCopy {
   async #open(): Promise<void> {
     this.#isOpen = false;
     this.#lastBatch = await readLastBatch(this.partition);
+    this.#tombstones.advance(this.#lastBatch?.timestampMs ?? 0);
     this.#isOpen = true;
   }
 
@@ -103,9 +110,17 @@ export class PartitionCopy {
     return this.#sourceEndOffset >= 0 && this.partition.logEndOffset >= this.#sourceEndOffset;
   }
 
-  /** The reason why this partition is not being copied; empty if there is none. */
+  /** The reason why this partition is not being copied, or not completely; empty if there is none. */
   get problem(): string {
-    return this.#problem;
+    if (this.#problem !== '' || this.partition.lastStableOffset >= this.#endedBefore) return this.#problem;
+    for (const { openSinceOffset } of this.partition.producers)
+      if (openSinceOffset !== undefined && openSinceOffset < this.#endedBefore)
+        return this.#lostMarker(openSinceOffset);
+    return '';
+  }
+
+  #lostMarker(firstOffset: number): string {
+    return `the source cluster removed the marker of the transaction at offset ${firstOffset} before it was copied, so read_committed consumers wait there until the mirror is stopped; delete ${this.partition.topic} here to copy it again`;
   }
 
   isReady(nowMs: number): boolean {
@@ -136,6 +151,7 @@ export class PartitionCopy {
     this.#stableOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
     this.#sourceEndOffset = Math.max(highWatermark, lastStableOffset);
     this.inflow.noteEnd(this.#stableOffset, askedMs);
+    const wasEmpty = this.partition.logEndOffset === 0;
     if (records !== null && records.length > 0) {
       if (!this.#append(records, response)) return 'fetch';
     } else if (this.fetchOffset === 0 && this.#isNew) {
@@ -151,6 +167,8 @@ export class PartitionCopy {
       this.#succeed();
     }
     this.#noteProgress(askedMs);
+    const { clock } = this.#parts;
+    if (wasEmpty || this.isCaughtUp) this.#tombstones.advance(clock.wallTimeMs() - (clock.monotonicMs() - askedMs));
     return 'fetch';
   }
 
@@ -165,9 +183,22 @@ export class PartitionCopy {
     const fromOffset = Math.max(this.#startOffset, partition.logEndOffset);
     const followsGap = fromOffset > partition.logEndOffset && records.length >= batchHeaderBytes;
     if (followsGap && !this.#endTransactionsBefore(Math.min(fromOffset, batchBaseOffset(records)))) return false;
-    const { appendable, missingNotes } = planAppend(records, abortedTransactions, partition, this.#notes);
+    const { appendable, missingNotes, contradictedOffset } = planAppend(
+      records,
+      abortedTransactions,
+      partition,
+      this.#notes,
+    );
+    const loss = this.#tombstones.findGap(appendable, fromOffset);
+    if (loss !== undefined && this.#notes.tombstoneLoss === undefined) {
+      void this.#writeNotes(() => this.#notes.addTombstoneLoss(loss));
+      return false;
+    }
     if (missingNotes.length > 0) void this.#writeNotes(() => this.#notes.addTransactions(missingNotes));
-    if (appendable.length === 0) return false;
+    if (appendable.length === 0) {
+      if (contradictedOffset !== undefined) this.fail(this.#lostMarker(contradictedOffset));
+      return false;
+    }
     const epochs = receivedEpochs(appendable);
     if (!this.#handleCopyResult(partition.copies.append(appendable, highWatermark >= 0 ? highWatermark : undefined)))
       return false;
@@ -201,12 +232,14 @@ export class PartitionCopy {
   #noteProgress(askedMs: number): void {
     if (this.isComplete) {
       this.#completeMs = askedMs;
+      this.#endedBefore = this.#stableOffset;
       this.#awaited = undefined;
       return;
     }
     if (this.#awaited !== undefined && this.partition.logEndOffset < this.#awaited.endOffset) return;
     this.#completeMs = this.#awaited?.askedMs ?? this.#completeMs;
-    this.#awaited = { endOffset: this.#sourceEndOffset, askedMs };
+    this.#endedBefore = this.#awaited?.stableOffset ?? this.#endedBefore;
+    this.#awaited = { endOffset: this.#sourceEndOffset, stableOffset: this.#stableOffset, askedMs };
   }
 
   /** The source log may be corrupt, so that its broker cannot find the next batch. */
@@ -296,7 +329,8 @@ export class PartitionCopy {
     try {
       await this.partition.whenAcknowledged(endOffset);
       const start = this.#trimTo;
-      if (start < 0 || endOffset < start) return;
+      // The outcome of an open transaction is found by its first batch, so the trim waits for its marker.
+      if (start < 0 || this.partition.lastStableOffset < start) return;
       this.#trimTo = -1;
       await this.partition.deleteRecordsBefore(start);
     } catch (thrown) {

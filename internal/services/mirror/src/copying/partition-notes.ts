@@ -15,6 +15,10 @@ export type Outcome = 'committed' | 'aborted' | 'unknown';
 export type NotesStore = Pick<MetadataStore, 'state' | 'configureTopic'>;
 
 const isOfRestore = (gapMember: string): boolean => gapMember.endsWith(':restore');
+const isOfCompaction = (gapMember: string): boolean => gapMember.endsWith(':compaction');
+
+/** The member of {@link topicMarks.gaps} with the time at which all partitions of a new copy were still empty. */
+export const createdNote = (timeMs: number): string => `created:${Math.floor(timeMs)}`;
 
 /** All partitions of a topic read the same setting for each response. */
 const parsed = new WeakMap<ConfigValues, ReadonlySet<string>>();
@@ -84,6 +88,22 @@ export class PartitionNotes {
     return this.#lastRetained(this.#allGapMembers.filter(isOfRestore));
   }
 
+  /** The first range in which compaction in the source cluster may have removed tombstones before they were copied. */
+  get tombstoneLoss(): Gap | undefined {
+    return this.#lastRetained(this.#allGapMembers.filter(isOfCompaction));
+  }
+
+  /** Sets {@link tombstoneLoss}. @throws MetadataError */
+  addTombstoneLoss({ fromOffset, toOffset }: Gap): Promise<void> {
+    const member = `${this.#partition.partition}:${fromOffset}:${toOffset}:compaction`;
+    return this.#replace(topicMarks.gaps, this.#allGapMembers.filter(isOfCompaction), [member]);
+  }
+
+  /** The time of {@link createdNote}; 0 if the topic has none. */
+  get createdMs(): number {
+    return Number(/(?:^|,)created:(\d+)/.exec(this.#configs.get(topicMarks.gaps) ?? '')?.[1] ?? 0);
+  }
+
   #lastRetained(members: readonly string[]): Gap | undefined {
     const gaps = members.map((member) => {
       const [, fromOffset = 0, toOffset = 0] = member.split(':').map(Number);
@@ -116,7 +136,7 @@ export class PartitionNotes {
   }
 
   get #gapMembers(): readonly string[] {
-    return this.#allGapMembers.filter((member) => !isOfRestore(member));
+    return this.#allGapMembers.filter((member) => !isOfRestore(member) && !isOfCompaction(member));
   }
 
   get #allGapMembers(): readonly string[] {

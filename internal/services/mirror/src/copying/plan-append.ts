@@ -7,6 +7,7 @@ import {
   batchProducerId,
   batchRecordCount,
   CommittedFilter,
+  type EndedTransaction,
   KafkaError,
   TransactionTracker,
 } from '@streambus/kafka';
@@ -22,6 +23,8 @@ export interface AppendPlan {
   readonly appendable: Uint8Array;
   /** The notes to store before the rest is fetched again. */
   readonly missingNotes: readonly string[];
+  /** The first offset of an open transaction that would get the wrong outcome from the batch after the appendable ones. */
+  readonly contradictedOffset?: number;
 }
 
 /** Holds back the transactions of a read_committed response until a later leader could find their outcome. */
@@ -43,22 +46,44 @@ export function planAppend(
       tracker ??= trackerOf(partition);
       const firstOffset = batchBaseOffset(records, at);
       const producerId = batchProducerId(records, at);
+      const isNew = firstOffset >= partition.logEndOffset && batchRecordCount(records, at) > 0;
+      const openOffset = tracker.open.get(producerId)?.firstOffset;
+      let ended: EndedTransaction | undefined;
       try {
         filter.classify(records, at);
-        if (firstOffset >= partition.logEndOffset && batchRecordCount(records, at) > 0) tracker.add(records, at);
+        if (isNew) ended = tracker.add(records, at);
       } catch (thrown) {
         if (!(thrown instanceof KafkaError)) throw thrown;
         // The log reports the damaged marker.
         endAt = Math.min(endAt, nextAt);
         break;
       }
-      if (firstOffset >= partition.logEndOffset && tracker.open.get(producerId)?.firstOffset === firstOffset)
+      const isCommitted = ended?.committed ?? !filter.isAborting(producerId);
+      if (isNew && contradicts(openOffset, isCommitted, partition, notes)) {
+        const appendable = records.subarray(0, Math.min(endAt, at));
+        return { appendable, missingNotes: [...missing], contradictedOffset: openOffset };
+      }
+      if (isNew && tracker.open.get(producerId)?.firstOffset === firstOffset)
         for (const member of notes.missingFor(firstOffset, filter.isAborting(producerId))) missing.add(member);
       if (missing.size > 0) endAt = Math.min(endAt, at);
     }
     at = nextAt;
   }
   return { appendable: records.subarray(0, endAt), missingNotes: [...missing] };
+}
+
+/**
+ * Whether a batch has another outcome than the copied transaction that it would continue. It then belongs to a later
+ * transaction of the producer, and the source cluster has removed the marker between them.
+ */
+function contradicts(
+  openOffset: number | undefined,
+  isCommitted: boolean,
+  { logEndOffset }: Partition,
+  notes: PartitionNotes,
+): openOffset is number {
+  if (openOffset === undefined || openOffset >= logEndOffset) return false;
+  return notes.outcomeOf(openOffset) === (isCommitted ? 'aborted' : 'committed');
 }
 
 function trackerOf({ producers, lastStableOffset, logEndOffset }: Partition): TransactionTracker {

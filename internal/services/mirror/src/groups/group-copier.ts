@@ -1,4 +1,5 @@
 import { protocolError } from '@streambus/client/parts';
+import { isBeforeTruncation } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
@@ -47,11 +48,12 @@ export class GroupCopier {
     const selected = new Set(only);
     const isCopied = ({ topic: name, partition }: OffsetToCommit): boolean => {
       const topic = store.state.topics.get(name);
-      const isOwn = topic?.configs.get(topicMarks.name) === this.#definition.name;
-      // The offsets of a recreated topic refer to other records.
-      const id = topic?.configs.get(topicMarks.topicId) ?? '';
+      if (topic?.configs.get(topicMarks.name) !== this.#definition.name) return false;
+      // The offsets refer to other records if the topic was recreated there, or still has its own records here.
+      if (isBeforeTruncation(topic.configs)) return false;
+      const id = topic.configs.get(topicMarks.topicId) ?? '';
       if (identityProblem({ name, id }, this.#source.topics.get(name)) !== undefined) return false;
-      return isOwn && topic?.partitions[partition] !== undefined && (selected.size === 0 || selected.has(name));
+      return topic.partitions[partition] !== undefined && (selected.size === 0 || selected.has(name));
     };
     const copied = found.map((group) => ({ ...group, offsets: group.offsets.filter(isCopied) }));
     const partitions = new Map(

@@ -71,7 +71,7 @@ export interface MirrorDependencies {
    */
   abortTransactions(topics: ReadonlySet<string>): Promise<boolean>;
   /**
-   * Queues the delayed records again that a partition accepted before an offset and delivered from it on.
+   * Queues the delayed records again that were delivered to a partition at or after an offset.
    * @returns whether that is done; otherwise the call has to be repeated
    */
   requeueDelivered(partition: Partition, fromOffset: number): Promise<boolean>;

@@ -59,7 +59,7 @@ export class Comparison implements Disposable {
   async status(): Promise<Verdict> {
     const reading = await this.#read();
     const groups = await this.#copyGroups(reading);
-    return this.#verdict(reading, await this.#report(), groups);
+    return this.#verdict(reading, await this.#report(), groups, { isOlderThanSource: false });
   }
 
   /**
@@ -70,7 +70,7 @@ export class Comparison implements Disposable {
   async final(drained?: MirrorReport): Promise<Verdict> {
     const report = drained ?? (await this.#report());
     const reading = await this.#read();
-    return this.#verdict(reading, report, await this.#copyGroups(reading));
+    return this.#verdict(reading, report, await this.#copyGroups(reading), { isOlderThanSource: true });
   }
 
   /** Lets the controller copy new topics, settings and ACLs without waiting for its next turn. */
@@ -132,7 +132,12 @@ export class Comparison implements Disposable {
     return reason ? [difference('groups', `groups are not copied: ${reason}`, { isTemporary: true })] : [];
   }
 
-  #verdict(reading: Reading, report: MirrorReport, groups: readonly Difference[]): Verdict {
+  #verdict(
+    reading: Reading,
+    report: MirrorReport,
+    groups: readonly Difference[],
+    { isOlderThanSource }: { readonly isOlderThanSource: boolean },
+  ): Verdict {
     const { store, effectiveSetting } = this.#dependencies;
     const { name, from, state } = this.#mirror;
     const source = reading instanceof ClientError ? undefined : reading;
@@ -148,6 +153,7 @@ export class Comparison implements Disposable {
       metadata: store.state,
       topics: this.topics,
       partitions: new Map(report.partitions.map((partition) => [nameOf(partition), partition])),
+      isOlderThanSource,
       effectiveSetting,
     });
     const partitions = report.partitions.map((one) => {

@@ -48,7 +48,7 @@ export function skipSchemaIds(
 /** The records before the end offset that the copy lacks, or that a stop would abort. */
 export function lossesOf(store: NotesStore, partition: Partition): readonly string[] {
   const notes = new PartitionNotes(store, partition);
-  const { gap, restoreLoss } = notes;
+  const { gap, restoreLoss, tombstoneLoss } = notes;
   const producers = partition.lastStableOffset < partition.logEndOffset ? [...partition.producers] : [];
   const unknown = producers.flatMap(({ openSinceOffset: offset }) =>
     offset !== undefined && notes.outcomeOf(offset) === 'unknown' ? [String(offset)] : [],
@@ -61,6 +61,10 @@ export function lossesOf(store: NotesStore, partition: Partition): readonly stri
   if (restoreLoss !== undefined)
     losses.push(
       `a restore of this cluster lost records between offsets ${restoreLoss.fromOffset} and ${restoreLoss.toOffset - 1}; delete ${partition.topic} here to copy it again`,
+    );
+  if (tombstoneLoss !== undefined)
+    losses.push(
+      `the copy was behind for longer than delete.retention.ms, so it may have missed tombstones from offset ${tombstoneLoss.fromOffset} on and kept deleted keys; delete ${partition.topic} here to copy it again`,
     );
   if (unknown.length > 0)
     losses.push(`the outcome of the transactions at offsets ${nameSome(unknown)} is unknown, so a stop aborts them`);

@@ -177,12 +177,16 @@ export class PartitionReports {
     return { ...described, problem: problems.filter((problem) => problem !== '').join('; ') };
   }
 
-  /** Moves groups that have read all copied records past the control batches of a stop, which would count as lag. */
+  /**
+   * Moves groups that have read all copied records to the end, because the control batches of a stop would count as
+   * lag. An interrupted failback can leave groups beyond the end, where they would skip new records.
+   */
   async #advance({ topics, settings }: MirrorRequest): Promise<MirrorReport> {
     const ranges = readMirrorSettings(settings);
     await this.#dependencies.groups.move(new Set(topics), (topic, partition, offset) => {
-      const [from = -1, to = -1] = ranges.get(`${topic}-${partition}`)?.split(',').map(Number) ?? [];
-      return offset >= from && offset < to ? to : offset;
+      const [from = Number.POSITIVE_INFINITY, to = offset] =
+        ranges.get(`${topic}-${partition}`)?.split(',').map(Number) ?? [];
+      return offset >= from ? to : offset;
     });
     return nothing;
   }

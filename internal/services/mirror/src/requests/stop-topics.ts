@@ -4,10 +4,12 @@ import {
   type CopiedOffsets,
   copiedOffsetsOf,
   formatCopiedOffsets,
+  isReturning,
   submitEach,
   type Topic,
 } from '@streambus/metadata';
 import { delay } from '@streambus/runtime';
+import { type Difference, difference } from '../comparison/find-missing.ts';
 import { type MirrorDefinition, type MirrorState, mirrorSettings } from '../definition/mirror-definition.ts';
 import type { DescribedPartition } from '../ports/dependencies.ts';
 import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
@@ -74,11 +76,13 @@ export async function stopTopics(
   const { verdict: before, isCatchingUp } = await catchUp(dependencies, comparison);
   if (before.missing.length > 0 && !acceptLoss) return refuse(before, isCatchingUp);
 
+  const unfinished = comparison.topics.filter(({ configs }) => isReturning(configs)).map(unfinishedFailback);
   if (isWhole) await changeState(dependencies, name, 'active', 'stopping');
   await configure(dependencies, comparison.topics, () => [markStopping]);
   const { topics } = comparison;
   const drained = await collect(dependencies, 'drain', name, topics);
-  const verdict = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
+  const after = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
+  const verdict = { ...after, missing: [...after.missing, ...unfinished] };
   if (verdict.missing.length > 0 && !acceptLoss) return refuse(verdict, false);
 
   const stopped = await finishStop(dependencies, name, topics, drained, verdict.missing.length > 0);
@@ -91,6 +95,11 @@ export async function stopTopics(
     await store.configureResource({ resource: 'mirror', name, replace: true, changes: [] });
   const partitions = verdict.partitions.map((one) => (stopped.has(one.topic) ? { ...one, state: 'stopped' } : one));
   return { ...verdict, partitions, isStopped, isCatchingUp: false };
+}
+
+function unfinishedFailback({ name: topic }: Topic): Difference {
+  const text = 'its failback is not finished, so groups that have read truncated records may skip new ones; reset them';
+  return difference('groups', text, { topic });
 }
 
 /** Compares until nothing is missing, or waiting does not help. */

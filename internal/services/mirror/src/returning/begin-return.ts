@@ -1,6 +1,5 @@
 import {
   type ConfigureTopicCommand,
-  type ConfigValues,
   formatCopiedOffsets,
   formatRestoreLoss,
   restoreLossesKey,
@@ -48,11 +47,6 @@ function describeOffsets(uncopied: readonly Uncopied[]): string {
   return `${total} offsets that were never copied: ${shown.join(', ')}${others > 0 ? ` and ${others} more partitions` : ''}`;
 }
 
-/** Whether a topic that fails back is read-only already, and not truncated yet. */
-export function isBeforeTruncation(configs: ConfigValues): boolean {
-  return configs.has(topicMarks.name) && configs.has(topicMarks.copied) && !configs.has(topicMarks.state);
-}
-
 /** The commands that make topics read-only, and store where they will be truncated. */
 export function returnCommands(mirror: string, returning: readonly ReturningTopic[]): readonly ConfigureTopicCommand[] {
   return returning.map(({ topic: { name }, sourceId, ends, truncatedLosses }) => {
@@ -64,6 +58,8 @@ export function returnCommands(mirror: string, returning: readonly ReturningTopi
     const changes = Object.entries(marks).map(([key, value]) => ({ operation: 'set', key, value }) as const);
     const value = truncatedLosses.map(formatRestoreLoss).join(',');
     const forget = value === '' ? [] : [{ operation: 'subtract', key: restoreLossesKey, value } as const];
-    return { kind: 'configureTopic', name, changes: [...changes, ...forget] };
+    // The slower of two concurrent stops can leave its mark behind, and the topic would then never be truncated.
+    const unmark = { operation: 'delete', key: topicMarks.state } as const;
+    return { kind: 'configureTopic', name, changes: [...changes, ...forget, unmark] };
   });
 }

@@ -2,6 +2,7 @@ import type { ConfigureTopicCommand, ConfigValues } from '@streambus/metadata';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { topicMarks } from '../topics/topic-marks.ts';
+import { returnCommands } from './begin-return.ts';
 import { returnTopics } from './return-topics.ts';
 
 /** A topic that has just become read-only, and shares the offsets before 2 with the source cluster. */
@@ -43,4 +44,10 @@ it('does not truncate a compacted topic that got a record before it became read-
   const problem = await clock.until(returnTopics(dependencies as never));
   expect(truncated).toEqual(['quiet', 'plain']);
   expect(problem).toContain('late has compaction, and records that were never copied, in partition 0 from offset 2 on');
+});
+
+it('removes the mark that a stop has left on a topic that fails back', () => {
+  const returning = { topic: { name: 'orders' }, sourceId: 'id', ends: [2], truncatedLosses: [] };
+  const [command] = returnCommands('back', [returning as never]);
+  expect(command?.changes).toContainEqual({ operation: 'delete', key: topicMarks.state });
 });

@@ -1,10 +1,16 @@
 import { offsetsTopicName, transactionsTopicName } from '@streambus/kafka';
-import { type ConfigureTopicCommand, copiedOffsetsOf, isReturning, submitEach, type Topic } from '@streambus/metadata';
+import {
+  type ConfigureTopicCommand,
+  copiedOffsetsOf,
+  isBeforeTruncation,
+  isReturning,
+  submitEach,
+  type Topic,
+} from '@streambus/metadata';
 import { delay } from '@streambus/runtime';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
-import { isBeforeTruncation } from './begin-return.ts';
 import { truncationProblemOf } from './find-returning.ts';
 
 /** How long one call waits for leaders that are truncating. */
@@ -44,7 +50,8 @@ export async function returnTopics(dependencies: Dependencies): Promise<string> 
     const { problem, partitions } = await ask(returning.map(({ name }) => name));
     if (problem !== '') return problem;
     const confirmed = returning.filter(({ name, configs }) => readOnly.has(name) && isBeforeTruncation(configs));
-    for (const [name, reason] of await truncationProblems(dependencies, confirmed)) refused.set(name, reason);
+    for (const [name, reason] of await truncationProblems(dependencies, confirmed, partitions))
+      refused.set(name, reason);
     // A group or transaction that moved to another coordinator meanwhile may have been missed.
     if (coordinators !== fingerprint()) continue;
     const ready = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
@@ -66,8 +73,10 @@ export async function returnTopics(dependencies: Dependencies): Promise<string> 
 async function truncationProblems(
   dependencies: Dependencies,
   topics: readonly Topic[],
+  reported: MirrorReport['partitions'],
 ): Promise<ReadonlyMap<string, string>> {
-  const problems = new Map<string, string>();
+  const failed = reported.filter(({ state }) => state === 'failed');
+  const problems = new Map(failed.map(({ topic, problem }) => [topic, problem]));
   for (const topic of topics) {
     const problem = await truncationProblemOf(topic, copiedOffsetsOf(topic.configs)?.ends ?? [], dependencies);
     if (problem !== undefined) problems.set(topic.name, `${topic.name} ${problem}`);

@@ -1,4 +1,4 @@
-import type { Topic } from '@streambus/metadata';
+import { isBeforeTruncation, type Topic } from '@streambus/metadata';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { returnTopics } from '../returning/return-topics.ts';
@@ -70,7 +70,7 @@ export class ClusterWork {
     const { clock, topics } = this.#dependencies;
     const startedMs = clock.monotonicMs();
     if (also.length === 0 || startedMs < this.#extrasDueMs) return;
-    const following = topics().filter(({ configs }) => !configs.has(topicMarks.state));
+    const following = topics().filter(({ configs }) => !configs.has(topicMarks.state) && !isBeforeTruncation(configs));
     if (also.includes('settings')) await this.#topics.copySettings(following);
     if (also.includes('acls')) this.#rulesProblem = await copyRules(name, this.#source, this.#dependencies);
     const endedMs = clock.monotonicMs();

@@ -1,5 +1,5 @@
 import { ClientError } from '@streambus/client/parts';
-import { copiedOffsetsOf, MetadataError, type Topic } from '@streambus/metadata';
+import { copiedOffsetsOf, isBeforeTruncation, MetadataError, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import { delay, reportIfProgrammingError } from '@streambus/runtime';
 import type { CatchUpLimit } from '../copying/catch-up-limit.ts';
@@ -9,7 +9,6 @@ import { PartitionCopy } from '../copying/partition-copy.ts';
 import type { MirrorDefinition, MirrorState } from '../definition/mirror-definition.ts';
 import { GroupCopier } from '../groups/group-copier.ts';
 import type { DescribedPartition, MirrorSample } from '../ports/dependencies.ts';
-import { isBeforeTruncation } from '../returning/begin-return.ts';
 import { truncationObstacleOf } from '../returning/find-returning.ts';
 import { endsOf } from '../returning/return-topics.ts';
 import { openSource } from '../source/open-link.ts';
@@ -167,9 +166,9 @@ export class RunningMirror {
     const partition = leading(name, index);
     if (isBeforeTruncation(configs)) {
       if (partition?.settings.mirroredBy === undefined) return false;
-      // The controller decides by the high watermark whether such a topic has records to remove.
-      const isReplicating = partition.highWatermark < partition.logEndOffset;
-      if (isReplicating && truncationObstacleOf(configs, effectiveSetting) !== undefined) return false;
+      // Such a topic loses no records: the controller refuses it if its high watermark shows any to remove.
+      if (truncationObstacleOf(configs, effectiveSetting) !== undefined)
+        return partition.highWatermark >= partition.logEndOffset;
       return requeueDelivered(partition, copiedOffsetsOf(configs)?.ends[index] ?? partition.logEndOffset);
     }
     // A partition that was added after the return began has no such epoch, and nothing to remove.

@@ -9,6 +9,7 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
+import { createdNote } from '../copying/partition-notes.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
@@ -112,12 +113,17 @@ export class TopicCopier {
   async #create(topic: SourceTopic, settings: SourceSettings, losses: string | undefined): Promise<void> {
     // The source topic is itself a copy, which could lead back to this cluster or form a cycle.
     if (settings.configured.get(topicMarks.name)) return;
-    const { store, createTopic, defaultReplicationFactor } = this.#dependencies;
+    const { store, clock, createTopic, defaultReplicationFactor } = this.#dependencies;
     const { name, partitionCount, id } = topic;
     const wanted = Math.max(topic.replicationFactor, defaultReplicationFactor);
     // Brokers that are down count: they get their replicas when they return.
     const replicationFactor = Math.max(1, Math.min(wanted, machineCount(store.state.brokers.values())));
-    const marks = { [topicMarks.name]: this.#definition.name, ...(id !== '' && { [topicMarks.topicId]: id }) };
+    const isCompacted = settings.effective.get('cleanup.policy')?.includes('compact') === true;
+    const marks = {
+      [topicMarks.name]: this.#definition.name,
+      ...(id !== '' && { [topicMarks.topicId]: id }),
+      ...(isCompacted && { [topicMarks.gaps]: createdNote(clock.wallTimeMs()) }),
+    };
     await createTopic({
       name,
       partitionCount,

@@ -67,7 +67,11 @@ export class MirrorOperator {
     const began = this.#program.ledger.now;
     const { exitCode, stdout } = await streambus(this.#program, this.#line('status'));
     if (exitCode === 0) await this.#requireCopied('mirror status', this.#copies(), began, false);
-    if (exitCode === 0 || !stdout.includes('before they were copied')) return exitCode === 0;
+    if (exitCode === 0) return true;
+    // After a clock jump, compaction can remove tombstones at once.
+    if (stdout.includes('may have missed tombstones'))
+      return (await this.#findUncopied(this.#copies(), began, false)) === undefined;
+    if (!stdout.includes('before they were copied')) return false;
     // Records that were deleted in time stay missing for good. The copy is finished when it has all others.
     const { ledger } = this.#program;
     const hasDeleted = (topic: Topic): boolean =>

@@ -1,0 +1,160 @@
+import { createCompression, encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
+import type { ConfigureTopicCommand } from '@streambus/metadata';
+import { openPartition, soleReplica } from '@streambus/replication';
+import { silentLogger as logger } from '@streambus/runtime';
+import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { PartitionCopy } from '../src/copying/partition-copy.ts';
+import { createdNote } from '../src/copying/partition-notes.ts';
+import { lossesOf } from '../src/requests/end-partition.ts';
+import { topicMarks } from '../src/topics/topic-marks.ts';
+
+const deleteRetentionMs = 60_000;
+
+/** The copy of a compacted partition, which gets the responses of its source from the test. */
+async function newCopy() {
+  const clock = createManualClock();
+  await clock.advance(10 * deleteRetentionMs);
+  const settings = {
+    log: {},
+    maxMessageBytes: 1024,
+    timestampType: 'CreateTime',
+    timestampBeforeMaxMs: 0,
+    timestampAfterMaxMs: 0,
+    minInsyncReplicas: 1,
+    compacted: true,
+    compaction: { deleteRetentionMs },
+    deleted: true,
+    retentionMs: undefined,
+    retentionBytes: undefined,
+    producerExpirationMs: 86_400_000,
+    mirroredBy: 'old',
+  } as const;
+  const { partition } = await openPartition(
+    { topic: 't', partition: 0, brokerId: 1, folder: '/data/t', settings },
+    { disk: createMemoryDisk({ directories: ['/data'] }), clock, logger, compression: createCompression() },
+  );
+  onTestFinished(() => clock.until(partition.close()));
+  partition.becomeLeader(soleReplica(1, 0));
+  const topic = {
+    configs: new Map<string, string>([[topicMarks.gaps, createdNote(clock.wallTimeMs())]]),
+    partitions: [],
+  };
+  const store = {
+    state: { topics: new Map([['t', topic]]) },
+    async configureTopic({ changes }: ConfigureTopicCommand) {
+      for (const change of changes) {
+        const members = new Set(topic.configs.get(change.key)?.split(','));
+        for (const member of 'value' in change ? change.value.split(',') : [])
+          if (change.operation === 'append') members.add(member);
+          else members.delete(member);
+        topic.configs = new Map([...topic.configs, [change.key, [...members].join()]]);
+      }
+    },
+  } as never;
+  const start = () => new PartitionCopy(partition, '', { clock, random: createSeededRandom(1), logger, store });
+  const world = {
+    clock,
+    partition,
+    copy: start(),
+    losses: () => lossesOf(store, partition),
+    async restart(): Promise<void> {
+      world.copy = start();
+      await clock.advance(10);
+    },
+    /** Responds twice, because the copy fetches again after it has stored a note. */
+    async respond(batches: readonly Uint8Array[], { stable = 100, end = 100, abortedFrom = -1 } = {}): Promise<void> {
+      for (let attempt = 0; attempt < 2; attempt++) {
+        const response = {
+          errorCode: 0,
+          records: Buffer.concat(batches),
+          lastStableOffset: stable,
+          highWatermark: end,
+          divergingEpoch: { endOffset: -1 },
+          abortedTransactions: abortedFrom < 0 ? [] : [{ producerId: 7, firstOffset: abortedFrom }],
+        };
+        world.copy.take(response as never, clock.monotonicMs(), true);
+        await clock.advance(10);
+      }
+    },
+  };
+  return world;
+}
+
+function at(offset: number, batch: Uint8Array): Uint8Array {
+  stampBatch(batch, 0, offset, 0);
+  return batch;
+}
+
+const producer = { producerId: 7, producerEpoch: 0 };
+const record = { key: 'k', value: 'v' };
+const plain = (offset: number, timestamp = 0) => at(offset, encodeRecordBatch([record], { timestamp }));
+const transactional = (offset: number, records = [record]) =>
+  at(offset, encodeRecordBatch(records, { ...producer, baseSequence: offset, isTransactional: true }));
+const marker = (offset: number, committed: boolean) =>
+  at(offset, encodeTransactionMarker({ ...producer, coordinatorEpoch: 0, committed }, 0));
+const lostMarker = 'removed the marker of the transaction at offset 0';
+
+describe('transactions', () => {
+  it('trims a new copy only after the transaction at its start has ended', async () => {
+    const { copy, partition, respond } = await newCopy();
+    copy.limit({ start: 1, end: 100 });
+    await respond([transactional(0, [record, record])], { abortedFrom: 0 });
+    expect(partition.logStartOffset).toBe(0);
+    await respond([marker(2, false)], { abortedFrom: 0 });
+    expect(partition.logStartOffset).toBe(1);
+  });
+
+  it.each([
+    { next: 'a commit marker', isAborted: true, batch: marker(2, true), abortedFrom: -1 },
+    { next: 'an abort marker', isAborted: false, batch: marker(2, false), abortedFrom: -1 },
+    { next: 'committed records', isAborted: true, batch: transactional(2), abortedFrom: -1 },
+    { next: 'aborted records', isAborted: false, batch: transactional(2), abortedFrom: 2 },
+  ])('gives no other outcome to one whose marker is gone: $next', async ({ isAborted, batch, abortedFrom }) => {
+    const { copy, partition, respond } = await newCopy();
+    await respond([transactional(0)], { abortedFrom: isAborted ? 0 : -1 });
+    await respond([batch], { abortedFrom });
+    expect(partition.logEndOffset).toBe(1);
+    expect(copy.problem).toContain(lostMarker);
+  });
+
+  it.each([
+    ['idle', 3],
+    ['busy', 9],
+  ])('names one that stays open after the copy has passed its marker: %s source', async (_, end) => {
+    const { copy, respond } = await newCopy();
+    await respond([transactional(0)], { stable: 1, end: 3 });
+    expect(copy.problem).toBe('');
+    await respond([plain(2)], { stable: end, end });
+    expect(copy.problem).toContain(lostMarker);
+  });
+});
+
+describe('tombstones', () => {
+  it.each([
+    { behindMs: deleteRetentionMs / 2, losses: [] },
+    { behindMs: deleteRetentionMs, losses: [expect.stringContaining('may have missed tombstones from offset 1 on')] },
+  ])('may be among compacted offsets only after their retention: $behindMs ms', async ({ behindMs, losses }) => {
+    const world = await newCopy();
+    await world.respond([plain(0)]);
+    await world.clock.advance(behindMs);
+    await world.restart();
+    await world.respond([plain(5)]);
+    expect(world.partition.logEndOffset).toBe(6);
+    expect(world.losses()).toEqual(losses);
+  });
+
+  it('are not missed by a copy that was caught up, has a recent record, or skips no offset', async () => {
+    const { clock, partition, respond, restart, losses } = await newCopy();
+    await respond([plain(0)]);
+    await clock.advance(2 * deleteRetentionMs);
+    await respond([plain(1)], { stable: 2, end: 2 });
+    await respond([plain(5)]);
+    await clock.advance(2 * deleteRetentionMs);
+    await respond([plain(6, clock.wallTimeMs())]);
+    await restart();
+    await respond([plain(9)]);
+    expect(partition.logEndOffset).toBe(10);
+    expect(losses()).toEqual([]);
+  });
+});
