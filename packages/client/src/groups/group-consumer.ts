@@ -31,6 +31,8 @@ import { loadTopics, watchTopics } from './topic-discovery.ts';
 
 /** How long `close` tries to commit at most. After much longer, the group has removed the member anyway. */
 const lastCommitMs = 20_000;
+/** A revocation waits for the check of a seek, so a partition without a leader must not delay it for long. */
+const seekCheckMs = 5000;
 /** The first assignment is often empty, so a consumer without partitions counts as ready only after this time. */
 const emptyAssignmentMs = 1000;
 
@@ -361,7 +363,7 @@ export class GroupConsumer implements Subscriber, Closable {
   /** Committing an offset beyond the end would make the group skip the records that are written up to it. */
   async #passIfExists(held: HeldPartition, position: ProgressPosition): Promise<void> {
     const { topic, partition, progress } = held;
-    const ends = await findEnds(this.#link, topic, [partition], 0).catch(fallbackTo(undefined));
+    const ends = await findEnds(this.#link, topic, [partition], 0, seekCheckMs).catch(fallbackTo(undefined));
     if (held.progress !== progress || progress.last !== undefined || position.offset > (ends?.get(partition) ?? -1))
       return;
     this.#pass(held, position);

@@ -56,7 +56,7 @@ export class PartitionPositions {
         if (unlocated().length === 0) return;
         if (!this.#isTransient(topic, thrown)) throw thrown;
         link.forgetCoordinator('group', options.group);
-        await link.refresh().catch(fallbackTo(undefined));
+        if (isTopicMissing(thrown)) await link.refresh().catch(fallbackTo(undefined));
         await delay(link.ports.clock, backoffMs(failures, retryBounds, link.ports.random));
       }
     }
@@ -71,7 +71,11 @@ export class PartitionPositions {
   #isTransient(topic: string, thrown: unknown): boolean {
     const { link, subscription } = this.#dependencies;
     if (!(thrown instanceof ClientError) || link.isClosed) return false;
-    if (thrown.code === 'CLIENT_TOPIC_MISSING' && !subscription.isRequired(topic)) return true;
+    if (isTopicMissing(thrown) && !subscription.isRequired(topic)) return true;
     return thrown.retriable || isMembershipError(thrown);
   }
+}
+
+function isTopicMissing(thrown: unknown): boolean {
+  return thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
 }

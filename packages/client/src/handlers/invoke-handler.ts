@@ -1,5 +1,6 @@
 import { callHandler } from '../closing/current-work.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { isThenable } from '../options/callbacks.ts';
 import type { ReceivedRecord } from '../reading/received-record.ts';
 
 /** One call of an application's handler. */
@@ -23,7 +24,7 @@ export function invokeHandler(link: ClusterLink, invocation: Invocation, call: (
 async function awaitEach(call: () => unknown): Promise<unknown> {
   const result = await call();
   if (!Array.isArray(result)) return result;
-  const outcomes = await Promise.allSettled(result.filter((item) => item instanceof Promise));
+  const outcomes = await Promise.allSettled(result.filter(isThenable));
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   return result;
 }

@@ -148,7 +148,10 @@ export class TransactionInputs {
     const { member } = consumer;
     const used = new Set(works.map(({ held }) => held));
     // The coordinator would not refuse them if another consumer of this client has the partition now.
-    if ([...used].some(({ isAbandoned }) => isAbandoned)) throw lostPartitions(member.groupId);
+    const requireHeld = (): void => {
+      if ([...used].some(({ isAbandoned }) => isAbandoned)) throw lostPartitions(member.groupId);
+    };
+    requireHeld();
     const offsets: GroupOffset[] = [];
     for (const held of consumer.partitions) {
       const { topic, partition, sought } = held;
@@ -161,6 +164,8 @@ export class TransactionInputs {
     await transaction.commitOffsets(member, offsets).catch((thrown: unknown) => {
       throw isMembershipError(thrown) ? lostPartitions(member.groupId, thrown) : thrown;
     });
+    // The next owner waits for pending offsets, but it may have fetched its position before these arrived.
+    requireHeld();
   }
 }
 

@@ -1,4 +1,4 @@
-import { fallbackTo, type Timer } from '@streambus/runtime';
+import { defer, fallbackTo, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetching/core/partition-fetch.ts';
 import { Fetcher } from '../fetching/fetcher.ts';
@@ -26,6 +26,7 @@ export class PartitionReading implements RecordSource {
   #ends: InitialEnds | undefined;
   readonly #timeouts: CallbackTimeouts;
   readonly #onCaughtUp: (() => void) | undefined;
+  readonly #closed = defer<void>();
   #timer: Timer | undefined;
   #isClosed = false;
 
@@ -56,7 +57,7 @@ export class PartitionReading implements RecordSource {
     signal?.addEventListener('abort', this.#close, { once: true });
     if (signal?.aborted) this.#close();
     if (this.#isClosed) return;
-    await this.#findBeginning().catch((thrown) => {
+    await Promise.race([this.#findBeginning(), this.#closed.promise]).catch((thrown) => {
       // A startup failure is not reported once the reader is closed.
       if (!this.#isClosed) throw thrown;
     });
@@ -74,6 +75,7 @@ export class PartitionReading implements RecordSource {
 
   close(): void {
     this.#isClosed = true;
+    this.#closed.resolve();
     this.#timer?.cancel();
     this.#timeouts.expire();
     this.#fetcher.close();

@@ -129,6 +129,19 @@ it('does not overwrite initial offsets that were committed while it looked up th
   await expect.poll(() => seen).toEqual(['after the start']);
 });
 
+it('hands over a partition although its leader does not respond to the check of a seek', async () => {
+  const [clock, broker] = [createSkippingClock(), new Interceptor().on(apis.listOffsets, () => 'drop')];
+  const [name, group] = [await real.topic(2), unique('g')];
+  const cluster = real.connect({ timeoutMs: Infinity }, { clock, dial: broker.dial });
+  const first = cluster.run(name, { group }, ignore);
+  first.pause();
+  await expect.poll(() => first.status().partitions).toHaveLength(2);
+  for (const partition of [0, 1]) first.seek({ topic: name, partition }, 1000);
+  const second = cluster.run(name, { group }, ignore);
+  await expect.poll(clock.skipping(1000, () => second.status().partitions)).toHaveLength(1);
+  broker.off(apis.listOffsets);
+});
+
 it('redelivers the records of an aborted transaction after a seek to the end', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'skipped' });

@@ -1,5 +1,7 @@
+import { apis } from '@streambus/kafka';
 import { expect, expectTypeOf, it } from 'vitest';
 import { ClientError, type Codec, json, nullable, text, topic } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
 import { collectWarnings, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
@@ -73,6 +75,16 @@ it('drops a key whose latest value is invalid, and retries a codec that is only 
     onError: (_, record) => offsets.push(record?.offset),
   });
   expect([[...table], offsets]).toEqual([[['milk', 2]], [1, 2]]);
+});
+
+it('rejects when it is aborted while it cannot find the end offsets', async () => {
+  const stop = new AbortController();
+  const broker = new Interceptor().on(apis.listOffsets, () => {
+    stop.abort(new Error('too late'));
+    return 'drop';
+  });
+  const cluster = real.connect({ timeoutMs: Infinity }, { dial: broker.dial });
+  await expect(cluster.table(await real.topic(), { signal: stop.signal })).rejects.toThrow('too late');
 });
 
 it('rejects when it is aborted while loading', async () => {

@@ -56,6 +56,18 @@ it('retries a batch whose handler returns an array with a rejected promise', asy
   await expect.poll(() => attempts).toEqual([1, 2]);
 });
 
+it('awaits the lazy promises in an array that a batch handler returns', async () => {
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  await cluster.send(name, { value: 'coffee' });
+  const stored: string[] = [];
+  // The queries of Prisma and Knex run only when they are awaited.
+  // biome-ignore lint/suspicious/noThenProperty: this is such a query
+  const insert = (value: unknown) => ({ then: (done: (count: number) => void) => done(stored.push(String(value))) });
+  cluster.runBatches(name, { group }, (records) => records.map(({ value }) => insert(value)));
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 1 });
+  expect(stored).toEqual(['coffee']);
+});
+
 it('warns of a consumer that reads its own dead letters, and rejects the pause argument of kafkajs', async () => {
   const [name, warnings] = [await real.topic(), collectWarnings()];
   const consumer = real.connect().run(name, { group: unique('g'), deadLetterTopic: name }, () => {});

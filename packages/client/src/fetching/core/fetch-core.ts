@@ -256,7 +256,8 @@ export class FetchCore {
   #awaitLeader(partition: PartitionFetch, nowMs: number): void {
     this.#needsMetadata = true;
     this.#postpone(partition, nowMs);
-    if (this.#isDeleted(partition))
+    // A known partition may have no leader for long, and one broker that does not know its topic proves nothing then.
+    if (this.#view.topic(partition.topic) === undefined && this.#isDeleted(partition))
       this.fail(protocolError(`cannot read ${partition.topic}`, errorCodes.UNKNOWN_TOPIC_OR_PARTITION));
   }
 
