@@ -1,5 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Consumer, ConsumerConfig, EachMessagePayload, KafkaMessage } from '../src/index.ts';
+import {
+  type Consumer,
+  type ConsumerConfig,
+  type EachMessagePayload,
+  type KafkaMessage,
+  type PartitionAssigner,
+  PartitionAssigners,
+} from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
 
 const clients = useBroker();
@@ -241,4 +248,18 @@ it('rejects invalid arguments with an error that names them', async () => {
   expect(() => consumer.pause([{ topic }])).toThrow('call run() before pause()');
   await expect(consumer.subscribe({ topic: null as never })).rejects.toThrow('topics is undefined');
   await expect(consumer.subscribe({ topics: [1 as never] })).rejects.toThrow('topic is 1');
+});
+
+it('crashes and restarts if an assigner never returns', async () => {
+  const { name: topic } = await clients.broker.topic();
+  const hanging: PartitionAssigner = (context) => ({
+    ...PartitionAssigners.roundRobin(context),
+    assign: () => new Promise(() => {}),
+  });
+  const kafka = clients.kafka({ requestTimeout: 1000 });
+  const config = { partitionAssigners: [hanging], retry: { retries: 1, initialRetryTime: 1 } };
+  const consumer = await clients.consumer(topic, config, kafka);
+  const crashes = payloadsOf(consumer, 'CRASH');
+  await consumer.run({ eachMessage: async () => {} });
+  expect(crashes).toMatchObject([{ restart: true, error: { message: expect.stringContaining('partition assigner') } }]);
 });
