@@ -5,7 +5,7 @@
  */
 export { AvroSchema } from './avro/avro-schema.ts';
 export type { Incompatibility, Roles } from './base/incompatibility.ts';
-export type { DecodeOptions, Schema, SchemaReference, SchemaType } from './base/schema.ts';
+export type { DecodeOptions, ParseOptions, Schema, SchemaReference, SchemaType } from './base/schema.ts';
 export { SchemaError, type SchemaErrorCode } from './base/schema-error.ts';
 export {
   type CompatibilityLevel,

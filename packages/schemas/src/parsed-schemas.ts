@@ -8,7 +8,7 @@ export interface SchemaSource {
   readonly references: readonly SchemaReference[];
 }
 
-/** A cache of parsed schemas. */
+/** A cache of stored schemas, which are parsed leniently. */
 export class ParsedSchemas {
   readonly #maxSchemas: number;
   readonly #parsed = new Map<string, Schema>();
@@ -23,7 +23,7 @@ export class ParsedSchemas {
     const key = references.length === 0 ? `${type} ${text}` : JSON.stringify([type, text, references]);
     let found = this.#parsed.get(key);
     if (found === undefined) {
-      found = parseSchema(type, text, references);
+      found = parseSchema(type, text, references, { lenient: true });
       if (this.#parsed.size >= this.#maxSchemas) this.#parsed.clear();
       this.#parsed.set(key, found);
     }

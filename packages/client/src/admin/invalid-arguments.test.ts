@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { alterReassignments, type NewReassignment } from './operations/reassignments.ts';
 
 it('does not cancel the reassignment of a partition whose replicas are missing', async () => {

@@ -1,5 +1,5 @@
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
-import type { DecodeOptions, Schema, SchemaReference } from '../base/schema.ts';
+import type { DecodeOptions, ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { SchemaError } from '../base/schema-error.ts';
 import { Comparison } from './compare.ts';
 import { createDecoder } from './decode.ts';
@@ -10,9 +10,12 @@ import { formatCanonically, formatType } from './format.ts';
 import { type AvroType, typeName } from './model.ts';
 import { parseAvro } from './parse.ts';
 import { formatAvroTypes } from './types.ts';
+import { createValidator } from './validate.ts';
 
 export class AvroSchema implements Schema {
   readonly type = 'AVRO';
+  readonly warnings: readonly string[];
+  #validator: ((bytes: Uint8Array) => void) | undefined;
   private readonly root: AvroType;
   /** Names of the types that are defined in referenced schemas. */
   private readonly external: ReadonlySet<string>;
@@ -21,8 +24,10 @@ export class AvroSchema implements Schema {
   private readonly decoders = new WeakMap<AvroSchema, (bytes: Uint8Array) => unknown>();
 
   /** @throws SchemaError */
-  constructor(text: string, references: readonly SchemaReference[] = []) {
-    const { type, external } = parseAvro(text, references);
+  constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
+    const { type, external, wrongDefaults } = parseAvro(text, references);
+    if (!lenient && wrongDefaults[0] !== undefined) throw new SchemaError('INVALID_SCHEMA', wrongDefaults[0]);
+    this.warnings = wrongDefaults.map((problem) => `${problem}, and is ignored`);
     this.root = type;
     this.external = external;
   }
@@ -67,6 +72,11 @@ export class AvroSchema implements Schema {
       this.decoders.set(schema, decode);
     }
     return decode(bytes);
+  }
+
+  validate(bytes: Uint8Array): void {
+    this.#validator ??= createValidator(this.root);
+    this.#validator(bytes);
   }
 
   encode(value: unknown): Uint8Array {

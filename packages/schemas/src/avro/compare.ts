@@ -2,6 +2,7 @@ import { fieldPath, type Incompatibility, type Roles } from '../base/incompatibi
 import { deeper, maxComparisons, refuseComparison } from '../base/limits.ts';
 import { PairResults } from '../base/pair-results.ts';
 import { pushAll } from '../base/push-all.ts';
+import { encodeDefault } from './defaults.ts';
 import {
   type AvroType,
   type EnumType,
@@ -173,7 +174,7 @@ export class Comparison {
   #readField(reader: Field, writer: Field | undefined, parent: string, depth: number): boolean {
     const path = fieldPath(parent, reader.name);
     if (writer !== undefined) return this.canRead(reader.type, writer.type, path, deeper(depth));
-    if (reader.default !== undefined) return true;
+    if (encodeDefault(reader) !== undefined) return true;
     const roles = this.#roles;
     return this.#report(
       'READER_FIELD_MISSING_DEFAULT_VALUE',

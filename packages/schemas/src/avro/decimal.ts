@@ -4,9 +4,16 @@ import { refuseData } from '../base/schema-error.ts';
 /** The size is limited because conversion between binary and decimal takes superlinear time. */
 const maxBytes = 4096;
 
+/** The digits that fit into that size. */
+export const maxDecimalDigits = 10_000;
+
+export function checkDecimalSize({ length }: Uint8Array): void {
+  if (length > maxBytes) refuseData(`a decimal has ${length} bytes; at most ${maxBytes} are supported`);
+}
+
 /** Formats a decimal as a string with all of its digits, such as `12.50`. */
 export function formatDecimal(bytes: Uint8Array, scale: number): string {
-  if (bytes.length > maxBytes) refuseData(`a decimal has ${bytes.length} bytes; at most ${maxBytes} are supported`);
+  checkDecimalSize(bytes);
   const unscaled =
     bytes.length === 0 ? 0n : BigInt.asIntN(8 * bytes.length, BigInt(`0x${Buffer.from(bytes).toString('hex')}`));
   if (scale === 0) return String(unscaled);

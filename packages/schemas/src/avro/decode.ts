@@ -3,9 +3,9 @@ import { setOwn } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
 import { withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
-import { ByteReader } from '../binary/byte-reader.ts';
 import { Comparison, fieldsByName, findWriterField, namesMatch } from './compare.ts';
 import { encodeDefault } from './defaults.ts';
+import { AvroInput } from './input.ts';
 import { type LogicalType, logicalTypeOf } from './logical-types.ts';
 import {
   type AvroType,
@@ -19,22 +19,16 @@ import {
 import { isTagged } from './unions.ts';
 
 /** Reads one value. @throws SchemaError INVALID_DATA */
-type Decode = (input: ByteReader) => unknown;
-
-/**
- * Array and map elements such as null take no bytes. A record may have at most this many more elements than bytes,
- * so that a tiny record cannot exhaust memory.
- */
-const maxEmptyElements = 100_000;
+type Decode = (input: AvroInput) => unknown;
 
 /** Creates a function that decodes records of the writer's type into values of the reader's type. */
 export function createDecoder(writer: AvroType, reader: AvroType): (bytes: Uint8Array) => unknown {
   const decode = new DecoderFactory().decoderOf(writer, reader);
   return (bytes) => {
-    const input = new ByteReader(bytes);
+    const input = new AvroInput(bytes);
     return withPlace(input.place, () => {
       const value = decode(input);
-      if (input.left > 0) refuseData(`${input.left} bytes are left after the record`);
+      input.end();
       return value;
     });
   };
@@ -142,7 +136,7 @@ class DecoderFactory {
     if (bytes === undefined)
       return () => refuseData('the record does not have the field, and the reader has no default for it');
     const decode = this.decoderOf(field.type, field.type);
-    return () => decode(new ByteReader(bytes));
+    return () => decode(new AvroInput(bytes));
   }
 }
 
@@ -155,7 +149,7 @@ interface RecordPlan {
   readonly missing: readonly { readonly index: number; readonly name: string; readonly create: () => unknown }[];
 }
 
-function runPlan(input: ByteReader, { steps, missing }: RecordPlan, reader: RecordType): unknown {
+function runPlan(input: AvroInput, { steps, missing }: RecordPlan, reader: RecordType): unknown {
   const values = new Array<unknown>(reader.fields.length);
   for (const { name, targets } of steps) {
     input.place.push(name);
@@ -165,6 +159,7 @@ function runPlan(input: ByteReader, { steps, missing }: RecordPlan, reader: Reco
       const value = decode(input);
       if (index >= 0) values[index] = value;
     }
+    input.countIfEmpty(start);
     input.place.pop();
   }
   for (const { index, name, create } of missing) {
@@ -194,21 +189,15 @@ function enumDecoder(writer: EnumType, reader: EnumType): Decode {
   };
 }
 
-const readBytes = (input: ByteReader): Uint8Array => input.copy(readLength(input));
-const readText = (input: ByteReader): string => input.text(readLength(input));
-const readFloat = (input: ByteReader): number => Math.fround(Number(input.zigzag()));
+const readBytes = (input: AvroInput): Uint8Array => input.copy(input.size());
+const readText = (input: AvroInput): string => input.text(input.size());
+const readFloat = (input: AvroInput): number => Math.fround(Number(input.zigzag()));
 
 /** Keyed by "writerKind readerKind" for promotions, and by a single kind when both are the same. */
 const primitives: Readonly<Record<string, Decode>> = {
   null: () => null,
-  boolean: (input) => {
-    const byte = input.byte();
-    return byte > 1 ? refuseData(`${byte} is neither true nor false`) : byte === 1;
-  },
-  int: (input) => {
-    const value = input.zigzag();
-    return value === Number(value) && value === (value | 0) ? value : refuseData(`${value} does not fit into int`);
-  },
+  boolean: (input) => input.boolean(),
+  int: (input) => input.int(),
   long: (input) => input.zigzag(),
   float: (input) => input.float(),
   double: (input) => input.double(),
@@ -231,7 +220,7 @@ function own(decoders: Readonly<Record<string, Decode>>, key: string): Decode | 
 function listDecoder(decode: Decode): Decode {
   return (input) => {
     const list: unknown[] = [];
-    forEachElement(input, () => {
+    input.forEachElement(() => {
       input.place.push(list.length);
       list.push(decode(input));
       input.place.pop();
@@ -243,7 +232,7 @@ function listDecoder(decode: Decode): Decode {
 function mapDecoder(decode: Decode): Decode {
   return (input) => {
     const map: Record<string, unknown> = {};
-    forEachElement(input, () => {
+    input.forEachElement(() => {
       const key = readText(input);
       input.place.push(key);
       setOwn(map, key, decode(input));
@@ -251,28 +240,6 @@ function mapDecoder(decode: Decode): Decode {
     });
     return map;
   };
-}
-
-/**
- * Arrays and maps are encoded in blocks. Each starts with its element count; a negative count is followed by a
- * size.
- */
-function forEachElement(input: ByteReader, read: () => void): void {
-  for (;;) {
-    const count = input.zigzag();
-    if (count === 0) return;
-    if (count < 0) input.zigzag();
-    const elements = count < 0 ? -count : count;
-    for (let element = 0; element < elements; element++) {
-      if (++input.elements > input.length + maxEmptyElements) refuseData('the record has more elements than bytes');
-      read();
-    }
-  }
-}
-
-function readLength(input: ByteReader): number {
-  const length = input.zigzag();
-  return typeof length === 'number' && length >= 0 ? length : refuseData(`${length} is not a valid length`);
 }
 
 function unreadable(writer: AvroType, reader: AvroType): Decode {

@@ -1,22 +1,18 @@
 import { isObject, type Json, type JsonObject, own, show } from '../base/json.ts';
 import { deeper, maxComparisons, maxDefaultBytes } from '../base/limits.ts';
-import { refuseSchema, SchemaError } from '../base/schema-error.ts';
+import { SchemaError } from '../base/schema-error.ts';
 import { ByteWriter, encodeText } from '../binary/byte-writer.ts';
 import { integerBounds } from './integers.ts';
 import { type AvroType, type Field, type RecordType, typeName } from './model.ts';
 
-/**
- * Checks that each default matches the type of its field.
- *
- * @throws SchemaError INVALID_SCHEMA
- */
-export function checkDefaults(fields: readonly { readonly field: Field; readonly path: string }[]): void {
+/** Describes each default that does not match the type of its field. @throws SchemaError SCHEMA_TOO_COMPLEX */
+export function findWrongDefaults(fields: readonly { readonly field: Field; readonly path: string }[]): string[] {
   const encoder = new DefaultEncoder();
-  for (const { field, path } of fields) {
-    if (encoder.restart().encode(field.type, field.default ?? null, 0)) continue;
+  return fields.flatMap(({ field, path }) => {
+    if (encoder.restart().encode(field.type, field.default ?? null, 0)) return [];
     const type = field.type.kind === 'union' ? 'union' : typeName(field.type);
-    refuseSchema(path, `the default ${show(field.default)} does not fit the type ${type}`);
-  }
+    return [`${path}: the default ${show(field.default)} does not fit the type ${type}`];
+  });
 }
 
 /** Encodes the default of a field. Returns undefined if it has none or an invalid one. */
@@ -26,14 +22,17 @@ export function encodeDefault(field: Field): Uint8Array | undefined {
   return encoder.encode(field.type, field.default, 0) ? encoder.writer.finish() : undefined;
 }
 
+/** JSON has no such numbers, so Java writes them as strings. */
+const nonFinite = new Set<Json>(['NaN', 'Infinity', '-Infinity']);
+
 /** Encodes Avro's JSON notation for defaults, in which bytes are strings and union values have no type name. */
 class DefaultEncoder {
   readonly writer = new ByteWriter();
   #steps = 0;
 
+  /** Starts the next default. The steps of all defaults count together. */
   restart(): this {
     this.writer.rewind(0);
-    this.#steps = 0;
     return this;
   }
 
@@ -42,7 +41,7 @@ class DefaultEncoder {
     if (++this.#steps > maxComparisons || this.writer.length > maxDefaultBytes) {
       throw new SchemaError(
         'SCHEMA_TOO_COMPLEX',
-        `the default of a field has more than ${maxDefaultBytes} bytes or ${maxComparisons} parts`,
+        `the default of a field has more than ${maxDefaultBytes} bytes, or the defaults have more than ${maxComparisons} parts`,
       );
     }
     const { writer } = this;
@@ -63,7 +62,7 @@ class DefaultEncoder {
       }
       case 'float':
       case 'double':
-        if (typeof value !== 'number' && typeof value !== 'bigint') return false;
+        if (typeof value !== 'number' && typeof value !== 'bigint' && !nonFinite.has(value)) return false;
         writer[type.kind](Number(value));
         return true;
       case 'string':

@@ -1,7 +1,7 @@
 import { isObject, show } from '../base/json.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { formatDate, formatTime, formatTimestamp, parseDate, parseTime, parseTimestamp } from '../base/times.ts';
-import { formatDecimal, parseDecimal } from './decimal.ts';
+import { formatDecimal, maxDecimalDigits, parseDecimal } from './decimal.ts';
 import type { AvroType } from './model.ts';
 
 /** The JavaScript representation of a value. */
@@ -74,7 +74,7 @@ export function logicalTypeOf(type: AvroType): LogicalType | undefined {
 function decimal(precision: unknown, scale: unknown, size: number | undefined): LogicalType | undefined {
   if (!Number.isInteger(precision) || !Number.isInteger(scale)) return undefined;
   const [digits, fraction] = [precision as number, scale as number];
-  if (digits < 1 || fraction < 0 || fraction > digits) return undefined;
+  if (digits < 1 || fraction < 0 || fraction > Math.min(digits, maxDecimalDigits)) return undefined;
   return {
     family: 'decimal',
     shows: 'string',

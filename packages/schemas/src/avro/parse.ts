@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject, own, parseJson, show } from '../b
 import { deeper } from '../base/limits.ts';
 import type { SchemaReference } from '../base/schema.ts';
 import { refuseSchema } from '../base/schema-error.ts';
-import { checkDefaults } from './defaults.ts';
+import { findWrongDefaults } from './defaults.ts';
 import {
   type AvroType,
   type Field,
@@ -36,18 +36,25 @@ const attributes = {
 export function parseAvro(text: string, references: readonly SchemaReference[]): ParsedAvro {
   const parser = new Parser();
   for (const reference of references) {
-    parser.parse(parseJson(reference.text), `reference ${reference.name}`);
+    parser.parse(parseJson(withoutComments(reference.text)), `reference ${reference.name}`);
   }
   const external = new Set(parser.types.keys());
-  const type = parser.parse(parseJson(text), '');
-  checkDefaults(parser.fieldsWithDefaults);
-  return { type, external };
+  const type = parser.parse(parseJson(withoutComments(text)), '');
+  return { type, external, wrongDefaults: findWrongDefaults(parser.fieldsWithDefaults) };
+}
+
+/** Java's parser allows comments. They become spaces, so that positions in error messages stay right. */
+function withoutComments(text: string): string {
+  if (!/\/[*/]/.test(text)) return text;
+  const blank = (part: string): string => (part.startsWith('"') ? part : part.replaceAll(/[^\r\n]/g, ' '));
+  return text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/[^\r\n]*|\/\*.*?(?:\*\/|$)/gs, blank);
 }
 
 interface ParsedAvro {
   readonly type: AvroType;
   /** Names of the types that are defined in referenced schemas. */
   readonly external: ReadonlySet<string>;
+  readonly wrongDefaults: readonly string[];
 }
 
 /** The location of a type in the schema. */

@@ -1,4 +1,4 @@
-import { parseExactly, toError } from '@streambus/runtime';
+import { parseExactly } from '@streambus/runtime';
 import { SchemaError, type SchemaErrorCode } from './schema-error.ts';
 
 /** A parsed JSON value. Integers that a `number` would round are `bigint`. */
@@ -11,34 +11,58 @@ export interface JsonObject {
 /** The nesting limit for arrays and objects: two levels for each nested type, plus a margin for other content. */
 const maxJsonDepth = 1000;
 
+/** Converting an integer takes time quadratic in its length. */
+const maxDigits = 1000;
+
 /** @param code - the error code to throw @throws SchemaError with the position of a syntax error */
 export function parseJson(text: string, code: SchemaErrorCode = 'INVALID_SCHEMA'): Json {
-  if (depthOf(text) > maxJsonDepth) {
-    const tooDeep = code === 'INVALID_SCHEMA' ? 'SCHEMA_TOO_COMPLEX' : code;
-    throw new SchemaError(tooDeep, `more than ${maxJsonDepth} levels of nested arrays and objects`);
-  }
+  // Lossless number parsing is several times slower, so use it only if the text may contain a large integer.
+  const mayBeLarge = /\d{16}/.test(text);
+  const mayExceed = text.length > maxDigits && (mayBeLarge || count(text, '[') + count(text, '{') > maxJsonDepth);
+  const excess = mayExceed ? findExcess(text) : undefined;
+  if (excess !== undefined) throw new SchemaError(code === 'INVALID_SCHEMA' ? 'SCHEMA_TOO_COMPLEX' : code, excess);
   try {
-    // Lossless number parsing is several times slower, so use it only if the text may contain a large integer.
-    return (/\d{16}/.test(text) ? parseExactly(text) : JSON.parse(text)) as Json;
+    return (mayBeLarge ? parseExactly(text) : JSON.parse(text)) as Json;
   } catch (error) {
-    throw new SchemaError(code, `not JSON: ${toError(error).message}`);
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new SchemaError(code, `not JSON: ${describeSyntaxError(text, error)}`);
   }
 }
 
-/** Measures nesting without recursion. The code that walks JSON values is recursive and could overflow the stack. */
-function depthOf(text: string): number {
+function count(text: string, character: string): number {
+  let found = 0;
+  for (let at = text.indexOf(character); at >= 0; at = text.indexOf(character, at + 1)) found++;
+  return found;
+}
+
+/** Checks the limits without recursion. The code that walks JSON values is recursive and could overflow the stack. */
+function findExcess(text: string): string | undefined {
   let depth = 0;
-  let deepest = 0;
+  let digits = 0;
   let isText = false;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
+    digits = !isText && code >= 0x30 && code <= 0x39 ? digits + 1 : 0;
     if (code === 0x22) isText = !isText;
     else if (isText) {
       if (code === 0x5c) at++;
-    } else if (code === 0x5b || code === 0x7b) deepest = Math.max(deepest, ++depth);
+    } else if (code === 0x5b || code === 0x7b) depth++;
     else if (code === 0x5d || code === 0x7d) depth--;
+    if (depth > maxJsonDepth) return `more than ${maxJsonDepth} levels of nested arrays and objects`;
+    if (digits > maxDigits) return `a number has more than ${maxDigits} digits`;
   }
-  return deepest;
+  return undefined;
+}
+
+/** For some errors V8 quotes several lines of the text instead of giving a position. */
+function describeSyntaxError(text: string, { message }: SyntaxError): string {
+  const [, token, excerpt] =
+    /^(Unexpected token .+?), (?:\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message) ?? [];
+  if (token === undefined || excerpt === undefined || !text.includes('\n')) return message;
+  // A cut excerpt has ten characters before the token.
+  const at =
+    text.indexOf(excerpt) + (message.includes(', ..."') ? 10 : Math.max(0, excerpt.indexOf(token.at(-2) ?? '')));
+  return `${token} in line ${count(text.slice(0, at), '\n') + 1}`;
 }
 
 /** Whether a value is an object other than an array or null. */

@@ -16,6 +16,11 @@ export interface DecodeOptions {
   readonly writer?: Schema;
 }
 
+export interface ParseOptions {
+  /** Accepts faults that other registries have stored, such as an Avro default of the wrong type, which is ignored. */
+  readonly lenient?: boolean;
+}
+
 /** A parsed schema of any format. */
 export interface Schema {
   readonly type: SchemaType;
@@ -30,6 +35,8 @@ export interface Schema {
   readonly normalized: string;
   /** Like `text`, but also equal for schemas that spell type names differently, such as with or without the package. */
   readonly identity: string;
+  /** The parts of the schema that are not enforced. They never make a record invalid. */
+  readonly warnings?: readonly string[];
   /**
    * Lists the reasons why records written with another schema cannot be read with this one. Empty if all can be read.
    *
@@ -39,6 +46,8 @@ export interface Schema {
   findReadProblems(writer: Schema, roles?: Roles, maxSteps?: number): Incompatibility[];
   /** @throws SchemaError INVALID_DATA if the bytes do not match the schema */
   decode(bytes: Uint8Array, options?: DecodeOptions): unknown;
+  /** Checks a record like `decode`, but faster, because it returns no value. @throws SchemaError INVALID_DATA */
+  validate?(bytes: Uint8Array): void;
   /** @throws SchemaError INVALID_DATA if the value does not match; the message has the path of the invalid part */
   encode(value: unknown): Uint8Array;
   /**

@@ -13,11 +13,15 @@ export class ByteReader {
   /** The current record nesting depth. */
   depth = 0;
   readonly #bytes: Uint8Array;
-  readonly #view: DataView;
+  #dataView: DataView | undefined;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
-    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
+
+  get #view(): DataView {
+    this.#dataView ??= new DataView(this.#bytes.buffer, this.#bytes.byteOffset, this.#bytes.byteLength);
+    return this.#dataView;
   }
 
   get length(): number {
@@ -53,6 +57,21 @@ export class ByteReader {
     }
   }
 
+  skip(length: number): void {
+    this.#advance(length);
+  }
+
+  /** Checks a string like {@link text}, without creating it if it is ASCII. */
+  skipText(length: number): void {
+    const start = this.#advance(length);
+    const bytes = this.#bytes;
+    let bits = 0;
+    for (let at = start; at < start + length; at++) bits |= bytes[at] as number;
+    if (bits < 0x80) return;
+    this.position = start;
+    this.text(length);
+  }
+
   /** Reads an unsigned varint of up to 64 bits. Returns a `bigint` if a `number` would lose precision. */
   varint(): number | bigint {
     const start = this.position;
@@ -77,6 +96,7 @@ export class ByteReader {
   /** Reads a signed, zigzag-encoded varint of up to 64 bits. */
   zigzag(): number | bigint {
     const value = this.varint();
+    if (typeof value === 'number' && value < 2 ** 31) return (value >>> 1) ^ -(value & 1);
     if (typeof value === 'number') return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
     return exact(value & 1n ? -(value >> 1n) - 1n : value >> 1n);
   }

@@ -7,6 +7,7 @@ import { type Choice, type Conjunction, conjunctionOf, everyBase, split, typesOf
 import { allows, type JsonKind, type JsonNode, kindOf } from './model.ts';
 import { isMultiple } from './numbers.ts';
 import { findRangeProblem } from './ranges.ts';
+import { SameSchemas } from './same-schemas.ts';
 import { fits } from './validate.ts';
 
 const anything: JsonNode = {};
@@ -20,8 +21,12 @@ export class JsonComparison {
   readonly #maxSteps: number;
   #steps = 0;
   readonly #results = new PairResults<JsonNode>();
+  readonly #same = new SameSchemas((steps) => this.#spend(steps / valueStepsPerStep));
   /** The index at which to start searching each array of options. New versions usually keep the order of options. */
   readonly #nextOptions = new Map<readonly JsonNode[], number>();
+
+  /** The options of each `oneOf` that the writer does not have. */
+  readonly #addedOptions = new Map<readonly JsonNode[], readonly JsonNode[]>();
 
   constructor(roles: Roles, maxSteps: number = maxComparisons) {
     this.#roles = roles;
@@ -29,7 +34,7 @@ export class JsonComparison {
   }
 
   canRead(reader: JsonNode, writer: JsonNode, path = '', depth = 0): boolean {
-    if (reader === writer || writer.never) return true;
+    if (reader === writer || writer.never || this.#same.has(reader, writer)) return true;
     return this.#results.ask(reader, writer, () => this.#fits(conjunctionOf(writer), reader, path, deeper(depth)));
   }
 
@@ -55,11 +60,8 @@ export class JsonComparison {
 
   /** An enum has a finite set of values, so validate each of them against the reader. */
   #readValues(values: readonly unknown[], writer: Conjunction, reader: JsonNode, path: string): boolean {
-    // The cost is quadratic, because each value is looked up among all the others.
-    this.#spend(values.length ** 2 / 1000);
-    const possible = values.filter((value) =>
-      writer.bases.every((base) => this.#allows({ ...base, allOf: [] }, value)),
-    );
+    const bases = writer.bases.map((base) => ({ ...base, allOf: [] }));
+    const possible = values.filter((value) => bases.every((base) => this.#allows(base, value)));
     const refused = possible.filter((value) => !this.#allows(reader, value));
     if (refused.length === 0) return true;
     const list = `${refused.slice(0, 5).map(show).join(', ')}${refused.length > 5 ? ', ...' : ''}`;
@@ -74,6 +76,7 @@ export class JsonComparison {
 
   #readChoice(choice: Choice, writer: Conjunction, path: string, depth: number): boolean {
     const start = this.problems.length;
+    if (writer.choices.some((written) => this.#isSameChoice(choice, written))) return true;
     const options = split(writer);
     // A value that matches several schemas of an anyOf is invalid under a oneOf.
     const mayOverlap = choice.isExclusive && options !== undefined && !options.isExclusive && options.parts.length > 1;
@@ -96,8 +99,34 @@ export class JsonComparison {
     );
   }
 
+  #isSameChoice({ options, isExclusive }: Choice, written: Choice): boolean {
+    if ((isExclusive && !written.isExclusive) || options.length !== written.options.length) return false;
+    return options.every((option, index) => this.#same.has(option, written.options[index] as JsonNode));
+  }
+
+  /**
+   * Whether the values of one option also match a new option of a `oneOf`, which makes them invalid. Only an option
+   * that contains the other is found: like Confluent's registry, this allows adding an open object to others.
+   */
+  #overlaps(matched: JsonNode, { options }: Choice, writer: Conjunction, depth: number): boolean {
+    const start = this.problems.length;
+    const written = writer.bases.flatMap(({ oneOf = [] }) => oneOf);
+    const added =
+      this.#addedOptions.get(options) ?? options.filter((one) => !written.some((other) => this.#same.has(one, other)));
+    this.#addedOptions.set(options, added);
+    const overlaps = added.some(
+      (option) =>
+        option !== matched &&
+        !option.never &&
+        (this.#fits(writer, option, '', deeper(depth)) || this.canRead(matched, option, '', depth)),
+    );
+    this.problems.length = start;
+    return overlaps;
+  }
+
   /** Whether a single option accepts all values of a conjunction. */
-  #readOption({ options }: Choice, writer: Conjunction, path: string, depth: number): boolean {
+  #readOption(choice: Choice, writer: Conjunction, path: string, depth: number): boolean {
+    const { options } = choice;
     const start = this.problems.length;
     const first = this.#nextOptions.get(options) ?? 0;
     for (let tried = 0; tried < options.length; tried++) {
@@ -106,7 +135,7 @@ export class JsonComparison {
       const problems = this.problems.splice(start);
       if (canRead) {
         this.#nextOptions.set(options, index + 1);
-        return true;
+        return !choice.isExclusive || !this.#overlaps(options[index] as JsonNode, choice, writer, depth);
       }
       if (options.length === 1) pushAll(this.problems, problems);
     }
@@ -114,11 +143,21 @@ export class JsonComparison {
   }
 
   /** Whether a keyword is satisfied by one of the writer's schemas, or by each option of a choice. */
-  #isCovered({ bases, choices }: Conjunction, test: (base: JsonNode) => boolean): boolean {
+  #isCovered(writer: Conjunction, test: (base: JsonNode) => boolean): boolean {
     const start = this.problems.length;
-    const isCovered =
-      bases.some(test) ||
-      choices.some(({ options }) => options.every((option) => this.#isCovered(conjunctionOf(option), test)));
+    // References can lead to one option on exponentially many paths, or in a cycle.
+    const known = new Map<JsonNode, boolean>();
+    const coversOption = (option: JsonNode, depth: number): boolean => {
+      if (!known.has(option)) {
+        known.set(option, false);
+        this.#spend(1 / valueStepsPerStep);
+        known.set(option, covers(conjunctionOf(option), deeper(depth)));
+      }
+      return known.get(option) === true;
+    };
+    const covers = ({ bases, choices }: Conjunction, depth: number): boolean =>
+      bases.some(test) || choices.some(({ options }) => options.every((option) => coversOption(option, depth)));
+    const isCovered = covers(writer, 0);
     // Failed attempts do not count if another one succeeded, so discard their problems.
     if (isCovered) this.problems.length = start;
     return isCovered;
@@ -203,21 +242,28 @@ export class JsonComparison {
     for (const { prefixItems = [] } of this.#partsOf(writer)) places = Math.max(places, prefixItems.length);
     // The last iteration covers all items after `prefixItems`.
     for (let place = 0; place <= places; place++) {
-      const wanted = reader.prefixItems?.[place] ?? reader.items;
+      const wanted = itemAt(reader, place);
       if (wanted === undefined) continue;
       const inner = place < places ? `${path}[${place}]` : `${path}[]`;
       const test = (base: JsonNode): boolean => {
         if (base.maxItems !== undefined && base.maxItems <= place) return true;
-        return this.canRead(wanted, base.prefixItems?.[place] ?? base.items ?? anything, inner, depth);
+        return this.canRead(wanted, itemAt(base, place) ?? anything, inner, depth);
       };
       this.#readPart(writer, test, inner);
     }
     const { contains } = reader;
     if (contains === undefined) return;
-    const isCovered = this.#isCovered(
-      writer,
-      (base) => base.contains !== undefined && this.canRead(contains, base.contains, `${path}[]`, depth),
-    );
+    const { minContains: least = 1, maxContains: most } = reader;
+    const hasEnough = (base: JsonNode): boolean =>
+      base.contains !== undefined &&
+      (base.minContains ?? 1) >= least &&
+      this.canRead(contains, base.contains, `${path}[]`, depth);
+    // The writer's limit counts only if it covers every item that the reader counts.
+    const hasNoMore = ({ contains: counted, maxContains = Infinity, maxItems = Infinity }: JsonNode): boolean =>
+      most === undefined ||
+      maxItems <= most ||
+      (counted !== undefined && maxContains <= most && this.canRead(counted, contains, `${path}[]`, depth));
+    const isCovered = (least === 0 || this.#isCovered(writer, hasEnough)) && this.#isCovered(writer, hasNoMore);
     if (!isCovered) this.#report('contains', path, `${roles.reader} wants items that ${roles.writer} does not`);
   }
 
@@ -354,6 +400,10 @@ function schemasOf(node: JsonNode, name: string): readonly JsonNode[] {
   const schemas = property === undefined ? matching : [property, ...matching];
   const others = otherProperties(node);
   return schemas.length > 0 || others === undefined ? schemas : [others];
+}
+
+function itemAt(node: JsonNode, index: number): JsonNode | undefined {
+  return node.prefixItems?.[index] ?? node.items ?? node.unevaluatedItems;
 }
 
 function otherProperties(node: JsonNode): JsonNode | undefined {

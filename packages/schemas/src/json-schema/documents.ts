@@ -3,80 +3,135 @@ import type { SchemaReference } from '../base/schema.ts';
 import { refuseSchema } from '../base/schema-error.ts';
 
 /** Keywords whose values are data, even if they look like schemas. */
-const data = new Set(['enum', 'const', 'default', 'examples']);
+const dataKeywords = new Set(['enum', 'const', 'default', 'examples']);
+/** Keywords whose values map names, which are not keywords, to schemas. */
+const mapKeywords = new Set([
+  'properties',
+  'patternProperties',
+  'definitions',
+  '$defs',
+  'dependencies',
+  'dependentSchemas',
+]);
 
-/** The base URI for relative references in documents that have no URI. */
+/** The base URI of a document that declares none. */
 const root = 'schema:///';
 
-/** A location in a document: its JSON value, and the base URI for references inside it. */
-export interface Located {
-  readonly json: Json;
+/** The behavior that differs between drafts. */
+export interface Draft {
+  /** Drafts 4 to 7 ignore all sibling keywords of a `$ref`. */
+  readonly refStandsAlone: boolean;
+  /** Draft 4 has booleans for exclusive limits, and `id` instead of `$id`. */
+  readonly isDraft4: boolean;
+}
+
+/** What a schema inherits from the schemas around it. */
+export interface Scope {
+  /** The URI against which references are resolved. */
   readonly base: string;
+  readonly draft: Draft;
+}
+
+export interface Located extends Scope {
+  readonly json: Json;
 }
 
 /** A schema document and the documents that it references, indexed by URI. */
 export class Documents {
+  readonly start: Located;
   readonly #places = new Map<string, Located>();
+  readonly #scopes = new Map<JsonObject, Scope>();
+  /** By base URI and name. `$recursiveAnchor` has the empty name. */
+  readonly #dynamicAnchors = new Map<string, Map<string, Located>>();
 
   /** @throws SchemaError */
-  constructor(references: readonly SchemaReference[]) {
-    for (const { name, text } of references) this.add(parseJson(text), resolve(name, root));
+  constructor(json: Json, references: readonly SchemaReference[]) {
+    const draft = draftOf(json, { refStandsAlone: true, isDraft4: false });
+    for (const { name, text } of references) this.#add(parseJson(text), { base: resolve(name, root), draft });
+    this.start = this.#add(json, { base: root, draft });
   }
 
-  /** Registers a document under its URI, and its subschemas under their `$id`s and anchors. */
-  add(json: Json, address: string): Located {
-    const start = { json, base: isObject(json) ? addressOf(json, address) : address };
-    this.#places.set(address, start);
-    const open: Located[] = [{ json, base: address }];
-    for (let next = open.pop(); next !== undefined; next = open.pop()) {
-      const { json: part } = next;
-      let { base } = next;
-      if (isObject(part)) {
-        base = addressOf(part, base);
-        if (base !== next.base) this.#places.set(base, { json: part, base });
-        for (const anchor of [own(part, '$anchor'), own(part, '$dynamicAnchor'), anchorOfId(part)]) {
-          if (typeof anchor === 'string') this.#places.set(`${base}#${anchor}`, { json: part, base });
-        }
-        for (const [key, value] of Object.entries(part)) if (!data.has(key)) open.push({ json: value, base });
-      } else if (Array.isArray(part)) for (const item of part as Json[]) open.push({ json: item, base });
-    }
-    return start;
+  scopeOf(json: JsonObject, outer: Scope): Scope {
+    return this.#scopes.get(json) ?? outer;
   }
 
-  /** Resolves a `$ref`. @throws SchemaError INVALID_SCHEMA */
-  find(reference: string, base: string, path: string): Located {
+  dynamicAnchorsOf(base: string): ReadonlyMap<string, Located> {
+    return this.#dynamicAnchors.get(base) ?? new Map();
+  }
+
+  /** Resolves a `$ref`. @returns undefined for a meta-schema, which is not built in @throws SchemaError */
+  find(reference: string, bases: readonly string[], path: string): Located | undefined {
     const [document = '', fragment = ''] = reference.split(/#(.*)/s);
     // Also try the reference name as written, regardless of the base URI that the schema declares.
-    const addresses = document === '' ? [base] : [resolve(document, base), resolve(document, root)];
+    const addresses = document === '' ? bases : [...bases, root].map((base) => resolve(document, base));
     for (const address of addresses) {
-      const place = this.#places.get(fragment === '' ? address : `${address}#${fragment}`);
-      if (place !== undefined) return place;
       const start = this.#places.get(address);
-      const found =
-        start === undefined || (fragment !== '' && !fragment.startsWith('/'))
-          ? undefined
-          : this.#follow(start, fragment);
+      const found = fragment.startsWith('/')
+        ? start && this.#follow(start, fragment)
+        : this.#places.get(fragment === '' ? address : `${start?.base ?? address}#${fragment}`);
       if (found !== undefined) return found;
     }
-    if (/^https?:\/\/json-schema\.org\//.test(document)) return { json: true, base };
+    if (/^https?:\/\/json-schema\.org\//.test(document)) return undefined;
     return refuseSchema(path, `nothing is at the $ref ${JSON.stringify(reference)}; other schemas need a reference`);
   }
 
+  /** Registers a document under its URI, and its subschemas under their ids and anchors. */
+  #add(document: Json, scope: Scope): Located {
+    const open: Located[] = [{ ...scope, json: document }];
+    for (let next = open.pop(); next !== undefined; next = open.pop()) {
+      const { json, ...outer } = next;
+      if (Array.isArray(json)) for (const item of json as Json[]) open.push({ ...outer, json: item });
+      if (!isObject(json)) continue;
+      const inner = this.#register(json, outer);
+      for (const [key, value] of Object.entries(json)) {
+        if (dataKeywords.has(key)) continue;
+        open.push({ ...inner, json: mapKeywords.has(key) && isObject(value) ? Object.values(value) : value });
+      }
+    }
+    const start = { ...(isObject(document) ? this.scopeOf(document, scope) : scope), json: document };
+    this.#places.set(scope.base, start);
+    return start;
+  }
+
+  #register(json: JsonObject, outer: Scope): Scope {
+    const draft = draftOf(json, outer.draft);
+    const id = own(json, '$id') ?? (draft.isDraft4 ? own(json, 'id') : undefined);
+    // Up to draft 7, an id can be an anchor.
+    const [address = '', anchorOfId] = typeof id === 'string' ? id.split('#') : [];
+    const base = address === '' ? outer.base : resolve(address, outer.base);
+    const located = { base, draft, json };
+    this.#scopes.set(json, { base, draft });
+    if (base !== outer.base) this.#places.set(base, located);
+    const dynamic = own(json, '$recursiveAnchor') === true ? '' : own(json, '$dynamicAnchor');
+    for (const anchor of [own(json, '$anchor'), dynamic, anchorOfId]) {
+      if (typeof anchor === 'string' && anchor !== '') this.#places.set(`${base}#${anchor}`, located);
+    }
+    if (typeof dynamic === 'string') {
+      const anchors = this.#dynamicAnchors.get(base) ?? new Map<string, Located>();
+      if (!anchors.has(dynamic)) anchors.set(dynamic, located);
+      this.#dynamicAnchors.set(base, anchors);
+    }
+    return { base, draft };
+  }
+
   #follow(start: Located, pointer: string): Located | undefined {
-    let { json, base } = start;
+    let { json, ...scope } = start;
     for (const token of pointer.split('/').slice(1)) {
       const key = decode(token).replaceAll('~1', '/').replaceAll('~0', '~');
-      const next: Json | undefined = Array.isArray(json)
-        ? (json as Json[])[Number(key)]
-        : isObject(json)
-          ? own(json, key)
-          : undefined;
+      const inner = isObject(json) ? own(json, key) : undefined;
+      const next: Json | undefined = Array.isArray(json) ? (json as Json[])[Number(key)] : inner;
       if (next === undefined) return undefined;
       json = next;
-      if (isObject(json)) base = addressOf(json, base);
+      if (isObject(json)) scope = this.scopeOf(json, scope);
     }
-    return { json, base };
+    return { ...scope, json };
   }
+}
+
+function draftOf(json: Json, outer: Draft): Draft {
+  const name = isObject(json) ? own(json, '$schema') : undefined;
+  if (typeof name !== 'string') return outer;
+  return { refStandsAlone: !/draft\/?20/.test(name), isDraft4: name.includes('draft-04') };
 }
 
 function decode(token: string): string {
@@ -87,31 +142,6 @@ function decode(token: string): string {
   }
 }
 
-function idOf(json: JsonObject): string | undefined {
-  // Draft 4 uses `id`. A property can also be named `id`, but its value is then an object, not a string.
-  const id = own(json, '$id') ?? (own(json, '$schema')?.toString().includes('draft-04') ? own(json, 'id') : undefined);
-  return typeof id === 'string' ? id : undefined;
-}
-
-/** Up to draft 7, an `$id` can be an anchor. */
-function anchorOfId(json: JsonObject): string | undefined {
-  const id = idOf(json);
-  return id?.startsWith('#') ? id.slice(1) : undefined;
-}
-
-/** The base URI of a schema, against which its references are resolved. */
-export function addressOf(json: JsonObject, base: string): string {
-  const id = idOf(json);
-  return id === undefined || id.startsWith('#') ? base : resolve(id.replace(/#$/, ''), base);
-}
-
 function resolve(reference: string, base: string): string {
-  try {
-    return new URL(reference, base).href;
-  } catch {
-    return reference;
-  }
+  return URL.canParse(reference, base) ? new URL(reference, base).href : reference;
 }
-
-/** The URI of a document that declares none. */
-export const unnamed: string = root;

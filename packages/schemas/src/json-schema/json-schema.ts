@@ -16,11 +16,18 @@ export class JsonSchema implements Schema {
   readonly type = 'JSON';
   private readonly json: Json;
   private readonly root: JsonNode;
+  readonly #findWarnings: () => string[];
 
   /** @throws SchemaError */
   constructor(text: string, references: readonly SchemaReference[] = []) {
     this.json = parseJson(text);
-    this.root = parseJsonSchema(this.json, references);
+    const { root, findWarnings } = parseJsonSchema(this.json, references);
+    this.root = root;
+    this.#findWarnings = findWarnings;
+  }
+
+  get warnings(): readonly string[] {
+    return this.#findWarnings();
   }
 
   get typeName(): string {
@@ -56,6 +63,10 @@ export class JsonSchema implements Schema {
     return value;
   }
 
+  validate(bytes: Uint8Array): void {
+    this.decode(bytes);
+  }
+
   encode(value: unknown): Uint8Array {
     const text = formatExactly(value) as string | undefined;
     if (text === undefined) return refuseData('JSON cannot express the value');
@@ -73,9 +84,11 @@ export class JsonSchema implements Schema {
   }
 }
 
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
 function decodeText(bytes: Uint8Array): string {
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return decoder.decode(bytes);
   } catch {
     return refuseData('the record is not UTF-8');
   }

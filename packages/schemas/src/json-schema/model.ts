@@ -48,6 +48,14 @@ export interface JsonNode {
   unevaluatedItems?: JsonNode;
   unevaluatedProperties?: JsonNode;
   hasDefault?: true;
+  /** `format` is not enforced. */
+  hasFormat?: true;
+  /** Set for a meta-schema, whose keywords are not known. */
+  isOpaque?: true;
+  /** The part of `allOf` that the outermost schema with this dynamic anchor replaces. */
+  dynamicRef?: { readonly anchor: string; readonly target: JsonNode };
+  /** The dynamic anchors of the schema resource that contains this schema. */
+  dynamicAnchors?: ReadonlyMap<string, JsonNode>;
 }
 
 /** The kind of a value. Every integer is a number too. */

@@ -12,6 +12,7 @@ function toDecimal(value: number | bigint): Decimal {
 
 /** Tests divisibility in decimal instead of floating point, so that 0.07 is a multiple of 0.01. */
 export function isMultiple(value: number | bigint, of: number | bigint): boolean {
+  if (Number.isSafeInteger(value) && Number.isSafeInteger(of)) return (value as number) % (of as number) === 0;
   const [one, other] = [toDecimal(value), toDecimal(of)];
   const exponent = Math.min(one.exponent, other.exponent);
   const scale = ({ digits, exponent: own }: Decimal): bigint => digits * 10n ** BigInt(own - exponent);

@@ -2,9 +2,10 @@ import { isObject, type Json, type JsonObject, own, show } from '../base/json.ts
 import { deeper } from '../base/limits.ts';
 import type { SchemaReference } from '../base/schema.ts';
 import { refuseSchema, SchemaError } from '../base/schema-error.ts';
-import { addressOf, Documents, type Located, unnamed } from './documents.ts';
+import { Documents, type Located, type Scope } from './documents.ts';
 import type { JsonKind, JsonNode } from './model.ts';
 import { Pattern } from './pattern.ts';
+import { ValueSet } from './values.ts';
 
 const kinds = new Set<unknown>(['null', 'boolean', 'integer', 'number', 'string', 'array', 'object']);
 const counts = [
@@ -29,12 +30,27 @@ const schemas = [
   'unevaluatedProperties',
 ] as const;
 
-/** The behavior that differs between drafts. */
-interface Draft {
-  /** Drafts 4 to 7 ignore all sibling keywords of a `$ref`. */
-  readonly refStandsAlone: boolean;
-  /** Draft 4 has booleans for exclusive limits. */
-  readonly exclusiveIsFlag: boolean;
+const limits = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf'] as const;
+const validatingKeywords = new Set<string>([
+  ...counts,
+  ...schemas,
+  ...limits,
+  ...'type enum const pattern items uniqueItems properties patternProperties required allOf anyOf oneOf'.split(' '),
+]);
+/** Keywords that restrict values in some validators. */
+const unenforcedKeywords = [
+  'contentEncoding',
+  'contentMediaType',
+  'contentSchema',
+  'divisibleBy',
+  'disallow',
+  'extends',
+];
+
+export interface ParsedJsonSchema {
+  readonly root: JsonNode;
+  /** Lists what is not enforced. It may have to compile patterns. */
+  findWarnings(): string[];
 }
 
 /**
@@ -42,10 +58,8 @@ interface Draft {
  *
  * @throws SchemaError
  */
-export function parseJsonSchema(json: Json, references: readonly SchemaReference[]): JsonNode {
-  const documents = new Documents(references);
-  const start = documents.add(json, unnamed);
-  return new Parser(documents).parse(start);
+export function parseJsonSchema(json: Json, references: readonly SchemaReference[]): ParsedJsonSchema {
+  return new Parser(new Documents(json, references)).parse();
 }
 
 class Parser {
@@ -54,15 +68,31 @@ class Parser {
   readonly #nodes = new Map<JsonObject, JsonNode>();
   /** References are resolved after their containing schema is parsed, because they can form cycles. */
   readonly #pending: (() => void)[] = [];
+  readonly #patterns = new Map<string, { readonly pattern: Pattern; readonly path: string }>();
+  readonly #dynamicAnchors = new Map<string, Map<string, JsonNode>>();
+  /** The first path at which each keyword that is not enforced occurs. */
+  readonly #unenforced = new Map<string, string>();
 
   constructor(documents: Documents) {
     this.#documents = documents;
   }
 
-  parse(start: Located): JsonNode {
-    const node = this.#nodeOf(start.json, { base: start.base, path: '', depth: 0, draft: draftOf(start.json, draft7) });
+  parse(): ParsedJsonSchema {
+    const root = this.#nodeAt(this.#documents.start, '');
     for (let next = this.#pending.pop(); next !== undefined; next = this.#pending.pop()) next();
-    return node;
+    const [patterns, unenforced] = [this.#patterns, this.#unenforced];
+    const warn = (path: string, what: string): string => `${path === '' ? '' : `${path}: `}${what} is not enforced`;
+    const findWarnings = (): string[] => [
+      ...Array.from(patterns.values())
+        .filter(({ pattern }) => !pattern.isEnforced)
+        .map(({ pattern, path }) => warn(path, `the pattern ${show(pattern.source)}`)),
+      ...Array.from(unenforced, ([what, path]) => warn(path, what)),
+    ];
+    return { root, findWarnings };
+  }
+
+  #nodeAt({ json, base, draft }: Located, path: string): JsonNode {
+    return this.#nodeOf(json, { base, draft, path, depth: 0 });
   }
 
   #nodeOf(json: Json, outer: Context): JsonNode {
@@ -74,30 +104,79 @@ class Parser {
     if (known !== undefined) return known;
     const node: JsonNode = {};
     this.#nodes.set(json, node);
-    const context = {
-      ...outer,
-      base: addressOf(json, outer.base),
-      depth: deeper(outer.depth),
-      draft: draftOf(json, outer.draft),
-    };
-    const refs = ['$ref', '$dynamicRef', '$recursiveRef'].flatMap((name) => own(json, name) ?? []);
-    if (refs.length > 0) this.#pending.push(() => this.#follow(node, refs, context));
-    if (refs.length > 0 && context.draft.refStandsAlone) return node;
+    const context = { ...outer, ...this.#documents.scopeOf(json, outer), depth: deeper(outer.depth) };
+    this.#readDynamicAnchors(node, context);
+    const references = ['$ref', '$dynamicRef', '$recursiveRef'].filter((name) => Object.hasOwn(json, name));
+    const standsAlone = references.length > 0 && context.draft.refStandsAlone;
+    // Older drafts ignore an id beside a `$ref`, but many schemas rely on it.
+    const bases = standsAlone ? [outer.base, context.base] : [context.base];
+    for (const keyword of references.toReversed())
+      this.#pending.push(() => this.#follow(node, keyword, json[keyword] as Json, bases, context.path));
+    if (standsAlone) {
+      const ignored = Object.keys(json).find((keyword) => validatingKeywords.has(keyword));
+      if (ignored !== undefined)
+        this.#noteUnenforced(`"${ignored}" beside "$ref", before draft 2019-09,`, context.path);
+      return node;
+    }
     readValues(node, json, context);
     readNumbers(node, json, context);
+    this.#readText(node, json, context);
     this.#readCombinations(node, json, context);
     this.#readItems(node, json, context);
     this.#readProperties(node, json, context);
     return node;
   }
 
-  #follow(node: JsonNode, references: readonly Json[], context: Context): void {
-    const targets = references.map((reference) => {
-      if (typeof reference !== 'string') return refuseSchema(context.path, `$ref is ${show(reference)}, not a string`);
-      const target = this.#documents.find(reference, context.base, context.path);
-      return this.#nodeOf(target.json, { ...context, base: target.base, depth: 0 });
-    });
-    node.allOf = [...(node.allOf ?? []), ...targets];
+  #follow(node: JsonNode, keyword: string, reference: Json, bases: readonly string[], path: string): void {
+    if (typeof reference !== 'string') refuseSchema(path, `$ref is ${show(reference)}, not a string`);
+    const located = this.#documents.find(reference, bases, path);
+    if (located === undefined) this.#noteUnenforced(`the meta-schema ${show(reference)}`, path);
+    const target: JsonNode = located === undefined ? { isOpaque: true } : this.#nodeAt(located, path);
+    node.allOf = [...(node.allOf ?? []), target];
+    const anchor = reference.split('#')[1] ?? '';
+    // The reference is dynamic only if its static target has the anchor too.
+    if (
+      keyword !== '$ref' &&
+      located &&
+      this.#documents.dynamicAnchorsOf(located.base).get(anchor)?.json === located.json
+    )
+      node.dynamicRef = { anchor, target };
+  }
+
+  #readDynamicAnchors(node: JsonNode, { base, path }: Context): void {
+    const declared = this.#documents.dynamicAnchorsOf(base);
+    if (declared.size === 0) return;
+    const known = this.#dynamicAnchors.get(base);
+    const anchors = known ?? new Map<string, JsonNode>();
+    node.dynamicAnchors = anchors;
+    if (known !== undefined) return;
+    this.#dynamicAnchors.set(base, anchors);
+    for (const [name, located] of declared) this.#pending.push(() => anchors.set(name, this.#nodeAt(located, path)));
+  }
+
+  #readText(node: JsonNode, json: JsonObject, context: Context): void {
+    const pattern = own(json, 'pattern');
+    if (pattern !== undefined) node.pattern = this.#pattern(pattern, context);
+    const format = own(json, 'format');
+    if (typeof format === 'string') {
+      node.hasFormat = true;
+      this.#noteUnenforced(`the format ${show(format)}`, context.path);
+    }
+    for (const keyword of unenforcedKeywords)
+      if (Object.hasOwn(json, keyword)) this.#noteUnenforced(`"${keyword}"`, context.path);
+  }
+
+  #pattern(source: Json, { path }: Context): Pattern {
+    const known = typeof source === 'string' ? this.#patterns.get(source) : undefined;
+    if (known !== undefined) return known.pattern;
+    const pattern = typeof source === 'string' ? Pattern.parse(source) : undefined;
+    if (pattern === undefined) refuseSchema(path, `${show(source)} is not a regular expression`);
+    this.#patterns.set(pattern.source, { pattern, path });
+    return pattern;
+  }
+
+  #noteUnenforced(what: string, path: string): void {
+    if (!this.#unenforced.has(what)) this.#unenforced.set(what, path);
   }
 
   #readCombinations(node: JsonNode, json: JsonObject, context: Context): void {
@@ -125,7 +204,7 @@ class Parser {
     const patterns = own(json, 'patternProperties');
     if (patterns !== undefined) {
       node.patternProperties = [...this.#map(patterns, 'patternProperties', context)].map(([source, inner]) => ({
-        pattern: parsePattern(source, context),
+        pattern: this.#pattern(source, context),
         node: inner,
       }));
     }
@@ -159,20 +238,10 @@ class Parser {
   }
 }
 
-/** The location of a schema, and the draft that applies there. */
-interface Context {
-  readonly base: string;
+/** The location of a schema. */
+interface Context extends Scope {
   readonly path: string;
   readonly depth: number;
-  readonly draft: Draft;
-}
-
-const draft7: Draft = { refStandsAlone: true, exclusiveIsFlag: false };
-
-function draftOf(json: Json, outer: Draft): Draft {
-  const name = isObject(json) ? own(json, '$schema') : undefined;
-  if (typeof name !== 'string') return outer;
-  return { refStandsAlone: !/draft\/20/.test(name), exclusiveIsFlag: name.includes('draft-04') };
 }
 
 function inside(context: Context, name: string): Context {
@@ -191,16 +260,17 @@ function readValues(node: JsonNode, json: JsonObject, { path }: Context): void {
   const values = own(json, 'enum');
   if (values !== undefined && !Array.isArray(values)) refuseSchema(path, `"enum" is ${show(values)}, not an array`);
   const constant = own(json, 'const');
-  if (constant !== undefined) node.enum = [constant];
+  if (constant !== undefined)
+    node.enum = values === undefined || new ValueSet(values as Json[]).has(constant) ? [constant] : [];
   else if (values !== undefined) node.enum = values as Json[];
   if (Object.hasOwn(json, 'default')) node.hasDefault = true;
 }
 
 function readNumbers(node: JsonNode, json: JsonObject, context: Context): void {
   const { path, draft } = context;
-  for (const name of ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf'] as const) {
+  for (const name of limits) {
     const value = own(json, name);
-    if (value === undefined || (draft.exclusiveIsFlag && typeof value === 'boolean')) continue;
+    if (value === undefined || (draft.isDraft4 && typeof value === 'boolean')) continue;
     if (typeof value !== 'number' && typeof value !== 'bigint') {
       throw wrongKeyword(path, name, value, 'a number');
     }
@@ -212,7 +282,7 @@ function readNumbers(node: JsonNode, json: JsonObject, context: Context): void {
     ['minimum', 'exclusiveMinimum'],
     ['maximum', 'exclusiveMaximum'],
   ] as const) {
-    if (!draft.exclusiveIsFlag || own(json, exclusive) !== true || node[limit] === undefined) continue;
+    if (!draft.isDraft4 || own(json, exclusive) !== true || node[limit] === undefined) continue;
     node[exclusive] = node[limit];
     delete node[limit];
   }
@@ -225,17 +295,6 @@ function readNumbers(node: JsonNode, json: JsonObject, context: Context): void {
     node[name] = value;
   }
   if (own(json, 'uniqueItems') === true) node.uniqueItems = true;
-  const pattern = own(json, 'pattern');
-  if (pattern !== undefined) node.pattern = parsePattern(pattern, context);
-}
-
-function parsePattern(source: Json, { path }: Context): Pattern {
-  try {
-    if (typeof source === 'string') return new Pattern(source);
-  } catch {
-    // The error is reported below.
-  }
-  return refuseSchema(path, `${show(source)} is not a regular expression`);
 }
 
 function parseNames(json: Json, name: string, { path }: Context): string[] {

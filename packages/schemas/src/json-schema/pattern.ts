@@ -1,31 +1,72 @@
 import { RE2JS } from 're2js';
+import { backtrackingBound, isLinear, tokenize, toRe2, toUnicodeSyntax } from './pattern-syntax.ts';
+
+/** JavaScript's engine is much faster, but backtracks. It is used where it cannot take more steps than this. */
+const maxNativeSteps = 50_000;
 
 /**
  * A regular expression in a schema. Schemas are untrusted, so it is matched in linear time. That rules out
- * lookaheads, backreferences and more than 1000 repetitions; patterns that use them are not enforced.
+ * lookarounds, backreferences and more than 1000 repetitions; patterns that use them are not enforced.
  */
 export class Pattern {
   readonly source: string;
-  readonly #matcher: RE2JS | undefined;
+  /** The text for RE2; undefined if it cannot match the pattern. */
+  readonly #linearSource: string | undefined;
+  readonly #native: RegExp | undefined;
+  readonly #maxNativeLength: number = -1;
+  /** Compiled at first use, which can take milliseconds and megabytes. Null if RE2 rejects it. */
+  #linear: RE2JS | null | undefined;
 
-  /** @throws Error if the pattern is not a valid JavaScript regular expression */
-  constructor(source: string) {
-    // JSON Schema uses JavaScript's pattern syntax. This RegExp only checks the syntax and is never executed.
-    new RegExp(source, 'u');
-    this.source = source;
-    this.#matcher = compile(source);
+  /** @returns undefined if the source is a regular expression neither for JavaScript nor for RE2 */
+  static parse(source: string): Pattern | undefined {
+    const pattern = new Pattern(source);
+    const isValid = pattern.#native !== undefined || compileNative(source, '') !== undefined || pattern.isEnforced;
+    return isValid ? pattern : undefined;
   }
 
-  /** Returns undefined if the pattern is not supported. */
+  private constructor(source: string) {
+    this.source = source;
+    // Python, Rust and Java write the flag into the pattern.
+    const ignoresCase = source.startsWith('(?i)');
+    const tokens = toUnicodeSyntax(tokenize(ignoresCase ? source.slice(4) : source));
+    this.#native = compileNative(tokens.join(''), ignoresCase ? 'iu' : 'u');
+    if (this.#native === undefined) this.#linearSource = source;
+    else if (isLinear(tokens)) {
+      this.#linearSource = (ignoresCase ? '(?i)' : '') + toRe2(tokens);
+      for (let length = 8; length <= 8192 && backtrackingBound(tokens, length) <= maxNativeSteps; length *= 2)
+        this.#maxNativeLength = length;
+    }
+  }
+
+  get isEnforced(): boolean {
+    // Compiling is avoided where it cannot fail.
+    const isPlain = this.#maxNativeLength > 0 && !/\\[pP]\{\w{3}/.test(this.#linearSource ?? '');
+    return isPlain || this.#compiled() !== null;
+  }
+
+  /** Returns undefined if the pattern is not enforced. */
   matches(text: string): boolean | undefined {
-    return this.#matcher?.test(text);
+    return text.length <= this.#maxNativeLength ? this.#native?.test(text) : this.#compiled()?.test(text);
+  }
+
+  #compiled(): RE2JS | null {
+    if (this.#linear === undefined) this.#linear = compileLinear(this.#linearSource);
+    return this.#linear;
   }
 }
 
-function compile(source: string): RE2JS | undefined {
+function compileNative(source: string, flags: string): RegExp | undefined {
   try {
-    return RE2JS.compile(RE2JS.translateRegExp(source));
+    return new RegExp(source, flags);
   } catch {
     return undefined;
+  }
+}
+
+function compileLinear(source: string | undefined): RE2JS | null {
+  try {
+    return source === undefined ? null : RE2JS.compile(RE2JS.translateRegExp(source));
+  } catch {
+    return null;
   }
 }

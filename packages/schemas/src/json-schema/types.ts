@@ -9,56 +9,124 @@ const kindTypes: Readonly<Partial<Record<JsonKind, string>>> = {
   string: 'string',
 };
 
+/** A longer type gets a name, because repeating the types of shared schemas can make the text grow exponentially. */
+const maxInlineLength = 2000;
+/** Chains of references that are longer would overflow the stack. */
+const maxTypeDepth = 400;
+
 /** Generates TypeScript declarations for decoded records. Conditions and patterns are not represented. */
 export function formatJsonTypes(root: JsonNode, name: string): string {
   const writer = new TypeWriter();
-  writer.declare({}, name, 'type', () => ` = ${typeOf(root, `${name}Record`, writer)};`);
+  writer.declare({}, name, 'type', () => ` = ${new JsonTypes(writer).typeOf(root, `${name}Record`)};`);
   return writer.text;
 }
 
-/** @param name - the interface name, if the schema describes an object */
-function typeOf(node: JsonNode, name: string, writer: TypeWriter): string {
-  if (node.never === true) return 'never';
-  if (node.enum !== undefined) return unionOf(node.enum.map((value) => (isPlain(value) ? literal(value) : 'unknown')));
-  const parts = [plainTypeOf(node, name, writer)];
-  for (const options of [node.anyOf, node.oneOf])
-    if (options !== undefined) parts.push(unionOf(options.map((option) => typeOf(option, name, writer))));
-  for (const part of node.allOf ?? []) parts.push(typeOf(part, name, writer));
-  const known = parts.filter((part) => part !== 'unknown');
-  if (known.length < 2) return known[0] ?? 'unknown';
-  return known.map((part) => (part.includes('|') ? `(${part})` : part)).join(' & ');
-}
+class JsonTypes {
+  readonly #writer: TypeWriter;
+  readonly #types = new Map<JsonNode, string>();
+  /** The schemas that are being expanded in the current declaration, with the arrays and maps around each. */
+  #open = new Map<JsonNode, number>();
+  #containers = 0;
+  #depth = 0;
 
-function plainTypeOf(node: JsonNode, name: string, writer: TypeWriter): string {
-  const { types, properties, items, prefixItems } = node;
-  const isObject = properties !== undefined || node.required !== undefined;
-  const kinds: readonly JsonKind[] =
-    types !== undefined ? [...types] : isObject ? ['object'] : items !== undefined ? ['array'] : [];
-  if (kinds.length === 0) return 'unknown';
-  return unionOf(
-    kinds.map((kind) => {
-      if (kind === 'object') return objectType(node, name, writer);
-      if (kind !== 'array') return kindTypes[kind] ?? 'unknown';
-      const inner = [...(prefixItems ?? []), ...(items === undefined ? [] : [items])];
-      return listOf(inner.length === 0 ? 'unknown' : unionOf(inner.map((item) => typeOf(item, `${name}Item`, writer))));
-    }),
-  );
-}
-
-function objectType(node: JsonNode, name: string, writer: TypeWriter): string {
-  const { properties = new Map<string, JsonNode>(), required = new Set<string>(), additionalProperties: others } = node;
-  if (properties.size === 0 && required.size === 0) {
-    return mapOf(others === undefined ? 'unknown' : typeOf(others, `${name}Value`, writer));
+  constructor(writer: TypeWriter) {
+    this.#writer = writer;
   }
-  return writer.declare(node, name, 'interface', () => {
-    const named = [...properties].map(([property, inner]) => ({
-      name: property,
-      type: typeOf(inner, `${name}${capitalized(property)}`, writer),
-      isOptional: !required.has(property),
-    }));
-    const unnamed = [...required].filter((property) => !properties.has(property));
-    return bodyOf([...named, ...unnamed.map((property) => ({ name: property, type: 'unknown' }))]);
-  });
+
+  /** @param name - for the declaration, if the schema needs one */
+  typeOf(node: JsonNode, name: string): string {
+    const known = this.#types.get(node);
+    if (known !== undefined) return known;
+    const containers = this.#open.get(node);
+    // TypeScript allows a type to contain itself only inside an array or an object.
+    if (containers === this.#containers || this.#depth > maxTypeDepth) return 'unknown';
+    if (containers !== undefined) return this.#declareRecursive(node, name);
+    const expanded = this.#expand(node, name);
+    const inline = this.#types.get(node) ?? expanded;
+    const type =
+      inline.length > maxInlineLength ? this.#writer.declare({}, name, 'type', () => ` = ${inline};`) : inline;
+    this.#types.set(node, type);
+    return type;
+  }
+
+  #declareRecursive(node: JsonNode, name: string): string {
+    const declared = this.#writer.declare({}, name, 'type', (chosen) => {
+      this.#types.set(node, chosen);
+      return ` = ${this.#inDeclaration(() => this.#expand(node, chosen))};`;
+    });
+    this.#types.set(node, declared);
+    return declared;
+  }
+
+  #inDeclaration(describe: () => string): string {
+    const outer = this.#open;
+    this.#open = new Map();
+    const text = describe();
+    this.#open = outer;
+    return text;
+  }
+
+  #expand(node: JsonNode, name: string): string {
+    if (node.never === true) return 'never';
+    if (node.enum !== undefined)
+      return unionOf(node.enum.map((value) => (isPlain(value) ? literal(value) : 'unknown')));
+    this.#open.set(node, this.#containers);
+    this.#depth++;
+    const parts = [this.#plainTypeOf(node, name)];
+    for (const options of [node.anyOf, node.oneOf])
+      if (options !== undefined) parts.push(unionOf(options.map((option) => this.typeOf(option, name))));
+    for (const part of node.allOf ?? []) parts.push(this.typeOf(part, name));
+    this.#depth--;
+    this.#open.delete(node);
+    const known = parts.filter((part) => part !== 'unknown');
+    if (known.length < 2) return known[0] ?? 'unknown';
+    return known.map((part) => (part.includes('|') ? `(${part})` : part)).join(' & ');
+  }
+
+  #contained(node: JsonNode, name: string): string {
+    this.#containers++;
+    const type = this.typeOf(node, name);
+    this.#containers--;
+    return type;
+  }
+
+  #plainTypeOf(node: JsonNode, name: string): string {
+    const { types, properties, items, prefixItems } = node;
+    const isObject = properties !== undefined || node.required !== undefined;
+    const kinds: readonly JsonKind[] =
+      types !== undefined ? [...types] : isObject ? ['object'] : items !== undefined ? ['array'] : [];
+    if (kinds.length === 0) return 'unknown';
+    return unionOf(
+      kinds.map((kind) => {
+        if (kind === 'object') return this.#objectType(node, name);
+        if (kind !== 'array') return kindTypes[kind] ?? 'unknown';
+        const inner = [...(prefixItems ?? []), ...(items === undefined ? [] : [items])];
+        return listOf(
+          inner.length === 0 ? 'unknown' : unionOf(inner.map((item) => this.#contained(item, `${name}Item`))),
+        );
+      }),
+    );
+  }
+
+  #objectType(node: JsonNode, name: string): string {
+    const {
+      properties = new Map<string, JsonNode>(),
+      required = new Set<string>(),
+      additionalProperties: others,
+    } = node;
+    if (properties.size === 0 && required.size === 0)
+      return mapOf(others === undefined ? 'unknown' : this.#contained(others, `${name}Value`));
+    const describe = (): string => {
+      const named = [...properties].map(([property, inner]) => ({
+        name: property,
+        type: this.typeOf(inner, `${name}${capitalized(property)}`),
+        isOptional: !required.has(property),
+      }));
+      const unnamed = [...required].filter((property) => !properties.has(property));
+      return bodyOf([...named, ...unnamed.map((property) => ({ name: property, type: 'unknown' }))]);
+    };
+    return this.#writer.declare(node, name, 'interface', () => this.#inDeclaration(describe));
+  }
 }
 
 function capitalized(property: string): string {

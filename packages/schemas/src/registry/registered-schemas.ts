@@ -40,5 +40,5 @@ export async function readRegistered(
     found.set(name, { name, text: inner.schema });
   };
   for (const reference of references) await read(reference);
-  return { id, schema: parseSchema(schemaType, schema, [...found.values()]) };
+  return { id, schema: parseSchema(schemaType, schema, [...found.values()], { lenient: true }) };
 }

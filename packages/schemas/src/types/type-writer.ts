@@ -1,19 +1,13 @@
-/** Names that TypeScript or its standard library already defines. */
-const taken = new Set([
-  'any',
-  'bigint',
-  'boolean',
-  'never',
-  'null',
-  'number',
-  'object',
-  'string',
-  'symbol',
-  'undefined',
-  'unknown',
-  'void',
-  'Uint8Array',
-]);
+/** Reserved words, and the names that TypeScript or its standard library already defines. */
+const taken = `
+  any as await bigint boolean break case catch class const continue debugger default delete do else enum eval export
+  extends false finally for function if implements import in infer instanceof interface intrinsic keyof let never new
+  null number object package private protected public readonly return static string super switch symbol this throw true
+  try typeof undefined unique unknown var void while with yield arguments globalThis Uint8Array`
+  .trim()
+  .split(/\s+/);
+
+const maxNestedDeclarations = 20;
 
 export interface Property {
   readonly name: string;
@@ -25,10 +19,14 @@ export interface Property {
 export class TypeWriter {
   readonly #declarations: string[] = [];
   readonly #names = new Map<object, string>();
+  readonly #postponed: (() => void)[] = [];
+  #depth = 0;
   readonly #used = new Set(taken);
+  readonly #lastNumbers = new Map<string, number>();
 
   /** All declarations, in the order in which they were declared. */
   get text(): string {
+    for (let write = this.#postponed.pop(); write !== undefined; write = this.#postponed.pop()) write();
     return this.#declarations.join('\n');
   }
 
@@ -40,20 +38,29 @@ export class TypeWriter {
    * @param describe - returns the text after the name, such as ` = 'A' | 'B';`
    * @returns its name
    */
-  declare(key: object, wanted: string, kind: 'interface' | 'type', describe: () => string): string {
+  declare(key: object, wanted: string, kind: 'interface' | 'type', describe: (name: string) => string): string {
     const known = this.#names.get(key);
     if (known !== undefined) return known;
     const name = this.#choose(wanted);
     this.#names.set(key, name);
     const place = this.#declarations.push('') - 1;
-    this.#declarations[place] = `export ${kind} ${name}${describe()}\n`;
+    const write = (): void => {
+      this.#depth++;
+      this.#declarations[place] = `export ${kind} ${name}${describe(name)}\n`;
+      this.#depth--;
+    };
+    // A long chain of types would overflow the stack.
+    if (this.#depth < maxNestedDeclarations) write();
+    else this.#postponed.push(write);
     return name;
   }
 
   #choose(wanted: string): string {
     const plain = wanted.replaceAll(/\W+/g, '_').replace(/^(?=\d|$)/, 'Type');
     let name = plain;
-    for (let number = 2; this.#used.has(name); number++) name = `${plain}${number}`;
+    let number = this.#lastNumbers.get(plain) ?? 1;
+    while (this.#used.has(name)) name = `${plain}${++number}`;
+    this.#lastNumbers.set(plain, number);
     this.#used.add(name);
     return name;
   }

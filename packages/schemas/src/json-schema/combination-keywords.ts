@@ -1,0 +1,112 @@
+import { isObject, type Json, show } from '../base/json.ts';
+import { type Compile, type Compiled, isNotAllowed } from './container-keywords.ts';
+import type { JsonNode } from './model.ts';
+import {
+  and,
+  type Check,
+  invalid,
+  type Problem,
+  type Seen,
+  undecided,
+  type Validation,
+  type Verdict,
+  valid,
+} from './validation.ts';
+
+/** The keywords that apply other schemas to the same value. */
+export function combinationChecks(schema: JsonNode, compile: Compile): Check[] {
+  const { dynamicRef } = schema;
+  const checks = (schema.allOf ?? []).map((part): Check => {
+    const compiled = compile(part);
+    if (part !== dynamicRef?.target) return (value, run, seen) => compiled.check(value, run, seen);
+    return (value, run, seen) => {
+      const outermost = run.dynamicScope.find((anchors) => anchors.has(dynamicRef.anchor));
+      return compile(outermost?.get(dynamicRef.anchor) ?? part).check(value, run, seen);
+    };
+  });
+  if (schema.anyOf !== undefined) checks.push(choiceCheck(schema.anyOf.map(compile), false));
+  if (schema.oneOf !== undefined) checks.push(choiceCheck(schema.oneOf.map(compile), true));
+  if (schema.not !== undefined) checks.push(notCheck(compile(schema.not)));
+  if (schema.if !== undefined)
+    checks.push(conditionCheck(compile(schema.if), compile(schema.then ?? {}), compile(schema.else ?? {})));
+  return checks;
+}
+
+/** Tries a schema, and marks its properties and items as evaluated only if the value may be valid. */
+function attempt(schema: Compiled, value: Json, run: Validation, seen: Seen | undefined): Verdict {
+  if (seen === undefined) return schema.check(value, run, undefined);
+  const own: Seen = new Set();
+  const verdict = schema.check(value, run, own);
+  if (verdict !== invalid) for (const key of own) seen.add(key);
+  return verdict;
+}
+
+function choiceCheck(options: readonly Compiled[], isExclusive: boolean): Check {
+  return (value, run, seen) => {
+    let certain = 0;
+    let possible = 0;
+    let deepest: Problem | undefined;
+    for (const option of options) {
+      const verdict = attempt(option, value, run, seen);
+      if (verdict === valid && !isExclusive && seen === undefined) return valid;
+      if (verdict === valid) certain++;
+      if (verdict !== invalid) possible++;
+      else deepest = deeperOf(deepest, run.problem);
+    }
+    if (possible > 0) return verdictOf(certain, possible, isExclusive) ?? run.reject(fitsSeveral, [value, certain]);
+    if (run.explains) run.problem = deepest ?? { place: [], message: 'no value is allowed' };
+    return invalid;
+  };
+}
+
+/** The option that matched deepest is most likely the intended one. */
+function deeperOf(one: Problem | undefined, other: Problem | undefined): Problem | undefined {
+  return other !== undefined && other.place.length > (one?.place.length ?? -1) ? other : one;
+}
+
+/** @returns undefined if too many options match */
+function verdictOf(certain: number, possible: number, isExclusive: boolean): Verdict | undefined {
+  if (isExclusive && certain > 1) return undefined;
+  return certain > 0 && (!isExclusive || possible === 1) ? valid : undecided;
+}
+
+const fitsSeveral = ([value, count]: readonly [Json, number]): string =>
+  `${show(value)} fits ${count} schemas of "oneOf"`;
+
+function notCheck(excluded: Compiled): Check {
+  const describe = (value: Json): string => `${show(value)} is what "not" excludes`;
+  return (value, run) => {
+    const verdict = excluded.check(value, run, undefined);
+    if (verdict === valid) return run.reject(describe, value);
+    return verdict === invalid ? valid : undecided;
+  };
+}
+
+function conditionCheck(condition: Compiled, ifTrue: Compiled, ifFalse: Compiled): Check {
+  return (value, run, seen) => {
+    const verdict = attempt(condition, value, run, seen);
+    if (verdict !== undecided) return (verdict === valid ? ifTrue : ifFalse).check(value, run, seen);
+    const one = attempt(ifTrue, value, run, seen);
+    return one === attempt(ifFalse, value, run, seen) ? one : undecided;
+  };
+}
+
+/** Adds `unevaluatedProperties` and `unevaluatedItems` to the check of all other keywords. */
+export function withUnevaluated(schema: JsonNode, others: Check, compile: Compile): Check {
+  return (value, run, seen) => {
+    const rest = isObject(value) ? schema.unevaluatedProperties : Array.isArray(value) && schema.unevaluatedItems;
+    if (!rest) return others(value, run, seen);
+    const own: Seen = new Set();
+    let verdict = others(value, run, own);
+    if (verdict === invalid) return invalid;
+    const compiled = compile(rest);
+    for (const [key, item] of isObject(value) ? Object.entries(value) : (value as Json[]).entries()) {
+      seen?.add(key);
+      if (own.has(key)) continue;
+      if (rest.never && typeof key === 'string') return run.reject(isNotAllowed, key);
+      verdict = and(verdict, compiled.check(item, run, undefined));
+      if (verdict === invalid) return run.rejectAt(key);
+    }
+    return verdict;
+  };
+}

@@ -1,0 +1,112 @@
+/** A regular expression as its escapes, character classes, group starts, quantifiers and single characters. */
+export type Tokens = readonly string[];
+
+const escapes = /\\(?:[pPu]\{[^{}\\]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|c[A-Za-z]|.)/su.source;
+const inPattern = new RegExp(
+  `${escapes}|\\[(?:\\\\.|[^\\]\\\\])*\\]?|\\(\\?(?:<?[=!]|:|<\\w+>)?|(?:[*+?]|\\{\\d+(?:,\\d*)?\\})\\??|.`,
+  'gsu',
+);
+const inClass = new RegExp(`${escapes}|.`, 'gsu');
+
+export function tokenize(source: string): Tokens {
+  return source.match(inPattern) ?? [];
+}
+
+const isClass = (token: string): boolean => token.startsWith('[') && token.endsWith(']');
+const partsOf = (characterClass: string): string[] => characterClass.slice(1, -1).match(inClass) ?? [];
+
+/** Rewrites what other engines accept, and JavaScript only without the flag `u`: `\-`, `[\w-.]`, a single `{`. */
+export function toUnicodeSyntax(tokens: Tokens): Tokens {
+  const isSet = (part: string | undefined): boolean => /^\\[dDwWsSpP]/.test(part ?? '');
+  const plain = (part: string): string =>
+    /^\\[ !"#%&',\-:;<=>@_`~]$/.test(part) ? `\\x${part.charCodeAt(1).toString(16)}` : part;
+  return tokens.map((token) => {
+    if (!isClass(token)) return /^[{}\]]$/.test(token) ? `\\${token}` : plain(token);
+    const parts = partsOf(token).map((part, at, all) =>
+      part === '-' && (isSet(all[at - 1]) || isSet(all[at + 1])) ? '\\x2d' : plain(part),
+    );
+    return `[${parts.join('')}]`;
+  });
+}
+
+/** The least and most repetitions of a quantifier; undefined for other tokens. */
+function repetitionsOf(token: string): readonly [least: number, most: number] | undefined {
+  if (/^[*+?]/.test(token)) return [token[0] === '+' ? 1 : 0, token[0] === '?' ? 1 : Number.POSITIVE_INFINITY];
+  const [, least, comma, most] = /^\{(\d+)(,?)(\d*)\}/.exec(token) ?? [];
+  if (least === undefined) return undefined;
+  return [Number(least), comma === '' ? Number(least) : Number(most || Number.POSITIVE_INFINITY)];
+}
+
+/** Whether the pattern has no lookaround, backreference or count above RE2's limit. */
+export function isLinear(tokens: Tokens): boolean {
+  const isTooMany = (count: number): boolean => count > 1000 && Number.isFinite(count);
+  return !tokens.some((token) => /^(?:\(\?<?[=!]|\\[1-9k])/.test(token) || repetitionsOf(token)?.some(isTooMany));
+}
+
+/** An upper bound of the steps that a backtracking engine takes for a text of this length. */
+export function backtrackingBound(tokens: Tokens, length: number): number {
+  let paths = 1;
+  let pathLength = tokens.length;
+  let depth = 0;
+  let isAnchored = tokens[0] === '^';
+  /** The alternatives of each open group, and of the whole pattern. */
+  const alternatives = [1];
+  for (const [at, token] of tokens.entries()) {
+    const repetitions = repetitionsOf(token);
+    if (repetitions !== undefined) {
+      const [least, most] = repetitions;
+      // A repeated group can take exponential time.
+      if (tokens[at - 1] === ')' && most > 1) return Number.POSITIVE_INFINITY;
+      paths *= Math.min(most - least, length) + 1;
+      pathLength += Math.min(least, length);
+    } else if (token.startsWith('(')) alternatives[++depth] = 1;
+    else if (token === ')') paths *= alternatives[depth--] ?? 1;
+    else if (token === '|') {
+      alternatives[depth] = (alternatives[depth] ?? 1) + 1;
+      isAnchored &&= depth > 0;
+    }
+  }
+  return paths * (alternatives[0] ?? 1) * pathLength * (isAnchored ? 1 : length);
+}
+
+/** JavaScript's `\s` and `\S`. Those of RE2 cover only ASCII. */
+const spaces = String.raw`\t-\r \xa0\x{1680}\x{2000}-\x{200a}\x{2028}\x{2029}\x{202f}\x{205f}\x{3000}\x{feff}`;
+const nonSpaces =
+  String.raw`\x00-\x08\x0e-\x1f!-\x9f\xa1-\x{167f}\x{1681}-\x{1fff}\x{200b}-\x{2027}\x{202a}-\x{202e}` +
+  String.raw`\x{2030}-\x{205e}\x{2060}-\x{2fff}\x{3001}-\x{fefe}\x{ff00}-\x{10ffff}`;
+const sets = new Map([
+  ['\\s', spaces],
+  ['\\S', nonSpaces],
+]);
+const wholeTokens = new Map([
+  ['.', String.raw`[^\n\r\x{2028}\x{2029}]`],
+  ['[^]', String.raw`[\x00-\x{10ffff}]`],
+  ['[]', String.raw`[^\x00-\x{10ffff}]`],
+]);
+const categories = new Map([
+  ['Letter', 'L'],
+  ['Uppercase_Letter', 'Lu'],
+  ['Lowercase_Letter', 'Ll'],
+  ['Mark', 'M'],
+  ['Number', 'N'],
+  ['Decimal_Number', 'Nd'],
+  ['digit', 'Nd'],
+  ['Punctuation', 'P'],
+  ['Symbol', 'S'],
+  ['Separator', 'Z'],
+]);
+
+/** Rewrites the tokens whose meaning in RE2 differs from that in JavaScript. */
+export function toRe2(tokens: Tokens): string {
+  const property = (part: string): string =>
+    part.replace(
+      /^(\\[pP])\{(?:(?:Script|sc|General_Category|gc)=)?(\w+)\}$/,
+      (_, start: string, name: string) => `${start}{${categories.get(name) ?? name}}`,
+    );
+  const inside = (part: string): string => sets.get(part) ?? { '[': '\\[', '\\b': '\\x08' }[part] ?? property(part);
+  const translate = (token: string): string => {
+    if (isClass(token)) return `[${partsOf(token).map(inside).join('')}]`;
+    return sets.has(token) ? `[${sets.get(token)}]` : property(token);
+  };
+  return tokens.map((token) => wholeTokens.get(token) ?? translate(token)).join('');
+}
