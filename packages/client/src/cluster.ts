@@ -14,6 +14,8 @@ import type { ProcessingTransaction } from './processing/processing-transactions
 import { Producer } from './producer/producer.ts';
 import type { Sending, SendOptions } from './producer/sending.ts';
 import { TopicSender } from './producer/topic-sender.ts';
+import type { Queue, QueueOptions } from './queues/queue.ts';
+import { Queues } from './queues/queues.ts';
 import { Readings } from './readings.ts';
 import type { OutgoingRecord } from './records/outgoing-record.ts';
 import type { AnyCodec } from './topics/codec.ts';
@@ -24,6 +26,18 @@ import { type TransactionOptions, Transactions } from './transactions/transactio
 export interface Cluster extends Consuming, Sending, AsyncDisposable {
   /** Topics, settings, groups, offsets and ACLs. */
   readonly admin: Admin;
+  /**
+   * Returns a job queue, which is created at its first use. It needs a StreamBus cluster.
+   *
+   * ```ts
+   * const mails = cluster.queue('mails', { schema: Mail, attempts: 8 });
+   * await mails.add({ to: 'ann@example.com' }, { id: 'welcome-ann', delayMs: 60_000 });
+   * mails.work({ concurrency: 10 }, (job) => send(job.data));
+   * ```
+   *
+   * @throws ClientError `CLIENT_INVALID` for a bad name or option
+   */
+  queue<Input = unknown, Output = Input>(name: string, options?: QueueOptions<Input, Output>): Queue<Input, Output>;
   /**
    * Runs a transaction: all of its records are written, or none is read by consumers of committed records. Commits when
    * `work` resolves; aborts and rejects when it rejects, or when a record could not be sent.
@@ -58,11 +72,13 @@ export function createCluster(
   const sender = new TopicSender(link, producer);
   const transactions = new Transactions(link);
   const readings = new Readings(link, transactions, (topic, record) => sender.send(topic, record));
+  const queues = new Queues(link, readings, (topic, record) => sender.send(topic, record));
   const finish = async (deadline: Deadline): Promise<readonly Partial<Abandoned>[]> => {
     const flush = async (): Promise<Partial<Abandoned>> => {
       // The work of a transaction may still call `send`.
       const unended = await transactions.close(deadline);
-      return { transactions: unended, unsent: await sender.close(deadline.remainingMs) };
+      const unsentJobs = await queues.flush(deadline);
+      return { transactions: unended, unsent: unsentJobs + (await sender.close(deadline.remainingMs)) };
     };
     return await readings.close(deadline, flush).finally(() => link.close());
   };
@@ -83,6 +99,7 @@ export function createCluster(
       records: Iterable<OutgoingRecord> | AsyncIterable<OutgoingRecord>,
       options?: SendOptions,
     ) => sender.sendAll(topic, records, options),
+    queue: (name, options) => queues.open(name, options),
     ping: (options) => ping(link, options),
     ...consumingOf(readings),
     transaction: (id, work, options) => readings.processing.run(id, work, options),

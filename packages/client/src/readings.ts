@@ -27,7 +27,7 @@ import { PartitionReading } from './reading/partition-reading.ts';
 import { checkReadOptions, type ReadOptions } from './reading/read-options.ts';
 import type { RecordOf } from './reading/received-record.ts';
 import { RecordIterator, type RecordSource } from './reading/record-iterator.ts';
-import { ShareConsumption } from './share/share-consumption.ts';
+import { consumeRecords } from './share/record-processor.ts';
 import { checkWorkOptions, type WorkOptions } from './share/work-options.ts';
 import { type Table, type TableOptions, TopicTable } from './tables/table.ts';
 import type { AnyCodec } from './topics/codec.ts';
@@ -75,7 +75,7 @@ export class Readings {
   }
 
   run(topics: Topics, options: RunOptions, handler: Handler): ConsumerHandle {
-    return this.#start('run', options, handler, (link) => {
+    return this.start('run', options, handler, (link) => {
       checkRunOptions(options);
       const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
       return new GroupConsumption(consumer, new GroupWorker({ link, consumer, options, handler, send: this.#send }));
@@ -83,7 +83,7 @@ export class Readings {
   }
 
   runBatches(topics: Topics, options: BatchOptions, handler: BatchHandler): ConsumerHandle {
-    return this.#start('runBatches', options, handler, (link) => {
+    return this.start('runBatches', options, handler, (link) => {
       checkBatchOptions(options);
       const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
       return new GroupConsumption(consumer, new BatchWorker({ link, consumer, options, handler, send: this.#send }));
@@ -96,7 +96,7 @@ export class Readings {
     options: TransactionalRunOptions,
     handler: TransactionalHandler,
   ): ConsumerHandle {
-    return this.#start('runInTransactions', options, handler, (link) => {
+    return this.start('runInTransactions', options, handler, (link) => {
       checkTransactionalId(id);
       checkTransactionalRun(options);
       const subscription = new Subscription(topics, options.deadLetterTopic);
@@ -113,9 +113,9 @@ export class Readings {
   }
 
   work(topics: Topics, options: WorkOptions, handler: Handler): ConsumerHandle {
-    return this.#start('work', options, handler, (link) => {
+    return this.start('work', options, handler, (link) => {
       checkWorkOptions(options);
-      return new ShareConsumption({ link, subscription: new Subscription(topics), options, handler, send: this.#send });
+      return consumeRecords({ link, subscription: new Subscription(topics), options, handler, send: this.#send });
     });
   }
 
@@ -154,7 +154,8 @@ export class Readings {
     return () => void this.#open.delete(closable);
   }
 
-  #start(
+  /** Starts a consumer that the client closes. Errors of `create` reject the handle. */
+  start(
     method: string,
     options: { readonly signal?: AbortSignal | undefined },
     handler: unknown,

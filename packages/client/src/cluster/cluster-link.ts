@@ -183,6 +183,11 @@ export class ClusterLink {
     return withinDeadline(result, { clock: this.ports.clock, timeoutMs, timeoutError, signal: this.#closed.signal });
   }
 
+  /** Lets no broker auto-create a topic from now on. */
+  neverCreate(topic: string): void {
+    this.#metadata.neverCreate(topic);
+  }
+
   /** The deadline of an operation that starts now. */
   #deadline(timeoutMs: number = this.settings.timeoutMs): RetryDeadline {
     const { timeoutMs: overallMs, connectTimeoutMs } = this.settings;

@@ -9,6 +9,7 @@ export class MetadataLoader {
   readonly #apply: (response: MetadataResponse) => void;
   /** Maps each topic to whether the broker may auto-create it. */
   readonly #wanted = new Map<string, boolean>();
+  readonly #neverCreated = new Set<string>();
   #running: Promise<void> | undefined;
   #next: Promise<void> | undefined;
 
@@ -21,7 +22,13 @@ export class MetadataLoader {
   }
 
   want(topic: string, mayCreate: boolean): void {
-    this.#wanted.set(topic, mayCreate || this.#wanted.get(topic) === true);
+    this.#wanted.set(topic, (mayCreate || this.#wanted.get(topic) === true) && !this.#neverCreated.has(topic));
+  }
+
+  /** Lets no broker auto-create a topic from now on. */
+  neverCreate(topic: string): void {
+    this.#neverCreated.add(topic);
+    if (this.#wanted.has(topic)) this.#wanted.set(topic, false);
   }
 
   /** Forgets a topic that does not exist, so that later requests omit it. */

@@ -34,15 +34,25 @@ export class Results {
   }
 }
 
-function deliver({ topic, partition, receipts, baseOffset, appendTimeMs, error }: Settlement<Receipt>): void {
+function deliver({
+  topic,
+  partition,
+  receipts,
+  baseOffset,
+  appendTimeMs,
+  duplicates,
+  error,
+}: Settlement<Receipt>): void {
   if (error !== undefined) {
     for (const receipt of receipts) receipt.failed(error);
     return;
   }
   const batch = { topic, partition, offset: baseOffset, timestamp: appendTimeMs };
   let offset = baseOffset;
+  const dropped = duplicates?.length ? new Set(duplicates) : undefined;
+  let index = 0;
   for (const receipt of receipts) {
-    receipt.written(batch, offset);
+    receipt.written(dropped?.has(index++) ? { ...batch, isDuplicate: true } : batch, offset);
     if (baseOffset >= 0) offset++;
   }
 }

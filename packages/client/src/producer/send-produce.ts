@@ -120,7 +120,7 @@ function match<Receipt>(
       const { errorCode, baseOffset, logAppendTimeMs, errorMessage, recordErrors, currentLeader } = answer;
       if (errorCode === 0) {
         link.ports.onProduced?.(batch.topic, batch.partition, answer);
-        return [batch, { baseOffset, appendTimeMs: logAppendTimeMs }];
+        return [batch, { baseOffset, appendTimeMs: logAppendTimeMs, duplicates: answer.duplicateRecords }];
       }
       link.view.learnLeader(batch.topic, batch.partition, currentLeader, nodeEndpoints);
       const refused = new Map(recordErrors.map((error) => [error.batchIndex, error.batchIndexErrorMessage]));

@@ -1,6 +1,5 @@
 import type { Attempt } from '../handlers/attempt.ts';
 import type { WorkHandle } from '../handlers/consumer-handle.ts';
-import type { Signal } from '../options/node-types.ts';
 import type { StandardSchema } from '../topics/standard-schema.ts';
 
 /** An exponential backoff: it doubles after each failed attempt. For a fixed one, set both to the same value. */
@@ -75,7 +74,7 @@ export interface QueueWorkOptions<Data = unknown> {
   /** Receives the error of each failed attempt. Default: a process warning. */
   readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
   /** Closes the worker when it is aborted. */
-  readonly signal?: Signal | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /**
@@ -107,13 +106,14 @@ export interface QueuedJob<Data = unknown> {
   readonly addedAt: Date;
   /** When a delayed job is due. */
   readonly runAt: Date | undefined;
+  /** The error of the last failed attempt. */
+  readonly error: JobError | undefined;
 }
 
 /** A job that has used up its attempts. It is kept until it is retried or deleted, or its retention ends. */
 export interface FailedJob<Data = unknown> extends QueuedJob<Data> {
   readonly state: 'failed';
   readonly failedAt: Date;
-  /** The error of the last attempt. */
   readonly error: JobError;
   /** Makes the job wait again, with all of its attempts. `id-taken`: a newer job has its id. */
   retry(): Promise<'retried' | 'id-taken' | 'not-found'>;
@@ -128,9 +128,12 @@ export type ScheduleTiming = (
       /** A name of the tz database. Default `UTC`. */
       readonly timeZone?: string | undefined;
     }
-  | { readonly everyMs: number }
+  | {
+      /** Runs at the multiples of this interval in Unix time. */
+      readonly everyMs: number;
+    }
 ) & {
-  /** Whether runs that were missed while the cluster was down or the schedule paused are dropped. Default false. */
+  /** Whether runs that were missed while the cluster was down or the schedule paused are dropped. Default: false for `cron`, true for `everyMs`. */
   readonly skipMissed?: boolean | undefined;
 };
 
@@ -163,6 +166,7 @@ export interface QueueStatus {
  */
 export interface Queue<Input = unknown, Output = Input> {
   readonly name: string;
+  readonly schema: StandardSchema<Input, Output> | undefined;
   /**
    * Adds a job, and resolves when it is on the disks of the cluster. Concurrent calls share requests.
    *
@@ -173,7 +177,7 @@ export interface Queue<Input = unknown, Output = Input> {
   cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
   /** Makes a delayed job due now. */
   promote(id: string): Promise<'promoted' | 'not-found'>;
-  /** The waiting, delayed or active job with this id. */
+  /** The unfinished job with this id, or else the one that failed last. */
   get(id: string): Promise<QueuedJob<Input> | undefined>;
   /** Runs jobs until the worker or the client is closed. */
   work(options: QueueWorkOptions<Output>, handler: JobHandler<Output>): WorkHandle;

@@ -33,6 +33,8 @@ export interface SentRecord {
   readonly offset: number;
   /** Unix time in milliseconds: the record's timestamp, or the broker's for topics with log append time. */
   readonly timestamp: number;
+  /** Set if the topic is a job queue that has dropped the record, because another job has its id. */
+  readonly isDuplicate?: true;
 }
 
 const fields: readonly string[] = ['value', 'key', 'headers', 'partition', 'timestamp', 'delayMs', 'deduplicate'];

@@ -12,6 +12,8 @@ export interface ReleaseOptions {
   readonly isUnused?: boolean;
   /** For a renewal: the consumer begins to process only this record, so a crash counts against it. Default false. */
   readonly runsAlone?: boolean;
+  /** For a queue: the error of the job, as JSON. Default: none. */
+  readonly failure?: string;
 }
 
 /** An acknowledgement of consecutive offsets, both inclusive. */
@@ -31,6 +33,7 @@ export interface AcknowledgementBatch {
   readonly longReleaseDelayMs: number;
   readonly isUnused: boolean;
   readonly runsAlone: boolean;
+  readonly failure: string;
 }
 
 const maxInt32 = 2 ** 31 - 1;
@@ -47,7 +50,7 @@ export function toBatches(acknowledgements: Acknowledgement[]): readonly Acknowl
   let last: Acknowledgement | undefined;
   const finish = (): void => {
     if (first === undefined || last === undefined) return;
-    const { firstOffset, type, releaseDelayMs = 0, isUnused = false, runsAlone = false } = first;
+    const { firstOffset, type, releaseDelayMs = 0, isUnused = false, runsAlone = false, failure = '' } = first;
     batches.push({
       firstOffset,
       lastOffset: last.lastOffset,
@@ -56,6 +59,7 @@ export function toBatches(acknowledgements: Acknowledgement[]): readonly Acknowl
       longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
       isUnused,
       runsAlone,
+      failure,
     });
   };
   for (const each of acknowledgements) {
@@ -75,6 +79,7 @@ function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
     one.type === other.type &&
     (one.releaseDelayMs ?? 0) === (other.releaseDelayMs ?? 0) &&
     (one.isUnused ?? false) === (other.isUnused ?? false) &&
-    one.runsAlone === other.runsAlone
+    one.runsAlone === other.runsAlone &&
+    one.failure === other.failure
   );
 }

@@ -1,4 +1,5 @@
 import type { KafkaRecord } from '@streambus/kafka';
+import type { Attempt } from '../handlers/attempt.ts';
 import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions } from './acknowledgements.ts';
 import type { ShareError } from './share-error.ts';
 import type { RetryOptions, ShareRecord, ShareRecordHeader } from './share-record.ts';
@@ -17,7 +18,12 @@ export type OnAcknowledged = (error: ShareError | undefined) => void;
 export interface Acknowledger {
   /** The highest delivery count with which a record may be prefetched; 0 if the broker counts every delivery. */
   readonly prefetchDeliveryLimit: number;
-  acknowledge(delivery: Delivery, type: AcknowledgeType, onAcknowledged: OnAcknowledged): void;
+  acknowledge(
+    delivery: Delivery,
+    type: AcknowledgeType,
+    onAcknowledged: OnAcknowledged,
+    options?: ReleaseOptions,
+  ): void;
   /** Releases the record after a delay. */
   releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void;
   /** Releases the record without counting its delivery. */
@@ -52,7 +58,8 @@ export class Delivery implements ShareRecord {
   takenAtMs = 0;
   readonly #acknowledger: Acknowledger;
   #controller: AbortController | undefined;
-  #lost: ShareError | undefined;
+  #isLost = false;
+  #abortReason: Error | undefined;
   #settled: Promise<void> | undefined;
   #settledAs: AcknowledgeType | undefined;
 
@@ -82,13 +89,13 @@ export class Delivery implements ShareRecord {
 
   get signal(): AbortSignal {
     this.#controller ??= new AbortController();
-    if (this.#lost !== undefined) this.#controller.abort(this.#lost);
+    if (this.#abortReason !== undefined) this.#controller.abort(this.#abortReason);
     return this.#controller.signal;
   }
 
   /** Whether the record is no longer locked for this consumer. */
   get isLost(): boolean {
-    return this.#lost !== undefined;
+    return this.#isLost;
   }
 
   /** Whether the application has acknowledged the record. */
@@ -146,6 +153,12 @@ export class Delivery implements ShareRecord {
     void this.#settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs });
   }
 
+  /** Reports a failed attempt of a job. @param backoffMs - undefined if the job gets no further attempt */
+  fail(failure: string, backoffMs: number | undefined): void {
+    const type = backoffMs === undefined ? acknowledgeTypes.reject : acknowledgeTypes.release;
+    void this.#settle(type, { failure, releaseDelayMs: backoffMs ?? 0 });
+  }
+
   /** Makes a crash of this consumer count against the record. @returns whether the record is still locked */
   startAlone(): Promise<boolean> {
     return new Promise((resolve) => this.#acknowledger.startAlone(this, (error) => resolve(error === undefined)));
@@ -158,8 +171,14 @@ export class Delivery implements ShareRecord {
 
   /** Called when this consumer has lost the record's lock. */
   lose(error: ShareError): void {
-    this.#lost = error;
-    this.#controller?.abort(error);
+    this.#isLost = true;
+    this.abort(error);
+  }
+
+  /** Aborts {@link signal}. */
+  abort(reason: Error): void {
+    this.#abortReason ??= reason;
+    this.#controller?.abort(reason);
   }
 
   /** The first acknowledgement counts; further calls return its result. */
@@ -169,8 +188,9 @@ export class Delivery implements ShareRecord {
       this.#settled = new Promise((resolve, reject) => {
         const onAcknowledged: OnAcknowledged = (error) => (error === undefined ? resolve() : reject(error));
         if (release?.isUnused) this.#acknowledger.handBack(this, onAcknowledged, release.releaseDelayMs ?? 0);
-        else if (release?.releaseDelayMs) this.#acknowledger.releaseLater(this, release.releaseDelayMs, onAcknowledged);
-        else this.#acknowledger.acknowledge(this, type, onAcknowledged);
+        else if (release?.releaseDelayMs && release.failure === undefined)
+          this.#acknowledger.releaseLater(this, release.releaseDelayMs, onAcknowledged);
+        else this.#acknowledger.acknowledge(this, type, onAcknowledged, release);
       });
       // The caller may not wait for the result.
       this.#settled.catch(() => {});
@@ -184,4 +204,23 @@ const noHeaders: readonly ShareRecordHeader[] = [];
 function toBuffer(bytes: Uint8Array | null): Buffer | null {
   if (bytes === null || Buffer.isBuffer(bytes)) return bytes;
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
+
+/** The context that a handler receives with a delivery. */
+export class DeliveryAttempt implements Attempt {
+  readonly attempt: number;
+  readonly #delivery: Delivery;
+
+  constructor(delivery: Delivery) {
+    this.attempt = delivery.deliveryCount;
+    this.#delivery = delivery;
+  }
+
+  get isLost(): boolean {
+    return this.#delivery.isLost;
+  }
+
+  get signal(): AbortSignal {
+    return this.#delivery.signal;
+  }
 }

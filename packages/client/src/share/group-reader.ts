@@ -11,7 +11,13 @@ import {
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import type { ErrorReports } from './error-reports.ts';
-import { type GroupLimits, prepareGroup, type StartSetting } from './group-settings.ts';
+import {
+  type GroupLimits,
+  prepareGroup,
+  prepareQueue,
+  type QueueMembership,
+  type StartSetting,
+} from './group-settings.ts';
 import { LeaderLink } from './leader-link.ts';
 import { type Assignment, Membership } from './membership.ts';
 import type { Demand, RecordStore } from './record-store.ts';
@@ -23,7 +29,9 @@ export interface GroupReaderOptions {
   readonly cluster: ClusterLink;
   readonly groupId: string;
   readonly topics: readonly string[];
-  readonly start: StartSetting;
+  /** Undefined for a queue. */
+  readonly start: StartSetting | undefined;
+  readonly queue?: QueueMembership;
   readonly checkCrcs: boolean | undefined;
   /** If undefined, prefetches only from brokers that can release records without counting a delivery. */
   readonly prefetch: boolean | undefined;
@@ -90,9 +98,11 @@ export class GroupReader implements RecordTaker {
 
   /** Reads until {@link end}. */
   async run(): Promise<void> {
-    const { groupId, onFatal } = this.#options;
+    const { groupId, start, queue, reports, onFatal } = this.#options;
+    const { signal } = this.#stop;
     try {
-      this.onLimits(await prepareGroup(this.#link, groupId, { ...this.#options, signal: this.#stop.signal }));
+      if (queue !== undefined) await prepareQueue(this.#link, queue, { reports, signal });
+      if (start !== undefined) this.onLimits(await prepareGroup(this.#link, groupId, { start, reports, signal }));
       this.refresh();
       await this.#membership.run();
     } catch (thrown) {
@@ -283,6 +293,7 @@ export class GroupReader implements RecordTaker {
       checkCrcs,
       groupId,
       memberId: this.#memberId,
+      maxAttempts: this.#options.queue?.maxAttempts,
       address,
       link: this.#link,
       compression: this.#compression,

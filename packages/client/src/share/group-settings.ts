@@ -1,5 +1,6 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { Backoff, delay } from '@streambus/runtime';
+import { ClientError } from '../errors/client-error.ts';
 import type { ErrorReports } from './error-reports.ts';
 import { nameOfError, ShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
@@ -21,6 +22,13 @@ export interface StartSetting {
   readonly oldest: 'always' | 'unless-set' | 'never';
   /** The workaround to suggest to a user who lacks the permission. */
   readonly alternative: string;
+}
+
+/** Makes a worker the worker of a queue, whose group needs no settings. */
+export interface QueueMembership {
+  readonly maxAttempts: number;
+  /** Creates the queue unless it exists. @throws ClientError */
+  ensure(): Promise<void> | undefined;
 }
 
 export interface PrepareOptions {
@@ -68,6 +76,25 @@ export async function prepareGroup(
     await delay(link.ports.clock, backoff.next(), signal).catch(() => {});
   }
   return { maxDeliveries: undefined, maxReleaseDelayMs: 0 };
+}
+
+/** Creates a queue unless it exists, however long the cluster is unreachable. @throws ClientError that is not retriable */
+export async function prepareQueue(
+  { ports }: ShareLink,
+  queue: QueueMembership,
+  { reports, signal }: Omit<PrepareOptions, 'start'>,
+): Promise<void> {
+  const backoff = new Backoff(retryBounds, ports.random);
+  while (!signal.aborted) {
+    try {
+      return await queue.ensure();
+    } catch (thrown) {
+      if (signal.aborted) return;
+      if (!(thrown instanceof ClientError) || !thrown.retriable) throw thrown;
+      reports.failed(new ShareError('SHARE_UNREACHABLE', thrown.message, { cause: thrown }));
+    }
+    await delay(ports.clock, backoff.next(), signal).catch(() => {});
+  }
 }
 
 /** Returns the settings of the group, or none if the user lacks permission to read them. */

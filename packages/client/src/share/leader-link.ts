@@ -8,6 +8,7 @@ import { type RecordTaker, ShareSession } from './share-session.ts';
 export interface LeaderLinkOptions {
   readonly groupId: string;
   readonly memberId: string;
+  readonly maxAttempts: number | undefined;
   readonly address: SocketAddress;
   readonly link: ShareLink;
   readonly compression: Compression;

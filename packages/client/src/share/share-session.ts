@@ -40,6 +40,8 @@ export interface RecordTaker {
 export interface ShareSessionOptions {
   readonly groupId: string;
   readonly memberId: string;
+  /** For a queue: the attempts of a job whose workers crash. */
+  readonly maxAttempts?: number | undefined;
   readonly connection: BrokerConnection;
   readonly compression: Compression;
   readonly checkCrcs?: boolean | undefined;
@@ -177,7 +179,8 @@ export class ShareSession implements Acknowledger {
 
   /** Makes a StreamBus broker respond to the open fetch now. */
   hurry(): void {
-    const isSupported = this.prefetchDeliveryLimit > 0 || this.#options.taker.maxReleaseDelayMs > 0;
+    const { taker, maxAttempts } = this.#options;
+    const isSupported = this.prefetchDeliveryLimit > 0 || taker.maxReleaseDelayMs > 0 || maxAttempts !== undefined;
     if (isSupported && this.#isFetching) this.#sender.sendEvenIfEmpty();
   }
 
@@ -200,9 +203,11 @@ export class ShareSession implements Acknowledger {
     release?: ReleaseOptions,
   ): void {
     const isDone = type !== acknowledgeTypes.release;
-    if (!isDone) this.#known.forget(delivery);
+    const isAccepted = type === acknowledgeTypes.accept;
+    // A rejected job can return too, when it is retried.
+    if (!isAccepted) this.#known.forget(delivery);
     const settle: OnAcknowledged = (error) => {
-      if (isDone) this.#known.answer(delivery);
+      if (isAccepted) this.#known.answer(delivery);
       // A failed release is harmless, because the record is already unlocked.
       if (error !== undefined && isDone) this.#options.taker.onUnacknowledged(delivery, error);
       onAcknowledged(error);
@@ -287,6 +292,7 @@ export class ShareSession implements Acknowledger {
       shareAcquireMode: recordLimitMode,
       wantsExtensions: true,
       reportsAttempts: true,
+      maxAttempts: this.#options.maxAttempts ?? 0,
       topics: byTopic(added, ({ partition }) => ({ partitionIndex: partition, acknowledgementBatches: [] })),
       forgottenTopicsData: byTopic(forgotten, ({ partition }) => partition),
     });
@@ -319,8 +325,7 @@ export class ShareSession implements Acknowledger {
     this.#prefetch.onFetched(deliveries, this.#fetched.size);
     const added = deliveries.filter((delivery) => {
       const known = this.#known.add(delivery);
-      const isDone = known?.settledAs === acknowledgeTypes.accept || known?.settledAs === acknowledgeTypes.reject;
-      if (isDone) this.#add(delivery, acknowledgeTypes.accept, () => {});
+      if (known?.settledAs === acknowledgeTypes.accept) this.#add(delivery, acknowledgeTypes.accept, () => {});
       else if (known !== undefined) this.#held.renewed(known, sentAtMs);
       return known === undefined;
     });

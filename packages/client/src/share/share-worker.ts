@@ -3,7 +3,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import { ErrorReports } from './error-reports.ts';
 import { GroupReader } from './group-reader.ts';
-import type { StartSetting } from './group-settings.ts';
+import type { QueueMembership, StartSetting } from './group-settings.ts';
 import type { SuspectTurn } from './quarantine.ts';
 import { RecordStore } from './record-store.ts';
 import { ShareError } from './share-error.ts';
@@ -13,7 +13,9 @@ export interface ShareWorkerOptions {
   readonly link: ClusterLink;
   readonly groupId: string;
   readonly topics: readonly string[];
-  readonly start: StartSetting;
+  /** Undefined for a queue. */
+  readonly start: StartSetting | undefined;
+  readonly queue?: QueueMembership;
   readonly checkCrcs: boolean | undefined;
   readonly prefetch: boolean | undefined;
   /** Receives the errors that do not stop the worker. */
@@ -47,6 +49,7 @@ export class ShareWorker {
   readonly #store: RecordStore;
   readonly #reader: GroupReader;
   readonly #isPrefetchForced: boolean;
+  readonly #isQueue: boolean;
   readonly #loops = new Set<Promise<void>>();
   /** The records in progress. The promise of a record's outcome is created only if a caller waits for it. */
   readonly #inProgress = new Map<Delivery, Deferred<boolean> | undefined>();
@@ -60,6 +63,7 @@ export class ShareWorker {
     this.#clock = link.ports.clock;
     this.#store = new RecordStore(this.#clock, suspectTurnOf(link), () => this.#reader.poke());
     this.#isPrefetchForced = options.prefetch === true;
+    this.#isQueue = options.queue !== undefined;
     this.reports = new ErrorReports(this.#clock, onError);
     this.#reader = new GroupReader({
       ...options,
@@ -199,8 +203,9 @@ export class ShareWorker {
     const error = new ShareError('SHARE_STOPPED', 'the consumer was stopped');
     for (const record of this.#inProgress.keys()) {
       this.unfinished.add(record.from);
-      // The handler has timed out, which counts as an attempt.
-      void record.release();
+      // The handler has timed out, which counts as an attempt. But a deployment must never make a job fail.
+      if (this.#isQueue) record.handBack();
+      else void record.release();
       record.lose(error);
       if (record.isSuspect) this.#store.endSuspect();
     }

@@ -38,3 +38,11 @@ it('recognizes a record that several failovers redeliver while it is in progress
   isDone.resolve(true);
   expect(await Promise.all(redelivered)).toEqual([true, true]);
 });
+
+it.each(['reject', 'release'] as const)('does not take an unconfirmed %s for a success', async (method) => {
+  const work = new UnconfirmedWork();
+  const record = deliver(1, 'one', 1);
+  void record[method]();
+  work.add(record, Promise.resolve(true));
+  expect(await work.take(deliver(1, 'one', 1))).toBe(false);
+});

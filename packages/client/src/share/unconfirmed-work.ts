@@ -1,3 +1,4 @@
+import { acknowledgeTypes } from './acknowledgements.ts';
 import type { Delivery } from './delivery.ts';
 
 /** Above this limit, the oldest records are forgotten, and are processed again if they are redelivered. */
@@ -36,7 +37,8 @@ export class UnconfirmedWork {
     // The entry stays during the wait, because another failover may deliver the record a third time.
     const isDone = isSame(work.record, record) && (await work.isDone);
     if (this.#work.get(key) === work) this.#work.delete(key);
-    return isDone;
+    // The caller accepts the record, which must not turn a rejection or a release into a success.
+    return isDone && (work.record.settledAs ?? acknowledgeTypes.accept) === acknowledgeTypes.accept;
   }
 }
 

@@ -28,7 +28,7 @@ export interface ProducerLimits {
 
 /** The response for one batch. */
 export type BatchResult =
-  | { readonly baseOffset: number; readonly appendTimeMs: number }
+  | { readonly baseOffset: number; readonly appendTimeMs: number; readonly duplicates?: readonly number[] }
   | {
       readonly kafkaCode: number;
       readonly message: string | null;
@@ -47,6 +47,8 @@ export interface Settlement<Receipt> {
   /** Set for written records; -1 if the broker did not return it. */
   readonly baseOffset: number;
   readonly appendTimeMs: number;
+  /** The indexes of the records that a queue has dropped. */
+  readonly duplicates?: readonly number[];
   readonly error: ClientError | undefined;
 }
 

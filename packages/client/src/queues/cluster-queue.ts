@@ -1,0 +1,257 @@
+import {
+  cancelJob,
+  cancelJobs,
+  deleteFailedJob,
+  deleteFailedJobs,
+  getJob,
+  listJobs,
+  promoteJob,
+  retryFailedJobs,
+  retryJob,
+  type StoredJob,
+} from '../admin/operations/jobs.ts';
+import { describeQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
+import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operations/schedules.ts';
+import type { AdminTransport } from '../admin/operations/transport.ts';
+import { withRetries } from '../admin/with-retries.ts';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { ClientError } from '../errors/client-error.ts';
+import type { WorkHandle } from '../handlers/consumer-handle.ts';
+import { show } from '../options/option-rules.ts';
+import type { Readings } from '../readings.ts';
+import type { OutgoingRecord } from '../records/outgoing-record.ts';
+import { ShareConsumption } from '../share/share-consumption.ts';
+import type { StandardSchema } from '../topics/standard-schema.ts';
+import { JobData, parseLeniently } from './job-data.ts';
+import { defaultAttempts, headersOf } from './job-headers.ts';
+import { JobProcessor } from './job-processor.ts';
+import { isMissing, type JobSender } from './job-sender.ts';
+import type {
+  AddedJob,
+  AddOptions,
+  FailedJob,
+  JobCounts,
+  JobHandler,
+  JobState,
+  Queue,
+  QueuedJob,
+  QueueOptions,
+  QueueSchedule,
+  QueueStatus,
+  QueueWorkOptions,
+  RateLimit,
+  ScheduleTiming,
+} from './queue.ts';
+import {
+  checkAddOptions,
+  checkQueueWorkOptions,
+  checkRateLimit,
+  checkScheduleName,
+  checkTiming,
+} from './queue-options.ts';
+
+export interface ClusterQueueDependencies {
+  readonly link: ClusterLink;
+  readonly readings: Readings;
+  readonly sender: JobSender;
+  /** Creates the queue unless it exists. @returns undefined if it is known to exist */
+  ensure(): Promise<void> | undefined;
+  /** Called when the queue turns out to be deleted. */
+  onMissing(): void;
+}
+
+/** The untyped implementation of {@link Queue}. */
+export class ClusterQueue implements Queue {
+  readonly name: string;
+  readonly schema: StandardSchema | undefined;
+  readonly #options: QueueOptions<never, unknown>;
+  readonly #dependencies: ClusterQueueDependencies;
+  readonly #data: JobData;
+
+  constructor(name: string, options: QueueOptions<never, unknown>, dependencies: ClusterQueueDependencies) {
+    this.name = name;
+    this.schema = options.schema;
+    this.#options = options;
+    this.#dependencies = dependencies;
+    this.#data = new JobData(dependencies.link, name, options.schema);
+  }
+
+  add(data: unknown, options?: AddOptions): Promise<AddedJob> {
+    try {
+      if (options !== undefined) checkAddOptions(options);
+      const id = options?.id;
+      const headers = options && headersOf(options);
+      // The key puts all jobs with the same id into one partition.
+      const toRecord = (value: string | null): OutgoingRecord => ({ key: id, value, headers });
+      const value = this.#data.encode(data);
+      return this.#dependencies.sender.add(id, value instanceof Promise ? value.then(toRecord) : toRecord(value));
+    } catch (thrown) {
+      return Promise.reject(thrown);
+    }
+  }
+
+  cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'> {
+    return this.#call('cancel a job of', (transport) => cancelJob(transport, this.name, id));
+  }
+
+  promote(id: string): Promise<'promoted' | 'not-found'> {
+    return this.#call('promote a job of', (transport) => promoteJob(transport, this.name, id));
+  }
+
+  async get(id: string): Promise<QueuedJob | undefined> {
+    const stored = await this.#call('find a job of', (transport) => getJob(transport, this.name, id));
+    return stored && this.#toJob(stored);
+  }
+
+  work(first: QueueWorkOptions | JobHandler<unknown>, second?: JobHandler<unknown>): WorkHandle {
+    const [options, handler] = typeof first === 'function' ? [{}, first] : [first, second as JobHandler<unknown>];
+    const { readings, ensure } = this.#dependencies;
+    const queue = this.name;
+    return readings.start('work', options, handler, (link) => {
+      checkQueueWorkOptions(options);
+      const dependencies = { link, queue, data: this.#data, retry: this.#options, options, handler };
+      return new ShareConsumption({
+        link,
+        concurrency: options.concurrency,
+        worker: {
+          groupId: queue,
+          topics: [queue],
+          start: undefined,
+          checkCrcs: undefined,
+          prefetch: options.prefetch === false ? false : undefined,
+          queue: { maxAttempts: this.#options.attempts ?? defaultAttempts, ensure },
+        },
+        createProcessor: (host) => new JobProcessor(dependencies, host),
+      });
+    });
+  }
+
+  async schedule(name: string, timing: ScheduleTiming, data?: unknown): Promise<void> {
+    checkScheduleName(name);
+    checkTiming(timing);
+    const { skipMissed, ...times } = timing;
+    const text = await this.#data.encode(data);
+    const schedule = {
+      ...times,
+      name: this.#scheduleName(name),
+      topic: this.name,
+      value: text === null ? null : Buffer.from(text),
+      sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
+    };
+    await this.#call('store a schedule of', (transport) => upsertSchedule(transport, schedule));
+  }
+
+  async unschedule(name: string): Promise<boolean> {
+    checkScheduleName(name);
+    return await this.#call('delete a schedule of', (transport) => deleteSchedule(transport, this.#scheduleName(name)));
+  }
+
+  async schedules(): Promise<QueueSchedule[]> {
+    const all = await this.#call('list the schedules of', (transport) =>
+      listSchedules(transport, { topic: this.name }),
+    );
+    const prefix = this.#scheduleName('');
+    return all
+      .filter(({ name }) => name.startsWith(prefix))
+      .map(({ name, cron, timeZone, everyMs, nextMs, isPaused }) => ({
+        name: name.slice(prefix.length),
+        cron,
+        timeZone: cron === undefined ? undefined : timeZone,
+        everyMs,
+        nextRunAt: nextMs === undefined ? undefined : new Date(nextMs),
+        isPaused,
+      }));
+  }
+
+  async counts(): Promise<JobCounts> {
+    return (await this.status()).counts;
+  }
+
+  async status(): Promise<QueueStatus> {
+    const { counts, isPaused, rateLimit } = await this.#call('describe', (transport) =>
+      describeQueue(transport, this.name),
+    );
+    return { counts, isPaused, rateLimit };
+  }
+
+  async *jobs(state: JobState): AsyncGenerator<QueuedJob, void, void> {
+    let cursor: string | undefined;
+    do {
+      const options = { state, cursor };
+      const page = await this.#call('list the jobs of', (transport) => listJobs(transport, this.name, options));
+      for (const stored of page.jobs) yield this.#toJob(stored);
+      cursor = page.cursor;
+    } while (cursor !== undefined);
+  }
+
+  failed(): AsyncIterable<FailedJob> {
+    return this.jobs('failed') as AsyncIterable<FailedJob>;
+  }
+
+  retryFailed(): Promise<number> {
+    return this.#call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
+  }
+
+  async clear(state: 'waiting' | 'delayed' | 'failed'): Promise<number> {
+    if (state === 'failed') return await this.#call('clear', (transport) => deleteFailedJobs(transport, this.name));
+    if (state === 'waiting' || state === 'delayed')
+      return await this.#call('clear', (transport) => cancelJobs(transport, this.name, state));
+    throw new ClientError(
+      'CLIENT_INVALID',
+      `the state to clear is ${show(state)}; it must be waiting, delayed or failed`,
+    );
+  }
+
+  pause(): Promise<void> {
+    return this.#call('pause', (transport) => setQueuePaused(transport, this.name, true));
+  }
+
+  resume(): Promise<void> {
+    return this.#call('resume', (transport) => setQueuePaused(transport, this.name, false));
+  }
+
+  async setRateLimit(limit: RateLimit | null): Promise<void> {
+    if (limit !== null) checkRateLimit(limit);
+    await this.#call('set the rate limit of', (transport) =>
+      setQueueRateLimit(transport, this.name, limit ?? undefined),
+    );
+  }
+
+  /** The names of schedules are unique in the cluster. No topic name contains a slash. */
+  #scheduleName(name: string): string {
+    return `${this.name}/${name}`;
+  }
+
+  #toJob(stored: StoredJob): QueuedJob | FailedJob {
+    const { id, ref, state, attempts, addedMs, dueMs, failedMs } = stored;
+    const error = stored.error && { ...stored.error, stack: stored.error.stack || undefined };
+    const runAt = state === 'delayed' && dueMs !== undefined ? new Date(dueMs) : undefined;
+    const data = parseLeniently(stored.value);
+    const job = { id, state, data, failedAttempts: attempts, addedAt: new Date(addedMs), runAt, error };
+    if (state !== 'failed') return job;
+    return {
+      ...job,
+      state,
+      failedAt: new Date(failedMs ?? addedMs),
+      error: error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
+      retry: () => this.#call('retry a job of', (transport) => retryJob(transport, this.name, ref)),
+      delete: () => this.#call('delete a job of', (transport) => deleteFailedJob(transport, this.name, ref)),
+    };
+  }
+
+  /** Runs an admin operation on the queue, which is created again if it was deleted. */
+  async #call<Result>(verb: string, operation: (transport: AdminTransport) => Promise<Result>): Promise<Result> {
+    const { link, ensure, onMissing } = this.#dependencies;
+    const attempt = async (): Promise<Result> => {
+      await ensure();
+      return await withRetries(link, `${verb} the queue ${this.name}`, operation);
+    };
+    try {
+      return await attempt();
+    } catch (thrown) {
+      if (!isMissing(thrown)) throw thrown;
+      onMissing();
+      return await attempt();
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import { jobHeaders, jobRef, jobRefHeader } from '@streambus/kafka';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { ClientError } from '../errors/client-error.ts';
+import { NonRetryableError, RetryAfter } from '../handlers/handler-errors.ts';
+import { invokeHandler } from '../handlers/invoke-handler.ts';
+import { warn } from '../handlers/warn.ts';
+import { callSafely, withinDeadline } from '../options/callbacks.ts';
+import { DecodedRecord } from '../reading/received-record.ts';
+import { type Delivery, DeliveryAttempt } from '../share/delivery.ts';
+import type { Processor, ProcessorHost } from '../share/share-consumption.ts';
+import { type Topic, topic } from '../topics/topic.ts';
+import type { JobData } from './job-data.ts';
+import { encodeFailure } from './job-failure.ts';
+import { backoffOf, maxAttemptsOf } from './job-headers.ts';
+import type { Job, JobHandler, JobRetryOptions, QueueWorkOptions } from './queue.ts';
+
+export interface JobProcessorDependencies {
+  readonly link: ClusterLink;
+  readonly queue: string;
+  readonly data: JobData;
+  readonly retry: JobRetryOptions;
+  readonly options: QueueWorkOptions;
+  readonly handler: JobHandler<unknown>;
+}
+
+/** The broker sets it on the jobs of a schedule. */
+const scheduleHeader = 'streambus.schedule';
+
+type MutableJob = { -readonly [Field in keyof Job]: Job[Field] };
+
+/** Runs the handler of a queue for each job, and tells the broker its result. */
+export class JobProcessor implements Processor {
+  readonly #dependencies: JobProcessorDependencies;
+  readonly #host: ProcessorHost;
+  readonly #topic: Topic;
+
+  constructor(dependencies: JobProcessorDependencies, host: ProcessorHost) {
+    this.#dependencies = dependencies;
+    this.#host = host;
+    this.#topic = topic(dependencies.queue);
+  }
+
+  async process(delivery: Delivery): Promise<void> {
+    const job = this.#toJob(delivery);
+    let isDecoded = false;
+    try {
+      const data = this.#dependencies.data.decode(delivery.value === null ? null : delivery.text());
+      job.data = data instanceof Promise ? await data : data;
+      isDecoded = true;
+      await this.#run(delivery, job);
+      this.#host.worker.finish(delivery, true);
+      void delivery.accept();
+    } catch (thrown) {
+      const isInvalid = !isDecoded && thrown instanceof ClientError && thrown.code === 'CLIENT_SCHEMA';
+      this.#fail(delivery, job, thrown, isInvalid);
+    }
+  }
+
+  #toJob(delivery: Delivery): MutableJob {
+    const { queue, retry } = this.#dependencies;
+    const schedule = delivery.header(scheduleHeader);
+    return {
+      id:
+        delivery.header(jobHeaders.id) ?? delivery.header(jobRefHeader) ?? jobRef(delivery.partition, delivery.offset),
+      queue,
+      data: undefined,
+      attempt: delivery.deliveryCount,
+      maxAttempts: maxAttemptsOf(delivery, retry),
+      schedule: schedule?.startsWith(`${queue}/`) ? schedule.slice(queue.length + 1) : schedule,
+    };
+  }
+
+  #run(delivery: Delivery, job: Job): Promise<unknown> {
+    const { link, queue, handler, options } = this.#dependencies;
+    const { partition, offset, timestamp, key, value, headers } = delivery;
+    const attempt = new DeliveryAttempt(delivery);
+    // Only telemetry reads the record.
+    const records = link.telemetry.isActive
+      ? [new DecodedRecord(this.#topic, partition, offset, timestamp, key, value, headers)]
+      : [];
+    const invocation = { method: 'work', group: queue, records, attempt: job.attempt } as const;
+    const { timeoutMs } = options;
+    if (timeoutMs === undefined) return invokeHandler(link, invocation, () => handler(job, attempt));
+    const timeoutError = (): Error => {
+      const error = new ClientError(
+        'CLIENT_TIMEOUT',
+        `the job ${job.id} of ${queue} has not finished within ${timeoutMs} ms`,
+      );
+      // Later, so that the timeout is the result even if the handler returns when it is aborted.
+      queueMicrotask(() => delivery.abort(error));
+      return error;
+    };
+    const deadline = { clock: link.ports.clock, timeoutMs, timeoutError, signal: this.#host.abandoned };
+    return invokeHandler(link, invocation, () => withinDeadline(handler(job, attempt), deadline));
+  }
+
+  #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {
+    const { retry, options } = this.#dependencies;
+    this.#host.worker.finish(delivery, false);
+    // The handler of a lost job has probably only obeyed its signal.
+    if (delivery.isLost) delivery.handBack();
+    else if (thrown instanceof RetryAfter) delivery.handBack(Math.ceil(thrown.delayMs));
+    else {
+      const isFinal = isInvalid || thrown instanceof NonRetryableError || job.attempt >= job.maxAttempts;
+      delivery.fail(encodeFailure(thrown), isFinal ? undefined : backoffOf(delivery, retry));
+      this.#host.onError(thrown);
+      callSafely('onError', () => (options.onError ?? warn)(thrown, job));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import { jobRef } from '@streambus/kafka';
+import { ClientError } from '../errors/client-error.ts';
+import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
+import type { AddedJob } from './queue.ts';
+
+export interface JobSenderDependencies {
+  send(record: OutgoingRecord): Promise<SentRecord>;
+  /** Creates the queue unless it exists. @returns undefined if it is known to exist */
+  ensure(): Promise<void> | undefined;
+  /** Called when the queue turns out to be deleted. */
+  onMissing(): void;
+}
+
+/** Passes the jobs of one queue to the producer, in the order of the calls, once the queue exists. */
+export class JobSender {
+  readonly #dependencies: JobSenderDependencies;
+  #preparing: Promise<void> | undefined;
+  #waiting = 0;
+
+  constructor(dependencies: JobSenderDependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  /** Resolves when the producer has all jobs, or they have failed. Undefined if no job waits. */
+  get preparing(): Promise<void> | undefined {
+    return this.#preparing;
+  }
+
+  /** The number of jobs that the producer does not have yet. */
+  get waiting(): number {
+    return this.#waiting;
+  }
+
+  async add(id: string | undefined, record: OutgoingRecord | Promise<OutgoingRecord>): Promise<AddedJob> {
+    let sent: SentRecord;
+    try {
+      sent = await this.#send(record);
+    } catch (thrown) {
+      if (!isMissing(thrown) || thrown.outcome !== 'rejected') throw thrown;
+      this.#dependencies.onMissing();
+      sent = await this.#send(record);
+    }
+    return { id: id ?? jobRef(sent.partition, sent.offset), added: sent.isDuplicate !== true };
+  }
+
+  #send(record: OutgoingRecord | Promise<OutgoingRecord>): Promise<SentRecord> {
+    const { send, ensure } = this.#dependencies;
+    const ensured = ensure();
+    if (ensured === undefined && this.#preparing === undefined && !(record instanceof Promise)) return send(record);
+    this.#waiting++;
+    const { promise, resolve, reject } = Promise.withResolvers<SentRecord>();
+    // Earlier jobs are awaited even if this one fails, so that later ones cannot overtake them.
+    const preparing = Promise.allSettled([record, ensured, this.#preparing]).then(([encoded, queue]) => {
+      this.#waiting--;
+      if (this.#preparing === preparing) this.#preparing = undefined;
+      if (encoded.status === 'rejected') reject(encoded.reason);
+      else if (queue.status === 'rejected') reject(queue.reason);
+      else resolve(send(encoded.value));
+    });
+    this.#preparing = preparing;
+    return promise;
+  }
+}
+
+export function isMissing(thrown: unknown): thrown is ClientError {
+  return thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
+}

@@ -1,0 +1,102 @@
+import { ensureQueue } from '../admin/operations/queues.ts';
+import { withRetries } from '../admin/with-retries.ts';
+import type { Deadline } from '../closing/deadline.ts';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { asNeverSent, ClientError } from '../errors/client-error.ts';
+import type { Readings } from '../readings.ts';
+import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
+import { checkTopicName } from '../topics/topic.ts';
+import { ClusterQueue } from './cluster-queue.ts';
+import { JobSender } from './job-sender.ts';
+import type { Queue, QueueOptions } from './queue.ts';
+import { checkQueueOptions } from './queue-options.ts';
+
+type Send = (topic: string, record: OutgoingRecord) => Promise<SentRecord>;
+
+/** What all objects for the same queue share. */
+interface SharedQueue {
+  readonly sender: JobSender;
+  /** The latest options with settings for a new queue. */
+  options: QueueOptions<never, unknown>;
+  exists: boolean;
+  ensuring: Promise<void> | undefined;
+}
+
+/** The queues that one client uses. */
+export class Queues {
+  readonly #link: ClusterLink;
+  readonly #readings: Readings;
+  readonly #send: Send;
+  readonly #shared = new Map<string, SharedQueue>();
+
+  constructor(link: ClusterLink, readings: Readings, send: Send) {
+    this.#link = link;
+    this.#readings = readings;
+    this.#send = send;
+  }
+
+  /** @throws ClientError `CLIENT_INVALID` */
+  open<Input, Output>(name: string, options: QueueOptions<Input, Output> = {}): Queue<Input, Output> {
+    checkTopicName(name);
+    const untyped = options as QueueOptions<never, unknown>;
+    checkQueueOptions(untyped);
+    const shared = this.#shared.get(name) ?? this.#create(name);
+    if (options.partitions ?? options.replicationFactor ?? options.config) shared.options = untyped;
+    const queue = new ClusterQueue(name, untyped, {
+      link: this.#link,
+      readings: this.#readings,
+      sender: shared.sender,
+      ensure: () => this.#ensure(name, shared),
+      onMissing: () => {
+        shared.exists = false;
+      },
+    });
+    // The schema guarantees the types at run time.
+    return queue as Queue as Queue<Input, Output>;
+  }
+
+  /** Waits until the producer has all added jobs. @returns the number of those that it has not at the deadline */
+  async flush(deadline: Deadline): Promise<number> {
+    const senders = Array.from(this.#shared.values(), ({ sender }) => sender);
+    const preparing = senders.flatMap((sender) => sender.preparing ?? []);
+    if (preparing.length > 0) await Promise.race([Promise.all(preparing), deadline.due]);
+    return senders.reduce((total, { waiting }) => total + waiting, 0);
+  }
+
+  #create(name: string): SharedQueue {
+    // An ordinary topic in the place of a deleted queue would run delayed jobs at once.
+    this.#link.neverCreate(name);
+    const sender = new JobSender({
+      send: (record) => this.#send(name, record),
+      ensure: () => this.#ensure(name, shared),
+      onMissing: () => {
+        shared.exists = false;
+      },
+    });
+    const shared: SharedQueue = { sender, options: {}, exists: false, ensuring: undefined };
+    this.#shared.set(name, shared);
+    return shared;
+  }
+
+  #ensure(name: string, shared: SharedQueue): Promise<void> | undefined {
+    if (shared.exists) return undefined;
+    shared.ensuring ??= this.#createQueue(name, shared).finally(() => {
+      shared.ensuring = undefined;
+    });
+    return shared.ensuring;
+  }
+
+  async #createQueue(name: string, shared: SharedQueue): Promise<void> {
+    const { partitions, replicationFactor, config = {} } = shared.options;
+    const configs = Object.fromEntries(Object.entries(config).map(([setting, value]) => [setting, String(value)]));
+    const options = { partitions, replicationFactor, configs };
+    try {
+      await withRetries(this.#link, `create the queue ${name}`, (transport) => ensureQueue(transport, name, options));
+      await this.#link.topic(name);
+    } catch (thrown) {
+      // The queue may exist by now, but the call that needed it has done nothing.
+      throw thrown instanceof ClientError ? asNeverSent(thrown) : thrown;
+    }
+    shared.exists = true;
+  }
+}
