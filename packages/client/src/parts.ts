@@ -23,6 +23,8 @@ export { parseBrokers } from './options/parse-brokers.ts';
 export type { BatchCodec } from './producer/compress.ts';
 export { murmur2 } from './producer/core/murmur2.ts';
 export { Producer } from './producer/producer.ts';
+export { JobData } from './queues/job-data.ts';
+export { checkAddOptions } from './queues/queue-options.ts';
 export { deliveryHeaders } from './records/delivery-options.ts';
 export { checkFields, type OutgoingRecord, type SentRecord, toRecordInput } from './records/outgoing-record.ts';
 export { encodeRecord } from './topics/encode-record.ts';
