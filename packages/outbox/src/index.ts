@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export type { Database, DatabaseConnection, DatabasePool, Queryable } from './database.ts';
+export type { QueueDefinition } from './jobs.ts';
 export { createOutbox, type Outbox } from './outbox.ts';
 export type { Relay, RelayOptions } from './relay.ts';
 export { outboxIdHeader } from './rows.ts';

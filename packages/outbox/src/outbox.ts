@@ -1,16 +1,19 @@
-import type { AnyCodec, OutgoingRecord, RecordFor, Topic } from '@streambus/client';
+import type { AddOptions, AnyCodec, OutgoingRecord, RecordFor, Topic } from '@streambus/client';
 import {
   ClientError,
+  checkAddOptions,
   checkFields,
   checkOptions,
   checkTopicName,
   encodeRecord,
   hasMethods,
   isObject,
+  JobData,
 } from '@streambus/client/parts';
 import { randomUuid } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import type { Database, Queryable } from './database.ts';
+import { type QueueDefinition, toJobRow } from './jobs.ts';
 import { integerRule, OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
 import { toRow } from './rows.ts';
 import { type FailedRow, type OutboxOptions, OutboxTable } from './table.ts';
@@ -34,6 +37,18 @@ export interface Outbox {
   ): Promise<string>;
   /** Inserts a string or bytes for a topic given by name. */
   send(transaction: Queryable, topic: string, record: OutgoingRecord): Promise<string>;
+  /**
+   * Inserts a job for a queue of a StreamBus cluster in the application's transaction.
+   *
+   * @returns the id of the row, which is also the job's unless `options` has one
+   * @throws ClientError for invalid data or options, before the transaction is used; errors of the database unchanged
+   */
+  add<Input>(
+    transaction: Queryable,
+    queue: string | QueueDefinition<Input>,
+    data: NoInfer<Input>,
+    options?: AddOptions,
+  ): Promise<string>;
   /** Starts a relay. Of all relays of a table, one is active at a time. */
   relay(options: RelayOptions): Relay;
   /** Lists the oldest rows that were set aside, by default 100. */
@@ -43,6 +58,9 @@ export interface Outbox {
   /** Returns all rows that were set aside to the relay. @returns their number */
   retryAll(database: Database): Promise<number>;
 }
+
+/** Waits for an asynchronous codec or schema. The application's transaction has its own timeouts. */
+const withoutTimeout = { awaitCallback: <T>(_name: string, result: PromiseLike<T>) => Promise.resolve(result) };
 
 /** Describes an outbox. It does not connect to anything. @throws ClientError `CLIENT_INVALID` */
 export function createOutbox(options: OutboxOptions = {}): Outbox {
@@ -57,6 +75,15 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
       const encoded = typeof topic === 'string' ? record : encode(topic, record);
       // Without an asynchronous codec, the rows are inserted in the order of the calls.
       const row = toRow(randomUuid(nodeRandom), name, encoded instanceof Promise ? await encoded : encoded);
+      await table.insert(transaction, row);
+      return row.id;
+    },
+    async add(transaction, queue, data, addOptions = {}) {
+      checkQueryable('add', transaction);
+      const { name, schema } = isObject(queue) ? queue : { name: queue, schema: undefined };
+      checkAddOptions(addOptions);
+      const json = new JobData(withoutTimeout, checkTopicName(name), schema).encode(data);
+      const row = toJobRow(randomUuid(nodeRandom), name, json instanceof Promise ? await json : json, addOptions);
       await table.insert(transaction, row);
       return row.id;
     },
@@ -75,7 +102,7 @@ function encode(topic: Topic<AnyCodec, AnyCodec>, record: OutgoingRecord): Outgo
     const message = `the topic ${topic.name} has choosePartition, which a row cannot store; set partition of the record`;
     throw new ClientError('CLIENT_INVALID', message);
   }
-  return encodeRecord(topic, record, { awaitCallback: (_what, result) => Promise.resolve(result) });
+  return encodeRecord(topic, record, withoutTimeout);
 }
 
 function checkQueryable<T extends Queryable>(call: string, value: T): T {

@@ -1,3 +1,4 @@
+import type { AddOptions } from '@streambus/client';
 import { ClientError, deliveryHeaders, type OutgoingRecord, show, toRecordInput } from '@streambus/client/parts';
 
 /** The header that has the id of a record's row, a UUID. A record that is sent again has the same one. */
@@ -19,8 +20,10 @@ export interface Row extends NewRow {
   readonly position: string;
 }
 
-interface StoredOptions extends Pick<OutgoingRecord, 'partition' | 'timestamp' | 'deduplicate'> {
+export interface StoredOptions extends Pick<OutgoingRecord, 'partition' | 'timestamp' | 'deduplicate'> {
   readonly headers?: readonly (readonly [name: string, value: string | null])[];
+  /** Makes the row a job. Its topic is the queue, and its value the data as JSON. */
+  readonly job?: AddOptions;
 }
 
 /** No broker accepts a larger request, and a much larger row would not fit into a string of the relay. */
@@ -30,13 +33,12 @@ const maxDelayMs = 100 * 365 * 86_400_000;
 
 /** @throws ClientError `CLIENT_INVALID`, `CLIENT_TOO_LARGE` */
 export function toRow(id: string, topic: string, record: OutgoingRecord): NewRow {
-  const { key = null, value, partition, delayMs = 0, deduplicate } = record;
+  const { key = null, value, partition, delayMs, deduplicate } = record;
   // The relay passes the delivery options to the client, which verifies that the topic supports them.
   deliveryHeaders(record);
   const input = toRecordInput({ value, partition, headers: record.headers, timestamp: record.timestamp }, 0);
   if (!Number.isSafeInteger(input.timestamp) || input.timestamp < 0)
     throw invalid(`timestamp is ${show(record.timestamp)}; it must be a Date or a Unix time in milliseconds`);
-  if (delayMs > maxDelayMs) throw invalid(`delayMs is ${delayMs}; it must be at most ${maxDelayMs} (100 years)`);
   const options: StoredOptions = {
     // A forwarded record may have the id of another row.
     headers: (input.headers ?? [])
@@ -52,7 +54,7 @@ export function toRow(id: string, topic: string, record: OutgoingRecord): NewRow
     key: toBase64('the key', key),
     value: toBase64('the value', value),
     options: JSON.stringify(options),
-    delayMs: delayMs === 0 ? null : String(delayMs),
+    delayMs: toStoredDelay(delayMs),
   };
 }
 
@@ -71,12 +73,21 @@ export function toRecord(row: Row): OutgoingRecord {
 
 /** Rows with the same result must be sent in order. */
 export function orderingKey(row: Row): string {
-  const { partition } = JSON.parse(row.options) as StoredOptions;
   if (row.key !== null) return `${row.topic} key ${row.key}`;
+  const partition = partitionOf(row);
   return partition === undefined ? row.id : `${row.topic} partition ${partition}`;
 }
 
-function toBase64(what: string, content: unknown): string | null {
+export function partitionOf(row: Row): number | undefined {
+  return (JSON.parse(row.options) as StoredOptions).partition;
+}
+
+export function toStoredDelay(delayMs = 0): string | null {
+  if (delayMs > maxDelayMs) throw invalid(`delayMs is ${delayMs}; it must be at most ${maxDelayMs} (100 years)`);
+  return delayMs === 0 ? null : String(delayMs);
+}
+
+export function toBase64(what: string, content: unknown): string | null {
   if (content === null) return null;
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
   if (!ArrayBuffer.isView(bytes))

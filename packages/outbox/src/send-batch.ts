@@ -1,10 +1,13 @@
+import type { AddOptions } from '@streambus/client';
 import { ClientError, type OutgoingRecord } from '@streambus/client/parts';
-import { reportIfProgrammingError, toError } from '@streambus/runtime';
-import { orderingKey, type Row, toRecord } from './rows.ts';
+import { reportIfProgrammingError, toError, untilAborted } from '@streambus/runtime';
+import { toJob } from './jobs.ts';
+import { orderingKey, partitionOf, type Row, toRecord } from './rows.ts';
 
 /** The result of `connect()` of `@streambus/client`. */
 export interface RelayCluster {
   send(topic: string, record: OutgoingRecord, options: { readonly signal: AbortSignal }): Promise<unknown>;
+  queue(name: string): { add(data: unknown, options: AddOptions): Promise<unknown> };
 }
 
 export interface BatchResult {
@@ -37,15 +40,11 @@ export async function sendBatch(
   /** Removes the row from its chain once it is acknowledged. @returns the error if it was refused */
   async function send(row: Row, chain: Row[]): Promise<ClientError | undefined> {
     try {
-      const record = toRecord(row);
-      const refusal = await cluster.send(row.topic, record, { signal: abort }).then(
-        () => undefined,
-        (thrown: unknown) => (isRefusal(thrown, record) ? thrown : Promise.reject(thrown)),
-      );
-      if (refusal !== undefined) return refusal;
+      await sendRow(cluster, row, abort);
       result.acknowledged.push(row);
       chain.shift();
     } catch (thrown) {
+      if (isRefusal(thrown, row)) return thrown;
       reportIfProgrammingError(thrown);
       if (!result.errors.has(row.topic)) result.errors.set(row.topic, toError(thrown));
     }
@@ -68,8 +67,14 @@ export async function sendBatch(
   return result;
 }
 
+function sendRow(cluster: RelayCluster, row: Row, signal: AbortSignal): Promise<unknown> {
+  const job = toJob(row);
+  if (job === undefined) return cluster.send(row.topic, toRecord(row), { signal });
+  return untilAborted(cluster.queue(row.topic).add(job.data, job.options), signal);
+}
+
 /** Whether the error concerns the record itself, and not the state of its topic or of the cluster. */
-function isRefusal(thrown: unknown, record: OutgoingRecord): thrown is ClientError {
+function isRefusal(thrown: unknown, row: Row): thrown is ClientError {
   if (!(thrown instanceof ClientError) || thrown.outcome !== 'rejected') return false;
   switch (thrown.code) {
     case 'CLIENT_INVALID':
@@ -80,7 +85,7 @@ function isRefusal(thrown: unknown, record: OutgoingRecord): thrown is ClientErr
       return thrown.kafkaError === 'INVALID_RECORD' || thrown.kafkaError === 'INVALID_TIMESTAMP';
     case 'CLIENT_TOPIC_MISSING':
       // The code also stands for a missing partition, which must not block the rest of the topic.
-      return record.partition !== undefined;
+      return partitionOf(row) !== undefined;
     default:
       return false;
   }

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { ClientError } from '@streambus/client/parts';
 import { type Clock, untilAborted } from '@streambus/runtime';
 import type { Database, DatabaseConnection, DatabasePool } from './database.ts';
@@ -16,6 +17,8 @@ export class Session implements Database {
   constructor(clock: Clock, timeoutMs: number) {
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
+    // Each row in flight listens for the end.
+    setMaxListeners(0, this.#ended.signal);
   }
 
   /** Aborted when the connection has ended, and with it the lock. */

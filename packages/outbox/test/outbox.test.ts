@@ -1,4 +1,4 @@
-import { ClientError, connect, json, text, topic } from '@streambus/client';
+import { ClientError, connect, json, type StandardSchema, text, topic } from '@streambus/client';
 import { hasPostgres } from '@streambus-testing/harness';
 import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -11,6 +11,8 @@ import {
   untilRelayed,
   useServers,
 } from './support/use-servers.ts';
+
+type Sender = Pick<RelayCluster, 'send'>;
 
 describe('invalid input', () => {
   it.each([{ table: '' }, { table: 'é'.repeat(32) }, { schema: 'a\0b' }, { channel: '' }])(
@@ -35,9 +37,30 @@ describe('invalid input', () => {
     expect(query).not.toHaveBeenCalled();
   });
 
+  const positive: StandardSchema<number> = {
+    '~standard': {
+      version: 1,
+      vendor: 'test',
+      validate: (value) => (Number(value) > 0 ? { value: Number(value) } : { issues: [{ message: 'not positive' }] }),
+    },
+  };
+
+  it.each([
+    [-1, {}, /job of q is not valid.*not positive/],
+    [1n, {}, /job of q is not valid.*BigInt/],
+    [1, { id: '@0-1' }, /id of add/],
+    [1, { replace: true }, /needs the id/],
+    [1, { delayMs: 1, runAt: 2e12 }, /not both/],
+  ])('the job %s with %j is refused before the transaction is used', async (data, options, message) => {
+    const query = vi.fn();
+    const adding = createOutbox().add({ query }, { name: 'q', schema: positive }, data as number, options);
+    await expect(adding).rejects.toThrow(message);
+    expect(query).not.toHaveBeenCalled();
+  });
+
   it('a relay needs a pool, and its error shows no password', () => {
     for (const pool of ['postgres://ann:secret@localhost', new pg.Client()]) {
-      const options = { pool: pool as never, cluster: { send: vi.fn() } };
+      const options = { pool: pool as never, cluster: { send: vi.fn(), queue: vi.fn() } };
       expect(() => createOutbox().relay(options)).toThrow('pool of relay is not valid; allowed: a Pool of pg');
     }
   });
@@ -57,9 +80,12 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
       outbox,
       errors,
       send: (value: string, key = 'key') => outbox.send(pool, name, { key, value }),
-      startRelay(options: Partial<RelayOptions> = {}) {
+      startRelay({
+        cluster: own,
+        ...options
+      }: Partial<Omit<RelayOptions, 'cluster'>> & { cluster?: Partial<RelayCluster> } = {}) {
         const onError = (error: Error): void => void errors.push(error);
-        const relay = outbox.relay({ pool, cluster, pollIntervalMs: 20, onError, ...options });
+        const relay = outbox.relay({ pool, cluster: { ...cluster, ...own }, pollIntervalMs: 20, onError, ...options });
         onTestFinished(() => relay.close({ timeoutMs: 0 }));
         return relay;
       },
@@ -74,7 +100,7 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
   function holdAcknowledgements() {
     const written = Promise.withResolvers<void>();
     const released = Promise.withResolvers<void>();
-    const cluster: RelayCluster = {
+    const cluster: Sender = {
       async send(name, record, { signal }) {
         await servers.cluster.send(name, record);
         written.resolve();
@@ -133,6 +159,37 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     startRelay({ cluster: { send: async (_topic, { delayMs = -hour }) => hours.push(Math.ceil(delayMs / hour)) } });
     await relayed();
     expect(hours).toEqual([3, 0]);
+  });
+
+  it('adds the jobs of committed transactions to their queue', async () => {
+    const { pool, cluster } = servers;
+    const { outbox, startRelay, relayed, errors } = await setUp('jobs');
+    const mails = cluster.queue<{ to: string }>('mails');
+    await inTransaction(pool, 'rollback', (transaction) => outbox.add(transaction, mails, { to: 'undone' }));
+    const id = await inTransaction(pool, 'commit', (transaction) => outbox.add(transaction, mails, { to: 'ann' }));
+    // @ts-expect-error The data has the type of the queue.
+    await outbox.add({ query: vi.fn() }, mails, { to: 7 });
+    const misplaced = await outbox.add(pool, 'jobs', 'this is a topic, not a queue');
+    startRelay();
+    expect(await relayed()).toEqual([]);
+    await expect.poll(() => readTopic(cluster, 'mails')).toMatchObject([{ key: id, value: '{"to":"ann"}' }]);
+    expect(await outbox.failed(pool)).toMatchObject([{ id: misplaced }]);
+    expect(errors).toMatchObject([{ code: 'CLIENT_INVALID' }]);
+  });
+
+  it('passes on the options of jobs, in the order of their id', async () => {
+    const { pool } = servers;
+    const { outbox, startRelay, relayed } = await setUp('options');
+    const retries = { attempts: 8, backoff: { initialMs: 5 } };
+    await outbox.add(pool, 'mails', undefined, { id: 'tips', delayMs: 3_600_000, ...retries });
+    await outbox.add(pool, 'mails', null, { id: 'tips', runAt: new Date(2e12), replace: true });
+    const add = vi.fn(async () => {});
+    startRelay({ cluster: { queue: () => ({ add }) } });
+    await relayed();
+    expect(add.mock.calls).toEqual([
+      [undefined, { id: 'tips', delayMs: expect.toSatisfy((ms) => Math.ceil(ms / 3_600_000) === 1), ...retries }],
+      [null, { id: 'tips', runAt: 2e12, replace: true }],
+    ]);
   });
 
   it('treats names as text, and is woken by a notification', async () => {
@@ -261,7 +318,7 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     for (const value of ['1', '2', '3']) await send(value);
     await outbox.send(servers.pool, 'healthy', { value: 'passes' });
     let isFailing = true;
-    const cluster: RelayCluster = {
+    const cluster: Sender = {
       async send(name, record) {
         if (isFailing && String(record.value) === '1') throw new ClientError('CLIENT_TIMEOUT', 'no leader');
         await servers.cluster.send(name, record);

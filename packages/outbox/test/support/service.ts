@@ -8,7 +8,10 @@ const [connectionString, bootstrap = '', table] = process.argv.slice(2);
 const cluster = connect(bootstrap);
 createOutbox({ table }).relay({
   pool: new pg.Pool({ connectionString }),
-  cluster: { send: (topic, record, options) => cluster.send(topic, record, options).then(() => console.log('sent')) },
+  cluster: {
+    ...cluster,
+    send: (topic, record, options) => cluster.send(topic, record, options).then(() => console.log('sent')),
+  },
   pollIntervalMs: 20,
 });
 process.stdin.on('end', () => process.exit()).resume();

@@ -1,0 +1,36 @@
+import type { AddOptions, StandardSchema } from '@streambus/client';
+import { type NewRow, type Row, type StoredOptions, toBase64, toStoredDelay } from './rows.ts';
+
+/** A queue of `cluster.queue`, or its name and schema. */
+export interface QueueDefinition<Input> {
+  readonly name: string;
+  readonly schema?: StandardSchema<Input, unknown> | undefined;
+}
+
+/** @param json - the data, or null for a job without data */
+export function toJobRow(rowId: string, queue: string, json: string | null, options: AddOptions): NewRow {
+  const { id = rowId, delayMs, runAt, replace, attempts, backoff } = options;
+  const stored: StoredOptions = {
+    job: { id, runAt: runAt === undefined ? undefined : Number(runAt), replace, attempts, backoff },
+  };
+  return {
+    id: rowId,
+    topic: queue,
+    // Rows with the same job id keep their order, so that the last replacement wins.
+    key: toBase64('the id', id),
+    value: toBase64('the data', json),
+    options: JSON.stringify(stored),
+    delayMs: toStoredDelay(delayMs),
+  };
+}
+
+/** @returns undefined if the row is a record */
+export function toJob(row: Row): { readonly data: unknown; readonly options: AddOptions } | undefined {
+  const { job } = JSON.parse(row.options) as StoredOptions;
+  if (job === undefined) return undefined;
+  const delayMs = Number(row.delayMs);
+  return {
+    data: row.value === null ? undefined : JSON.parse(Buffer.from(row.value, 'base64').toString()),
+    options: delayMs > 0 ? { ...job, delayMs } : job,
+  };
+}
