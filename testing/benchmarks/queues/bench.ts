@@ -6,6 +6,7 @@ import { startBullMq } from '../src/queues/bullmq.ts';
 import type { Contender } from '../src/queues/contender.ts';
 import { type Load, measureBacklog, measureLatency, measureThroughput, type Plan } from '../src/queues/measure.ts';
 import { startPgBoss } from '../src/queues/pg-boss.ts';
+import { startStreamBus } from '../src/queues/streambus.ts';
 import { median } from '../src/statistics.ts';
 import { printTable } from '../src/table.ts';
 
@@ -23,7 +24,7 @@ const { values } = parseArgs({
     'delayed-jobs': { type: 'string', default: '1000000' },
   },
 });
-const products = readParts('only', values.only, ['bullmq', 'pg-boss']);
+const products = readParts('only', values.only, ['streambus', 'bullmq', 'pg-boss']);
 const cells = readParts('cells', values.cells, ['plain', 'ids', 'retry', 'latency', 'backlog']);
 const rounds = readNumber('rounds', values.rounds);
 const delayedJobs = readNumber('delayed-jobs', values['delayed-jobs']);
@@ -38,6 +39,7 @@ const plan: Plan = {
 await using stack = new AsyncDisposableStack();
 const directory = stack.use(await makeTemporaryFolder()).path;
 const contenders: Contender[] = [];
+if (products.includes('streambus')) contenders.push(stack.use(await startStreamBus(directory)));
 if (products.includes('bullmq')) {
   if (!hasProgram('redis-server')) console.log('BullMQ is skipped: redis-server is not installed');
   else
