@@ -81,6 +81,14 @@ const topics: Record<
 > = {
   packed: { records: [{ value: 'a' }, { value: 'x'.repeat(2_000_000) }, { value: 'b' }] },
   punctual: { later: { 'message.timestamp.before.max.ms': '1000' }, records: [{ value: 'old', timestamp: yearAgoMs }] },
+  emptied: { records: [{ value: 'a' }, { value: 'b' }] },
+  expired: {
+    later: { 'retention.ms': '60000', 'retention.bytes': '10' },
+    records: [
+      { value: 'old', timestamp: yearAgoMs },
+      { value: 'new', timestamp: Date.now() + 600_000 },
+    ],
+  },
   keyless: { later: { 'cleanup.policy': 'compact' }, records: [{ value: 'no key' }, { key: 'k', value: null }] },
   appended: { config: { 'message.timestamp.type': 'LogAppendTime' }, records: [{ value: 'a', headers }] },
   tiered: { config: { 'remote.storage.enable': 'true' }, records: [{ value: 'a' }, { value: 'b' }, { value: 'c' }] },
@@ -108,6 +116,8 @@ beforeAll(async () => {
     if (later !== undefined) await source.admin.configure({ topic: name }, later);
     saved.set(name, { records: await source.read(name), settings: await source.settings(name) });
   }
+  await source.admin.deleteRecords([{ topic: 'emptied', partition: 0, offset: 2 }]);
+  saved.set('emptied', { records: [], settings: {} });
   await source.client.call(apis.findCoordinator, 4, { keyType: 0, coordinatorKeys: ['workers'] });
   const positions = [{ topicName: 'tiered', partitions: [{ partitionIndex: 0, startOffset: 1 }] }];
   const altered = await source.client.call(apis.alterShareGroupOffsets, 0, { groupId: 'workers', topics: positions });
@@ -128,7 +138,7 @@ afterAll(async () => {
 
 async function copy(
   to: Started,
-  selection: { readonly topic?: string; readonly as?: string },
+  selection: { readonly topic?: string; readonly as?: string; readonly hasRetention?: boolean },
   signal = new AbortController().signal,
 ) {
   const ports = { disk: createNodeDisk(), clock: nodeClock, random: nodeRandom };
@@ -154,8 +164,12 @@ it('copies records, timestamps, headers, settings and share groups exactly, and 
   for (const [name, { records, settings }] of saved) {
     const { 'remote.storage.enable': _remote, ...kept } = settings;
     expect(await target.read(name), name).toEqual(records);
-    expect(await target.settings(name), name).toEqual({ ...kept, 'retention.ms': '-1' });
+    expect(await target.settings(name), name).toEqual({ 'retention.ms': '-1', ...kept });
   }
+  expect(copied.flatMap(({ warnings }) => warnings)).toEqual([
+    expect.stringMatching(/of expired .*: 1 of its records are older than retention.ms=60000$/),
+    expect.stringMatching(/of expired .*: 1 of its partitions are larger than retention.bytes=10$/),
+  ]);
   expect(notes).toContainEqual(expect.stringContaining('tiered has no remote.storage.enable'));
   expect(notes).toContainEqual(expect.stringContaining('punctual has retention.ms=-1'));
   expect(notes.filter((note) => note.startsWith('punctual inherits'))).toEqual([
@@ -167,9 +181,11 @@ it('copies records, timestamps, headers, settings and share groups exactly, and 
   expect(groups[0]?.topics).toMatchObject([{ topicName: 'tiered', partitions: [{ startOffset: 1 }] }]);
 });
 
-it('warns that another name has other ACLs', async () => {
-  const { notes } = await copy(target, { topic: 'appended', as: 'renamed' });
-  expect(notes).toContainEqual(expect.stringMatching(/ACLs of appended.* are not copied.* renamed$/));
+it('turns retention off on request, and warns that another name has other ACLs', async () => {
+  const { copied, notes } = await copy(target, { topic: 'expired', as: 'renamed', hasRetention: false });
+  expect(copied).toMatchObject([{ records: 2, warnings: [] }]);
+  expect(await target.settings('renamed')).toEqual({ 'retention.ms': '-1', 'retention.bytes': '-1' });
+  expect(notes).toContainEqual(expect.stringMatching(/ACLs of expired.* are not copied.* renamed$/));
 });
 
 it('keeps remote storage if the target cluster has it', async () => {
@@ -236,6 +252,8 @@ it('restores a damaged backup only as a failure, unless the loss is accepted', a
   const restored = await start({ storage: { dir }, config: { nodeId: 0 } });
   try {
     expect((await restored.admin.config({ topic: 'punctual' })).get('retention.ms')?.value).toBe('-1');
+    await restored.write('emptied', encodeRecordBatch([{ value: 'c' }], { timestamp: Date.now() }));
+    expect(await restored.admin.offsets('emptied', 'latest')).toMatchObject([{ offset: 3 }]);
     expect(await restored.read('punctual')).toEqual(saved.get('punctual')?.records);
   } finally {
     await restored.close();

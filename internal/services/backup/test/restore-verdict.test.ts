@@ -96,6 +96,28 @@ describe('every partition of the metadata', () => {
     expect(committedOf(await backup.restore())[0]).toBe('..c');
   });
 
+  it('keeps its end offset if all its records have expired', async () => {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    await backup.recent(minute, { 0: { startOffset: 500, endOffset: 500 }, 1: {}, 2: {} });
+    expect((await backup.restore()).logs.map(({ endOffset }) => endOffset)).toEqual([500, 0, 0]);
+  });
+
+  it('is not enough: metadata changes that the controller has failed to upload are reported', async () => {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    const idle = { 0: {}, 1: {}, 2: {} };
+    const index = { heartbeatMs: minute, metadataVersion: 6 };
+    await backup.recent(minute, idle, { ...index, metadataVersion: 5 });
+    await backup.recent(4 * minute, idle, index);
+    expect((await backup.verify()).problems).toEqual([]);
+    await backup.recent(7 * minute, idle, index);
+    const problems = [expect.stringContaining('the controller has not uploaded the metadata')];
+    expect([await backup.verify(), await backup.restore()]).toMatchObject([{ problems }, { problems }]);
+    await backup.metadata(7 * minute, 6);
+    expect((await backup.verify()).problems).toEqual([]);
+  });
+
   it('is not all: saved partitions that the metadata lacks are named, unless their topic was deleted', async () => {
     const { backup } = await backupWith(batchesOf('a'));
     await backup.metadata(1000, 6, { topics: [] });

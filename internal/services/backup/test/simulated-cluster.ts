@@ -196,7 +196,7 @@ export class SimulatedCluster {
   }
 
   async #remember(): Promise<Moment> {
-    await new MetadataSaver(clusterId, this.#bucket.store, this.#clock).save(metadataOf());
+    await new MetadataSaver(clusterId, this.#bucket.store, this.#clock, async () => metadataOf()).save(metadataOf());
     const logs = this.#leaders.map((history) => {
       const { batches = [], logStartOffset = 0 } = history.at(-1)?.log ?? {};
       return { batches, logStartOffset };

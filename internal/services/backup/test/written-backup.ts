@@ -146,7 +146,8 @@ export class WrittenBackup {
         log.endOffset === log.startOffset
           ? { chunks: [] }
           : await log.read({ fromOffset: log.startOffset, maxBytes: 1 << 20 });
-      logs.push(viewOf(Array.from(framesIn(recordBatchFormat, chunks), ({ bytes }) => bytes)));
+      const batches = Array.from(framesIn(recordBatchFormat, chunks), ({ bytes }) => bytes);
+      logs.push({ ...viewOf(batches), endOffset: log.endOffset });
       await log.close();
     }
     return { ...report, logs };
@@ -163,11 +164,12 @@ export interface RestoredLogView {
   /** One character for each offset: the value of a committed record, or a dot. */
   readonly committed: string;
   readonly openTransactions: number;
+  readonly endOffset: number;
   /** Consumers get no batches without records at the end of a log. */
   readonly endsInGap: boolean;
 }
 
-function viewOf(batches: readonly Uint8Array[]): RestoredLogView {
+function viewOf(batches: readonly Uint8Array[]): Omit<RestoredLogView, 'endOffset'> {
   const values = Array.from({ length: rangeOf(batches).toOffset }, () => '.');
   const tracker = new TransactionTracker();
   const pending = new Map<number, Uint8Array[]>();

@@ -49,6 +49,11 @@ export function timeOf(key: string): number | undefined {
   return digits === undefined ? undefined : lastTimeMs - Number(digits);
 }
 
+/** Parses the version from the key of a metadata object. */
+export function versionOf(key: string): number {
+  return Number(/-(\d+)$/.exec(key)?.[1] ?? 0);
+}
+
 /** Records of one partition. */
 export interface SegmentName {
   readonly topicId: string;

@@ -15,7 +15,7 @@ export interface SavedPosition {
   readonly endOffset: number;
   /** The leader epoch of the last saved record; -1 or {@link emptiedEpoch} without one. */
   readonly lastEpoch: number;
-  /** The first batch of `lastEpoch` that the leader had uncompacted. Older versions write none. */
+  /** The last saved batch. Older versions name an earlier batch of `lastEpoch`, or none. */
   readonly mark?: EpochMark | undefined;
   /** All records that were acknowledged before this wall time are saved, by whichever leader; 0 if unknown. */
   readonly completeMs: number;

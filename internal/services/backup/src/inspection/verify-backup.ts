@@ -7,6 +7,7 @@ import type { IntactRun } from '../restoring/check-batches.ts';
 import type { DamagedObject } from '../restoring/damaged-object.ts';
 import { describeLosses, type Losses, type MissingRecords } from '../restoring/describe-losses.ts';
 import { ObjectReader } from '../restoring/object-reader.ts';
+import { describeOutdatedMetadata } from '../restoring/outdated-metadata.ts';
 import { findUnsaved, neededRecent, type SavedPartition, savedPartitions } from '../restoring/saved-partitions.ts';
 
 export interface Verification extends Losses {
@@ -76,10 +77,12 @@ export async function verifyBackup(
   await Promise.all([...ofSegments, ...ofRecent, ...ofMetadata]);
   const missing = partitions.flatMap((partition) => missingIn(partition, ranges.get(partition.key) ?? []));
   const { completeMs, unsaved } = findUnsaved(contents, partitions);
+  const outdated = await describeOutdatedMetadata(reader, contents);
   const { damaged } = reader;
   const problems = [
     ...damaged.map(({ message }) => message),
     ...contents.problems,
+    ...outdated,
     ...describeLosses({ missing, unsaved }),
   ];
   const all = [...[...contents.segments.values()].flat(), ...recent, ...metadataObjects];

@@ -2,7 +2,7 @@ import { isInternalTopic } from '@streambus/kafka';
 import type { MetadataState } from '@streambus/metadata';
 import type { ObjectStore } from '@streambus/object-store';
 import { BackupError } from '../format/backup-error.ts';
-import { metadataPrefix, timeOf } from '../format/keys.ts';
+import { metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { type DamagedObject, isDamage } from './damaged-object.ts';
 import { isoTime, nameSome } from './describe-losses.ts';
@@ -69,7 +69,7 @@ async function listMetadata(store: ObjectStore, clusterId: string, untilMs: numb
       const timeMs = timeOf(key);
       if (timeMs === undefined) continue;
       oldestMs = timeMs;
-      if (timeMs <= untilMs) found.push({ key, timeMs, sizeBytes, version: Number(/-(\d+)$/.exec(key)?.[1] ?? 0) });
+      if (timeMs <= untilMs) found.push({ key, timeMs, sizeBytes, version: versionOf(key) });
     }
   }
   if (found.length > 0) return found;

@@ -8,6 +8,7 @@ import { commonTime } from './common-time.ts';
 import type { DamagedObject } from './damaged-object.ts';
 import { type AbortedTransaction, describeAborted, describeLosses, type Losses } from './describe-losses.ts';
 import { ObjectReader } from './object-reader.ts';
+import { describeOutdatedMetadata } from './outdated-metadata.ts';
 import { createTimeCorrection } from './record-times.ts';
 import {
   type DelayedRecordsFormat,
@@ -69,6 +70,7 @@ export async function restoreCluster(
   const { metadata, savedMs, clusterId } = contents;
   const reader = new ObjectReader(dependencies.store, dependencies.clock, contents);
   const transactionsMs = await commonTime(reader, contents);
+  const outdated = await describeOutdatedMetadata(reader, contents);
   const wanted = { folder: target.topicsFolder, transactionsSinceMs: transactionsMs - lateMarkersMs };
   const restored = await restoreRecords(contents, wanted, dependencies, reader);
   const missing = await finishRecords(contents, restored);
@@ -132,6 +134,7 @@ export async function restoreCluster(
     inherited: inheritedSettings(contents),
     problems: [
       ...contents.problems,
+      ...outdated,
       ...describeLosses({ missing, unsaved }),
       ...describeAborted(abortedTransactions, transactionsMs),
       ...problems,

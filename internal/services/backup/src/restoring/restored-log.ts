@@ -195,6 +195,8 @@ export class RestoredLog {
     if (this.#log !== undefined && startOffset > this.#log.startOffset) {
       await this.#log.truncatePrefix(Math.min(startOffset, this.#log.endOffset));
     }
+    // Without a stored start, a partition whose records have all expired would restart at offset 0, behind its groups.
+    if (startOffset > 0 && this.endOffset <= startOffset) await (await this.open()).reset(startOffset);
     return this.#missing;
   }
 

@@ -219,14 +219,20 @@ export class BackupService {
     }
     this.#session = undefined;
     const { clusterId } = this.#options;
-    const { clock, metadata } = this.#dependencies;
+    const { clock, metadata, currentMetadata } = this.#dependencies;
     const store = guardStore(this.#dependencies.store, () => this.#location.require(identity));
     await requireConditions(store, conditionsKey(clusterId));
     const state = new SavedState(this.#options, store, clock, this.#ownEpochs);
     await state.refresh();
     const topicName = (topicId: string): string => metadata().topicNamesById.get(topicId) ?? topicId;
     const audit = new RemoteAudit(clusterId, { store, state, clock, topicName });
-    this.#session = { identity, store, state, audit, metadata: new MetadataSaver(clusterId, store, clock) };
+    this.#session = {
+      identity,
+      store,
+      state,
+      audit,
+      metadata: new MetadataSaver(clusterId, store, clock, currentMetadata),
+    };
     return this.#session;
   }
 
@@ -243,6 +249,7 @@ export class BackupService {
       const leaders = await this.#confirmLeaders(session.state);
       const all = this.#led();
       const led = await session.state.take(all, leaders);
+      this.#logReplaced(session.state);
       // A recent object tells a restore the true time of that metadata.
       if (metadataBytes > 0 && session.metadata.isNameAhead) this.#heartbeat.request();
       const heartbeat = { everyMs: this.#heartbeat.everyMs, isDue: isLast || this.#heartbeat.isDue };
@@ -258,6 +265,17 @@ export class BackupService {
     }
   }
 
+  #logReplaced(state: SavedState): void {
+    const { logger, metadata } = this.#dependencies;
+    for (const { partition, fromOffset, toOffset } of state.drainReplaced()) {
+      const topic = metadata().topicNamesById.get(partition.topicId);
+      logger.warn(
+        { topic, partition: partition.log.partition, fromOffset, toOffset },
+        'the log does not match the backup and replaces its records; "streambus restore --until" still restores them',
+      );
+    }
+  }
+
   /**
    * A partition is not saved while the store has a later leader epoch of it. That is normal only on a broker that has
    * lost the leadership.
@@ -270,10 +288,10 @@ export class BackupService {
     if (!isEarlier(behind)) {
       throw new BackupError(
         'BACKUP_WRONG_LOCATION',
-        `${store.location} has records of ${name} that the log lacks: the data directories were put back to an earlier state. Restore those records if you need them, then restart this broker to save its log in their place`,
+        `${store.location} has records of ${name} that the log lacks: the data directories were reverted to an earlier state. Restore those records if you need them, then restart this broker to upload its log in their place`,
       );
     }
-    const message = `${store.location} has a later leader epoch of ${name} than the metadata. If the data directories were put back to an earlier state, begin a new backup with "streambus backup reset"`;
+    const message = `${store.location} has a later leader epoch of ${name} than the metadata. If the data directories were reverted to an earlier state, start a new backup with "streambus backup reset"`;
     throw new BackupError('BACKUP_WRONG_LOCATION', message);
   }
 

@@ -6,7 +6,7 @@ import type { SavedLog } from './led-partition.ts';
  *
  * @param known - the position of earlier leaders; undefined if nothing was saved
  * @param nowMs - wall time
- * @param isOtherHistory - the saved records are not those of the log, whatever their epochs say
+ * @param isOtherHistory - the saved records may not be those of the log, whatever their epochs say
  */
 export function continuePosition(
   known: SavedPosition | undefined,
@@ -30,7 +30,8 @@ export function continuePosition(
   if (commonEnd <= Math.max(known.startOffset, logStartOffset)) {
     const ends = { endOffset: logStartOffset, segmentsEndOffset: logStartOffset };
     const lastEpoch = log.logEndOffset === logStartOffset && !isOtherHistory ? emptiedEpoch : -1;
-    return { ...known, epoch, startOffset, ...ends, lastEpoch, mark: undefined };
+    // A restore replaces the saved records with those uploaded from now on, so it is incomplete until all of them are.
+    return { ...known, epoch, startOffset, ...ends, lastEpoch, mark: undefined, completeMs: 0 };
   }
   return {
     ...known,

@@ -1,7 +1,7 @@
 import type { MetadataState } from '@streambus/metadata';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
-import { metadataKey, metadataPrefix, timeOf } from '../format/keys.ts';
+import { metadataKey, metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
 import { firstObject } from '../format/listing.ts';
 import { encodeMetadataObject } from '../format/metadata-object.ts';
 
@@ -10,11 +10,14 @@ export class MetadataSaver {
   readonly #clusterId: string;
   readonly #store: ObjectStore;
   readonly #clock: Clock;
+  readonly #currentMetadata: () => Promise<MetadataState>;
   #savedVersion = -1;
   /** The name of the last object has a later time than the clock showed. */
   isNameAhead = false;
 
-  constructor(clusterId: string, store: ObjectStore, clock: Clock) {
+  /** @param currentMetadata - returns up-to-date metadata, or rejects */
+  constructor(clusterId: string, store: ObjectStore, clock: Clock, currentMetadata: () => Promise<MetadataState>) {
+    this.#currentMetadata = currentMetadata;
     this.#clusterId = clusterId;
     this.#store = store;
     this.#clock = clock;
@@ -29,15 +32,22 @@ export class MetadataSaver {
     // The name must sort as the newest, also if an earlier controller's clock was ahead.
     const newest = await firstObject(this.#store, { prefix: metadataPrefix(this.#clusterId) });
     const timeMs = Math.max(nowMs, (timeOf(newest?.key ?? '') ?? 0) + 1);
+    const newestVersion = versionOf(newest?.key ?? '');
+    const isReverted = newestVersion > state.version && newestVersion > (await this.#currentMetadata()).version;
+    await this.#put(timeMs, state.version, bytes);
+    // A restore attributes a single older version to a deposed controller, and would use the undone one before it.
+    if (isReverted) await this.#put(timeMs + 1, state.version, bytes);
+    this.#savedVersion = state.version;
+    this.isNameAhead = timeMs > nowMs + 1;
+    return bytes.length;
+  }
+
+  async #put(timeMs: number, version: number, bytes: Uint8Array): Promise<void> {
     try {
-      const key = metadataKey(this.#clusterId, timeMs, state.version);
-      await this.#store.put(key, bytes, { ifAbsent: true });
+      await this.#store.put(metadataKey(this.#clusterId, timeMs, version), bytes, { ifAbsent: true });
     } catch (thrown) {
       // The same version always has the same state, so an existing object is correct.
       if (!isStoreError(thrown, 'STORE_CONDITION_FAILED')) throw thrown;
     }
-    this.#savedVersion = state.version;
-    this.isNameAhead = timeMs > nowMs + 1;
-    return bytes.length;
   }
 }

@@ -1,7 +1,7 @@
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { recentPrefix, timeOf } from '../format/keys.ts';
-import { firstObject } from '../format/listing.ts';
+import { firstObject, type OffsetRange } from '../format/listing.ts';
 import {
   mergePositions,
   parsePartitionKey,
@@ -17,6 +17,11 @@ import type { ConfirmedLeaders, LedPartition } from './led-partition.ts';
 export interface SavedStateOptions {
   readonly clusterId: string;
   readonly brokerId: number;
+}
+
+/** Saved records that a new leader could not confirm in its log, and that its own records replace. */
+export interface ReplacedRecords extends OffsetRange {
+  readonly partition: LedPartition;
 }
 
 /** Offsets whose records are in segments. */
@@ -48,6 +53,7 @@ export class SavedState {
   #publishedDiverged = '{}';
   readonly #ownEpochs: Map<string, number>;
   #lastTimeMs = 0;
+  readonly #replaced: ReplacedRecords[] = [];
   /**
    * The compacted partitions that are being saved again from their start, each with the wall time of its last segment.
    */
@@ -143,9 +149,21 @@ export class SavedState {
       if (position !== undefined && position.epoch > leaderEpoch) continue;
       if (position?.epoch === leaderEpoch && position.startOffset >= startOffset) continue;
       const next = continuePosition(position, log, this.#clock.wallTimeMs(), isOther);
-      this.#positions.set(key, { ...next, startOffset: Math.max(next.startOffset, startOffset) });
+      this.#continueFrom(partition, next);
     }
     return partitions.filter((partition) => this.isTaken(keyOf(partition), partition.log.leaderEpoch));
+  }
+
+  #continueFrom(partition: LedPartition, next: SavedPosition): void {
+    const toOffset = this.positionOf(partition)?.endOffset ?? 0;
+    if (next.endOffset < toOffset) this.#replaced.push({ partition, fromOffset: next.endOffset, toOffset });
+    const startOffset = Math.max(next.startOffset, partition.log.earliestOffset);
+    this.#positions.set(keyOf(partition), { ...next, startOffset });
+  }
+
+  /** What {@link take} has decided to replace since the last call. */
+  drainReplaced(): readonly ReplacedRecords[] {
+    return this.#replaced.splice(0);
   }
 
   async #hasOtherHistory(partition: LedPartition): Promise<boolean> {

@@ -92,7 +92,9 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   expect(await runCommand([...copy, '--as', 'old-orders'])).toMatchObject({
     code: 0,
     stderr: '',
-    stdout: expect.stringMatching(/^copied 3 records of orders to old-orders\nthe ACLs of orders.* old-orders\n$/),
+    stdout: expect.stringMatching(
+      /^copied 3 records of orders to old-orders\nthe ACLs of orders.* old-orders\nevery partition is complete until \S+\n$/,
+    ),
   });
   expect(await valuesFrom(target.client, 'old-orders')).toEqual(['a', 'b', 'c']);
   expect(await committed(target.client, 'billing')).toEqual([['old-orders', 2]]);

@@ -47,6 +47,7 @@ interface RestoreOptions extends ResultOptions, ConnectionOptions {
   readonly topic?: string;
   readonly as?: string;
   readonly acceptLoss?: boolean;
+  readonly retention?: boolean;
 }
 
 /** `streambus restore`: a cluster or topics from a backup. */
@@ -63,6 +64,7 @@ export function define(command: Command, context: LocalContext): void {
     .option('--cluster <ID>', 'which cluster, if the location has several')
     .option('--topic <NAME>', 'with --bootstrap: only this topic')
     .option('--as <NAME>', 'with --topic: the name of the new topic')
+    .option('--no-retention', 'with --bootstrap: keep records of any age and size')
     .option('--accept-loss', 'succeed even if the backup is incomplete')
     .option('--json', 'print JSON')
     .addHelpText('after', help);
@@ -78,6 +80,8 @@ async function run(options: RestoreOptions, context: LocalContext): Promise<void
   }
   if (name !== undefined && topic === undefined) throw new CliError('CLI_USAGE', '--as needs --topic');
   if (dataDir !== undefined && topic !== undefined) throw new CliError('CLI_USAGE', '--topic needs --bootstrap');
+  if (dataDir !== undefined && options.retention === false)
+    throw new CliError('CLI_USAGE', '--no-retention needs --bootstrap');
   if (untilMs !== undefined && untilMs > clock.wallTimeMs()) {
     const message = `--until ${new Date(untilMs).toISOString()} is in the future; without it, the newest state is restored`;
     throw new CliError('CLI_USAGE', message);
@@ -92,7 +96,8 @@ async function run(options: RestoreOptions, context: LocalContext): Promise<void
   const selection = { nodeId: idFromOutside(nodeId), clusterId, untilMs, topic };
   try {
     if (dataDir === undefined) {
-      await copy(store, { ...selection, as: name, acceptLoss: options.acceptLoss === true }, options, context);
+      const choices = { as: name, acceptLoss: options.acceptLoss === true, hasRetention: options.retention };
+      await copy(store, { ...selection, ...choices }, options, context);
       return;
     }
     const report = await restoreDirectory(store, dataDir, selection, context);

@@ -2,7 +2,13 @@ import type { BackupSelection, RestoreReport } from '@streambus/backup';
 import { CliError, type ClientConnection } from '@streambus/cli';
 import { createCompression } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
-import { createLimiter, reportIfProgrammingError, rethrowProgrammingError, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  createLimiter,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { createTemporaryDirectory } from '@streambus/supervisor';
 import type { BrokerLauncher } from '../base/context.ts';
@@ -19,6 +25,8 @@ export interface CopySelection extends BackupSelection {
   readonly as: string | undefined;
   /** Whether to copy although the report has problems. */
   readonly acceptLoss: boolean;
+  /** False: the new topics keep their records regardless of age and size. Default true. */
+  readonly hasRetention?: boolean | undefined;
 }
 
 export interface CopiedTopic {
@@ -29,6 +37,8 @@ export interface CopiedTopic {
   readonly groups: readonly string[];
   /** Groups that currently have members, whose offsets are left unchanged. */
   readonly activeGroups: readonly string[];
+  /** Describes the copied records that the retention of the new topic is about to delete. */
+  readonly warnings: readonly string[];
 }
 
 export interface Copy {
@@ -43,6 +53,7 @@ interface Clusters {
   readonly source: ClusterAccess;
   readonly target: ClusterAccess;
   readonly signal: AbortSignal;
+  readonly clock: Clock;
 }
 
 /** Limit on partitions that are copied concurrently. */
@@ -80,9 +91,11 @@ export async function copyFromBackup(
     const plans: TopicPlan[] = [];
     for (const topic of topics) {
       const wanted = { topic, name: selection.as ?? topic, replicas: report.replicas[topic] ?? 1 };
-      plans.push(await planTopic(wanted, report.inherited, source, target));
+      plans.push(
+        await planTopic({ ...wanted, hasRetention: selection.hasRetention ?? true }, report.inherited, source, target),
+      );
     }
-    const copied = await copyTopics(plans, { source, target, signal });
+    const copied = await copyTopics(plans, { source, target, signal, clock });
     return { report, copied, notes: plans.flatMap(({ notes }) => notes) };
   } catch (thrown) {
     if (signal.aborted && thrown === signal.reason) throw new CliError('CLI_FAILED', 'interrupted; nothing was copied');
@@ -116,7 +129,8 @@ async function copyTopics(plans: readonly TopicPlan[], clusters: Clusters): Prom
       const filled = await fillTopic(plan, own, clusters);
       stage = 'groups';
       const records = [...filled.values()].reduce((sum, partition) => sum + partition.records, 0);
-      copied.push({ topic: plan.topic, name, records, ...(await moveGroups(name, own, filled, target)) });
+      const warnings = describeExpiry(plan, [...filled.values()]);
+      copied.push({ topic: plan.topic, name, records, warnings, ...(await moveGroups(name, own, filled, target)) });
     } catch (thrown) {
       let cleanup = stage === 'groups' ? `; ${name} has all records, but not the offsets of all groups` : '';
       if (stage === 'records') cleanup = `; ${await removeIncomplete(name, target)}`;
@@ -127,6 +141,17 @@ async function copyTopics(plans: readonly TopicPlan[], clusters: Clusters): Prom
     }
   }
   return copied;
+}
+
+function describeExpiry({ name, retention }: TopicPlan, partitions: readonly CopiedPartition[]): readonly string[] {
+  const expired = partitions.reduce((sum, partition) => sum + partition.expired, 0);
+  const oversized = partitions.filter(({ sizeBytes }) => sizeBytes > retention.bytes).length;
+  return [
+    expired > 0 && `${expired} of its records are older than retention.ms=${retention.ms}`,
+    oversized > 0 && `${oversized} of its partitions are larger than retention.bytes=${retention.bytes}`,
+  ]
+    .filter((reason) => reason !== false)
+    .map((reason) => `retention may delete copied records of ${name} at any moment: ${reason}`);
 }
 
 /** Only called for a topic that this command has created. @returns what happened */
@@ -171,12 +196,21 @@ async function moveGroups(
 async function copyPartitions(
   plan: TopicPlan,
   groups: readonly GroupPositions[],
-  { source, target, signal: interrupted }: Clusters,
+  { source, target, signal: interrupted, clock }: Clusters,
 ): Promise<ReadonlyMap<number, CopiedPartition>> {
   const failed = new AbortController();
   const signal = AbortSignal.any([interrupted, failed.signal]);
   const producer = await requestProducer(target.link);
-  const copy = { plan, source: source.link, target: target.link, producer, compression: createCompression(), signal };
+  const expiredBeforeMs = clock.wallTimeMs() - plan.retention.ms;
+  const copy = {
+    plan,
+    expiredBeforeMs,
+    source: source.link,
+    target: target.link,
+    producer,
+    compression: createCompression(),
+    signal,
+  };
   const positions = Map.groupBy(
     groups.flatMap(({ offsets }) => offsets),
     ({ partition }) => partition,

@@ -22,6 +22,8 @@ export interface RecordCopy {
   readonly target: ClusterLink;
   readonly producer: Producer;
   readonly compression: Compression;
+  /** Records with an earlier timestamp have exceeded the retention. */
+  readonly expiredBeforeMs: number;
   readonly signal: AbortSignal;
 }
 
@@ -33,6 +35,9 @@ interface Producer {
 
 export interface CopiedPartition {
   readonly records: number;
+  /** How many of them have exceeded the retention time. */
+  readonly expired: number;
+  readonly sizeBytes: number;
   /** For each requested offset, the new offset of the first record at or after it. */
   readonly moved: ReadonlyMap<number, number>;
 }
@@ -74,7 +79,7 @@ export async function copyPartition(
 ): Promise<CopiedPartition> {
   const waiting = positions.toSorted((one, other) => other - one);
   const moved = new Map<number, number>();
-  let [count, endOffset] = [0, 0];
+  let [count, endOffset, expired, sizeBytes] = [0, 0, 0, 0];
   for await (const { records, codec } of readChunks(partition, startOffset, copy)) {
     copy.signal.throwIfAborted();
     const batch = encodeRecordBatch(records, {
@@ -91,9 +96,11 @@ export async function copyPartition(
       endOffset++;
     }
     count += records.length;
+    expired += records.filter(({ timestamp }) => timestamp >= 0 && timestamp < copy.expiredBeforeMs).length;
+    sizeBytes += batch.length;
   }
   for (const position of waiting) moved.set(position, endOffset);
-  return { records: count, moved };
+  return { records: count, expired, sizeBytes, moved };
 }
 
 async function* readChunks(partition: number, startOffset: number, copy: RecordCopy): AsyncGenerator<Chunk> {
@@ -133,14 +140,17 @@ async function* readCommitted(partition: number, startOffset: number, copy: Reco
         `${plan.topic}-${partition} has an open transaction at offset ${lastStableOffset}`,
       );
     }
-    // Without records, only offsets that compaction has emptied are left.
-    if (records === null || records.length === 0) return;
+    if (offset >= highWatermark) return;
+    // A restore ends every partition with a batch that a fetch returns, even if compaction has emptied its last offsets.
+    if (records === null || records.length === 0) {
+      const unread = `offsets ${offset} to ${highWatermark - 1} of ${plan.topic}-${partition}`;
+      throw new CliError('CLI_FAILED', `cannot read the ${unread}`);
+    }
     const filter = new CommittedFilter(abortedTransactions);
     for await (const batch of readBatches(records, { compression, maxBatchBytes: 2 ** 31 - 1 })) {
       if (filter.classify(batch.bytes) === 'visible') yield batch;
       offset = batchLastOffset(batch.bytes) + 1;
     }
-    if (offset >= highWatermark) return;
   }
 }
 

@@ -44,7 +44,9 @@ export function describeCopy(report: RestoreReport, { copied, notes }: Omit<Copy
       (group) => `the group ${group} has members, and does not continue in ${to} where it was in ${from}`,
     ),
   ]);
-  return textOf([...topics, ...notes, ...faultsOf(report)]);
+  const warnings = copied.flatMap((topic) => topic.warnings).map((warning) => `warning: ${warning}`);
+  if (warnings.length > 0) warnings.push('to keep those records, restore the topic again with --no-retention');
+  return textOf([...topics, ...notes, ...warnings, ...faultsOf(report)]);
 }
 
 /** The first problems, for an error message. */
@@ -53,9 +55,11 @@ export function describeLosses({ problems }: RestoreReport): string {
   return `${problems.slice(0, maxNamed).join('; ')}${others > 0 ? `; and ${others} more` : ''}`;
 }
 
-const faultsOf = ({ damaged, problems }: RestoreReport): readonly string[] => [
+const faultsOf = ({ completeMs, damaged, problems }: RestoreReport): readonly string[] => [
   ...damaged.map(({ message }) => message),
   ...(damaged.length > 0 && problems.length === 0 ? ['no record was lost by this damage'] : problems),
+  // A partition can be minutes behind the newest object without being reported.
+  ...(problems.length === 0 ? [`every partition is complete until ${new Date(completeMs).toISOString()}`] : []),
 ];
 
 const assignments = (settings: Readonly<Record<string, string>>): readonly string[] =>

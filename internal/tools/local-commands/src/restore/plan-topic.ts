@@ -15,6 +15,8 @@ export interface TopicPlan {
   readonly initial: Settings;
   /** The changes afterwards; undefined removes a setting. */
   readonly final: Readonly<Record<string, string | undefined>>;
+  /** The limits that delete records once the copy has finished; infinite if there is none. */
+  readonly retention: { readonly ms: number; readonly bytes: number };
   /** Records are combined into batches up to this size. */
   readonly batchBytes: number;
   /** How the new topic differs from the saved one. */
@@ -40,6 +42,7 @@ const permissive: Settings = {
 const deferred = ['confluent.key.schema.validation', 'confluent.value.schema.validation', 'streambus.delay.enable'];
 /** If the saved topic inherited one of these, a different default of the target cluster could delete its records. */
 const deleting = ['cleanup.policy', 'retention.ms', 'retention.bytes', 'delete.retention.ms', 'min.compaction.lag.ms'];
+const retentionKeys = ['retention.ms', 'retention.bytes'];
 const remoteKey = 'remote.storage.enable';
 const maxBatchBytes = 512 * 1024;
 
@@ -50,7 +53,7 @@ const maxBatchBytes = 512 * 1024;
  * @throws ClientError if it refuses the topic
  */
 export async function planTopic(
-  wanted: Pick<TopicPlan, 'name' | 'replicas' | 'topic'>,
+  wanted: Pick<TopicPlan, 'name' | 'replicas' | 'topic'> & { readonly hasRetention: boolean },
   inherited: Settings,
   source: ClusterAccess,
   target: ClusterAccess,
@@ -63,6 +66,11 @@ export async function planTopic(
     { ...wanted, partitions },
     ownSettings(saved),
   );
+  if (!wanted.hasRetention) {
+    const had = retentionKeys.map((key) => `${key}=${saved.get(key)?.value}`).join(' ');
+    for (const key of retentionKeys) settings[key] = '-1';
+    notes.push(`${name} has no retention; ${topic} had ${had}`);
+  }
   for (const key of deleting) {
     const value = saved.get(key)?.value ?? undefined;
     if (value === undefined || key in settings || effective.get(key) === value) continue;
@@ -90,9 +98,18 @@ export async function planTopic(
     replicas,
     initial: Object.fromEntries([...Object.entries(settings).filter(([key]) => !changed.includes(key)), ...overrides]),
     final: Object.fromEntries(changed.map((key) => [key, settings[key]])),
+    retention: retentionOf((key) => settings[key] ?? saved.get(key)?.value ?? ''),
     batchBytes: Math.min(maxBatchBytes, ...limits),
     notes,
   };
+}
+
+function retentionOf(setting: (key: string) => string): TopicPlan['retention'] {
+  const limit = (key: string): number => {
+    const value = Number.parseInt(setting(key), 10);
+    return value >= 0 && setting('cleanup.policy').includes('delete') ? value : Number.POSITIVE_INFINITY;
+  };
+  return { ms: limit('retention.ms'), bytes: limit('retention.bytes') };
 }
 
 /** Omits the mirror settings, because the copy has different offsets and no mirror writes to it. */
