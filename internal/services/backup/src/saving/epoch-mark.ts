@@ -30,11 +30,12 @@ export async function hasOtherHistory(known: SavedPosition, log: SavedLog, isOwn
   const { epoch, endOffset, lastEpoch, mark } = known;
   if (epoch === log.leaderEpoch && endOffset > log.logEndOffset) return true;
   if (epoch === log.leaderEpoch && isOwnEpoch) return false;
+  // The log begins after the marked batch, so there is nothing to compare.
+  if (mark !== undefined && mark.offset < log.logStartOffset) return false;
   // Each broker start begins new epochs, so another process can have saved this epoch only if the data was reverted.
   const isSuspect = lastEpoch === log.leaderEpoch && !isOwnEpoch;
   // Without records of that epoch, the epochs alone show where the histories diverge.
   if (mark === undefined || log.epochEndOffset(lastEpoch)?.epoch !== lastEpoch) return isSuspect;
-  if (mark.offset < log.logStartOffset) return false;
   // An empty log has no records to upload in their place. `continuePosition` discards them instead.
   if (log.logEndOffset === log.logStartOffset) return isSuspect;
   const batch = await readBatch(log, mark.offset);

@@ -161,7 +161,7 @@ export class SavedState {
     this.#positions.set(keyOf(partition), { ...next, startOffset });
   }
 
-  /** What {@link take} has decided to replace since the last call. */
+  /** The records that {@link take} has decided to replace since the last call. */
   drainReplaced(): readonly ReplacedRecords[] {
     return this.#replaced.splice(0);
   }
