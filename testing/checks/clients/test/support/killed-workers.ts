@@ -156,7 +156,8 @@ export async function killWorkers(kills: number): Promise<void> {
     }
     await source.stop();
     await expect.poll(() => missing().length, { timeout: 90_000, interval: 500 }).toBe(0);
-    expect(Math.max(...countLines(all, 'began').values())).toBeLessThanOrEqual(maxDeliveries);
+    const began = all.flatMap(({ lines }) => lines.filter((line) => line.startsWith('began')));
+    expect(began.filter((line) => Number(line.split(' ')[2]) > maxDeliveries)).toEqual([]);
     await Promise.all(running.map((worker) => worker.until('a start', (lines) => lines.includes('started'), 60_000)));
     expect(await Promise.all(running.map((worker) => worker.kill('SIGTERM')))).toEqual(running.map(() => 0));
   } catch (thrown) {

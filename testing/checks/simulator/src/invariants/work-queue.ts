@@ -34,15 +34,15 @@ export const workQueue: CreateInvariant = (violated) => {
   return {
     name: 'Work Queue',
     source: 'KIP-932, "In-flight records"',
-    onDelivered({ group, partition, firstOffset, lastOffset, deliveryCount, atMs }) {
+    onDelivered({ group, partition, firstOffset, lastOffset, deliveryCount, reportsAttempts, atMs }) {
       const { records, lostFetches } = queueOf(group, partition);
       for (let offset = firstOffset; offset <= lastOffset; offset++) {
         const { deliveries = 0, end = 'none' } = records.get(offset) ?? {};
         const where = `offset ${offset} of ${partition}`;
         if (end === 'accepted') violated(`${where} is delivered again, after a member has accepted it`);
-        if (Math.max(deliveries + 1, deliveryCount) > deliveryLimit)
+        const counted = reportsAttempts ? deliveryCount : Math.max(deliveries + 1, deliveryCount);
+        if (counted > deliveryLimit)
           violated(`${where} is delivered for the ${deliveries + 1}th time, and its count is ${deliveryCount}`);
-        const counted = Math.max(deliveries + 1, deliveryCount);
         records.set(offset, { deliveries: counted, deliveredAtMs: atMs, lostFetches, end: 'none' });
       }
     },

@@ -112,6 +112,8 @@ export interface Delivery {
   readonly lastOffset: number;
   /** How often they were delivered, as the broker says. */
   readonly deliveryCount: number;
+  /** Whether the member reports its failed attempts, so that its other deliveries do not count. */
+  readonly reportsAttempts?: boolean;
   readonly atMs: number;
 }
 

@@ -72,7 +72,7 @@ export class Mailer {
     const { offset, deliveryCount } = record;
     const range = { group: groupId, partition, firstOffset: offset, lastOffset: offset };
     note(() => `is given ${offset} of ${partition}, delivery ${deliveryCount}`);
-    observer.onDelivered({ ...range, deliveryCount, atMs: nowMs() });
+    observer.onDelivered({ ...range, deliveryCount, reportsAttempts: true, atMs: nowMs() });
     if (!isCalm() && client.parts.process.random.below(100) < failurePercent) throw new Error('no address');
     observer.onAccepted({ ...range, isSure: false });
     await record.accept();
