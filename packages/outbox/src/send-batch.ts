@@ -57,7 +57,7 @@ export async function sendBatch(
       for (const row of [...chain]) if (!maySend(row) || (await send(row, chain)) !== undefined) return;
     }),
   );
-  // A broker refuses a whole record batch for one invalid record, so only a row that is refused alone is set aside.
+  // A broker may refuse a whole record batch for one invalid record, so only a row that is refused alone is set aside.
   for (const chain of chains) {
     const [row] = chain;
     if (row === undefined || !maySend(row)) continue;
