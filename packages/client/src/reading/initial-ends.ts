@@ -51,7 +51,7 @@ export class InitialEnds {
     if (this.#hasVanished(source)) return this.#ends.delete(partition);
     if (step !== 'fetch') return false;
     if (this.reach(partition, offset)) return true;
-    if (isCaughtUp && !this.#rechecking.has(partition)) void this.#recheck(partition);
+    if (isCaughtUp && !this.#rechecking.has(partition)) void this.#recheck(source);
     return false;
   }
 
@@ -63,13 +63,29 @@ export class InitialEnds {
   }
 
   /** The end in a Fetch response proves nothing: a follower or a new leader may lag. ListOffsets does not (KIP-207). */
-  async #recheck(partition: number): Promise<void> {
+  async #recheck(source: PartitionFetch): Promise<void> {
+    const { partition } = source;
     this.#rechecking.add(partition);
-    const lookup = findEnds(this.#link, this.#topic.name, [partition], this.#isolationLevel, recheckTimeoutMs);
-    const end = (await lookup.catch(fallbackTo(undefined)))?.get(partition);
+    const end = await this.#findLowerEnd(partition).catch(fallbackTo(undefined));
     this.#rechecking.delete(partition);
-    if (end === undefined || end < 0 || !this.includes(partition, end)) return;
+    if (end === undefined || !this.includes(partition, end) || !this.#isCurrent(source, end)) return;
     this.#ends.set(partition, end);
     this.#onLowered();
+  }
+
+  async #findLowerEnd(partition: number): Promise<number | undefined> {
+    const ends = await findEnds(this.#link, this.#topic.name, [partition], this.#isolationLevel, recheckTimeoutMs);
+    const end = ends.get(partition);
+    if (end === undefined || !this.includes(partition, end)) return undefined;
+    // ListOffsets does not say which topic of this name it means.
+    await this.#link.refresh();
+    return end;
+  }
+
+  /** Whether a position is in the log that has this end. If not, the fetcher must first report the replaced records. */
+  #isCurrent({ topic, partition, topicId, leaderEpoch, step, offset }: PartitionFetch, end: number): boolean {
+    const { view } = this.#link;
+    const isSameLog = view.topic(topic)?.id === topicId && view.leaderOf(topic, partition)?.epoch === leaderEpoch;
+    return isSameLog && step === 'fetch' && offset <= end;
   }
 }

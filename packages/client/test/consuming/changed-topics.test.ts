@@ -1,4 +1,4 @@
-import { apis, encodeRecordBatch, stampBatch } from '@streambus/kafka';
+import { apis, batchBytes, encodeRecordBatch, stampBatch } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nullable, text, topic } from '../../src/index.ts';
@@ -90,6 +90,35 @@ it('follows a topic that is recreated with fewer partitions, also while a table 
   recreated.resolve();
   expect((await loading).size).toBe(0);
   await expect.poll(() => loaded.size).toBe(0);
+});
+
+it('does not take the end of a recreated topic for that of the records in a table', async () => {
+  const [name, other] = [await real.topic(), real.connect()];
+  for (const key of ['tea', 'milk']) await other.send(name, { key, value: 'old' });
+  const broker = new Interceptor().on(apis.fetch, (response) => {
+    // The client gets the first record, and then nothing new until it has looked up the end again.
+    broker.on(apis.fetch, async (next) => {
+      broker.on(apis.fetch, () => 'drop');
+      broker.on(apis.listOffsets, (ends) => {
+        broker.off(apis.fetch);
+        return ends;
+      });
+      await other.admin.deleteTopic(name);
+      await other.admin.createTopic(name, { partitions: 1 });
+      await other.send(name, { key: 'rum', value: 'new' });
+      return { ...next, responses: [] };
+    });
+    const responses = response.responses.map((each) => ({
+      ...each,
+      partitions: each.partitions.map(({ records, ...fields }) => ({
+        ...fields,
+        records: records?.subarray(0, batchBytes(records)) ?? null,
+      })),
+    }));
+    return { ...response, responses };
+  });
+  const table = await real.connect({}, { dial: broker.dial }).table(pricesOf(name));
+  expect([...table]).toEqual([['rum', 'new']]);
 });
 
 it('fails a reader whose topic its own client deletes', async () => {
