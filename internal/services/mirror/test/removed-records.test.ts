@@ -5,9 +5,8 @@ import { silentLogger as logger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PartitionCopy } from '../src/copying/partition-copy.ts';
-import { createdNote } from '../src/copying/partition-notes.ts';
 import { lossesOf } from '../src/requests/end-partition.ts';
-import { topicMarks } from '../src/topics/topic-marks.ts';
+import { createdNote, topicMarks } from '../src/topics/topic-marks.ts';
 
 const deleteRetentionMs = 60_000;
 

@@ -17,9 +17,6 @@ export type NotesStore = Pick<MetadataStore, 'state' | 'configureTopic'>;
 const isOfRestore = (gapMember: string): boolean => gapMember.endsWith(':restore');
 const isOfCompaction = (gapMember: string): boolean => gapMember.endsWith(':compaction');
 
-/** The member of {@link topicMarks.gaps} with the time at which all partitions of a new copy were still empty. */
-export const createdNote = (timeMs: number): string => `created:${Math.floor(timeMs)}`;
-
 /** All partitions of a topic read the same setting for each response. */
 const parsed = new WeakMap<ConfigValues, ReadonlySet<string>>();
 
@@ -99,7 +96,7 @@ export class PartitionNotes {
     return this.#replace(topicMarks.gaps, this.#allGapMembers.filter(isOfCompaction), [member]);
   }
 
-  /** The time of {@link createdNote}; 0 if the topic has none. */
+  /** The time of the topic's `createdNote`; 0 if it has none. */
   get createdMs(): number {
     return Number(/(?:^|,)created:(\d+)/.exec(this.#configs.get(topicMarks.gaps) ?? '')?.[1] ?? 0);
   }

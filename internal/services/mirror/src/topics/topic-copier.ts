@@ -9,7 +9,6 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
-import { createdNote } from '../copying/partition-notes.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
@@ -17,7 +16,7 @@ import type { SourceCluster, SourceSettings, SourceTopic } from '../source/sourc
 import { nameSome } from './name-some.ts';
 import { changedSettings, copiedSettings, identityProblem, planTopics, withoutLowerMinIsr } from './plan-topics.ts';
 import { keepingMore } from './retention.ts';
-import { topicMarks } from './topic-marks.ts';
+import { createdNote, topicMarks } from './topic-marks.ts';
 
 /** Topics that are created at the same time. */
 const maxConcurrent = 20;

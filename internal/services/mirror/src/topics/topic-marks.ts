@@ -11,3 +11,6 @@ export const topicMarks = {
 
 /** Stands for the id of the source topic in {@link topicMarks.copied} if its brokers have none (before Kafka 2.8). */
 export const unknownTopicId = 'unknown';
+
+/** The member of {@link topicMarks.gaps} with the time at which all partitions of a new copy were still empty. */
+export const createdNote = (timeMs: number): string => `created:${Math.floor(timeMs)}`;
