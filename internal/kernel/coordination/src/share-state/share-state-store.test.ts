@@ -23,12 +23,18 @@ class Bench {
   /** The next answers of broker 2 that are lost. */
   lostAnswers = 0;
   hasTopic = true;
+  readonly featureLevels = new Map([['streambus.metadata', 14]]);
   readonly ending = new AbortController();
   readonly store = createShareStateStore({
     nodeId: 1,
     coordinator: this.coordinators[0] as ShareStateCoordinator,
     topic: { ensure: async () => undefined, leaderOf: () => this.leader },
-    store: { state: { topics: { has: (name: string) => this.hasTopic && name === shareStateTopicName } } } as never,
+    store: {
+      state: {
+        featureLevels: this.featureLevels,
+        topics: { has: (name: string) => this.hasTopic && name === shareStateTopicName },
+      },
+    } as never,
     peers: { call: (_broker, sent) => this.#answer(Buffer.concat(sent)) },
     clock: this.clock,
     random: createSeededRandom(1),
@@ -90,4 +96,20 @@ it('passes on errors of the coordinator, and gives up on one that does not come 
   await expect(until(bench.store.read(key, 1))).rejects.toMatchObject({ code: 'NOT_COORDINATOR' });
   bench.hasTopic = false;
   expect(await until(bench.store.summarize(key))).toBeUndefined();
+});
+
+it.each([13, 14])('sends backoffs and suspects to other brokers only from level 14 on (level %i)', async (level) => {
+  const bench = new Bench();
+  bench.featureLevels.set('streambus.metadata', level);
+  await bench.elect(2);
+  const until = <T>(promise: Promise<T>): Promise<T> => bench.clock.until(promise);
+  await until(bench.store.initialize(key, { stateEpoch: 0, startOffset: 8 }));
+  const { stateEpoch } = await until(bench.store.read(key, 5));
+  const waiting = { ...finished, deliveryState: 0 } as const;
+  const batches = [
+    { ...waiting, lastOffset: 8, availableAtMs: 1_800_000_000_000 },
+    { ...waiting, firstOffset: 9, isSuspect: true },
+  ];
+  await until(bench.store.write(key, 5, { stateEpoch, startOffset: -1, deliveryCompleteCount: 0, batches }));
+  expect((await until(bench.store.read(key, 6))).batches).toMatchObject(level === 14 ? batches : [waiting]);
 });

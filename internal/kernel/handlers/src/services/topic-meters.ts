@@ -14,6 +14,8 @@ export interface TopicMeters {
   of(topic: string): TopicMeter;
   /** Counts records that were deleted before a share group had processed them. Most topics never get this series. */
   addUnprocessed(topic: string, count: number): void;
+  /** Counts records that a share group has rejected, or that have used up their attempts. */
+  addFailed(topic: string, count: number): void;
   /** Drops the series of a deleted topic. */
   forget(topic: string): void;
   /** All metrics, for the exposition. */
@@ -28,6 +30,7 @@ export function createTopicMeters(): TopicMeters {
     fetchedRecords: createMeters(['topic'], createCounter),
     fetchedBytes: createMeters(['topic'], createCounter),
     unprocessedRecords: createMeters(['topic'], createCounter),
+    failedRecords: createMeters(['topic'], createCounter),
   };
   return {
     of(topic) {
@@ -44,6 +47,7 @@ export function createTopicMeters(): TopicMeters {
       return meter;
     },
     addUnprocessed: (topic, count) => all.unprocessedRecords.with(topic).add(count),
+    addFailed: (topic, count) => all.failedRecords.with(topic).add(count),
     forget(topic) {
       meters.delete(topic);
       for (const family of Object.values(all)) family.forget(topic);
@@ -83,6 +87,13 @@ export function createTopicMeters(): TopicMeters {
         help: 'Records that were deleted before a share group had processed them.',
         labels: ['topic'],
         source: all.unprocessedRecords,
+      }),
+      declareMetric({
+        type: 'counter',
+        name: 'streambus_share_failed_records_total',
+        help: 'Records that a share group has rejected, or that have used up their attempts.',
+        labels: ['topic'],
+        source: all.failedRecords,
       }),
     ],
   };

@@ -123,8 +123,11 @@ export class SharePartitions {
             'records were deleted before a share group had processed them',
           );
         },
-        refuse: (refused, signal, onLate) =>
-          deadLetters.write({ ...key, topic: partition.topic }, partition, refused, { signal, onLate }),
+        refuse: (refused, signal, onLate) => {
+          for (const { firstOffset, lastOffset } of refused)
+            meters.addFailed(partition.topic, lastOffset - firstOffset + 1);
+          return deadLetters.write({ ...key, topic: partition.topic }, partition, refused, { signal, onLate });
+        },
       });
       // Another leader must begin at the same record.
       await found.changed();

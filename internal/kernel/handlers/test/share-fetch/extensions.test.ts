@@ -21,3 +21,18 @@ it.each([
     expect(world.logger.lines).toMatchObject([{ level: 'warn', fields: { groupId, records: 3 } }]);
   },
 );
+
+it('counts the records that fail', async () => {
+  const world = new World(1, 1);
+  await world.store.initialize({ groupId, topicId, partition: 0 }, { stateEpoch: 0, startOffset: 0 });
+  const addFailed = vi.spyOn(world.meters, 'addFailed');
+  world.produce(3);
+  const member = connect('a', 0);
+  const topicsWith = (
+    ...acknowledgementBatches: { firstOffset: number; lastOffset: number; acknowledgeTypes: number[] }[]
+  ) => [{ topicId, partitions: [{ partitionIndex: 0, partitionMaxBytes: 0, acknowledgementBatches }] }];
+  await world.clock.until(world.fetch(member, { shareSessionEpoch: 0, topics: topicsWith() }));
+  const topics = topicsWith({ firstOffset: 0, lastOffset: 2, acknowledgeTypes: [3, 3, 1] });
+  await world.clock.until(world.fetch(member, { shareSessionEpoch: 1, topics, maxRecords: 0 }));
+  expect(addFailed.mock.calls).toEqual([['orders', 2]]);
+});
