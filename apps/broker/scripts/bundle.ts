@@ -65,7 +65,6 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
       'tested-broker': join(packageFolder, 'src/cli/tested-broker.ts'),
       // Threads begin with a file of their own, which is looked for by this name beside the code that starts them.
       'record-worker': join(packageFolder, '../../packages/kafka/src/processing/record-worker.ts'),
-      'record-checker': join(packageFolder, '../../internal/services/registry/src/schema-checks/record-checker.ts'),
       'record-decoder': join(packageFolder, '../../internal/tools/console/src/records/record-decoder.ts'),
       'schema-worker': join(packageFolder, '../../internal/services/registry/src/schemas/schema-worker.ts'),
       'small-file-worker': join(packageFolder, '../../packages/runtime/src/node/small-file-worker.ts'),

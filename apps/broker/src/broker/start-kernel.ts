@@ -18,6 +18,7 @@ import type { Foundation } from './foundation.ts';
 import type { Member } from './join-cluster.ts';
 import { producerIdBlocks } from './producer-ids.ts';
 import { type PartitionsDependencies, startPartitions } from './start-partitions.ts';
+import { version } from './version.ts';
 
 /** Everything that request handlers and services work on. */
 export interface Kernel extends BrokerServices, Omit<ServiceKernel, keyof BrokerServices> {
@@ -68,6 +69,7 @@ export async function startKernel(
   );
   const subscriptions = () => store.state.resourceConfigs.clientMetrics;
   return {
+    version,
     ...coordinators,
     config: live.config,
     clusterId: folder.identity.clusterId,

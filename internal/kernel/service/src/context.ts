@@ -38,6 +38,8 @@ type SharedDependencies = Pick<
   | 'transactionsTopic'
 > & {
   readonly compression: Compression;
+  /** The version of StreamBus. */
+  readonly version: string;
   /** The disk for files that settings refer to. */
   readonly files: Disk;
 };

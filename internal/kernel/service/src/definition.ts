@@ -90,8 +90,12 @@ export function definePeerApi<Service, A extends Api>(
 export interface ProduceHook<Service> {
   /** Called for every batch of every topic, so it must be cheap. @param configs - the topic's own settings */
   appliesTo(configs: ConfigValues, config: BrokerConfig): boolean;
-  /** Validates a well-formed batch. The checks of all services come before any {@link replace}. */
-  check?(service: Service, topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined>;
+  /**
+   * Validates a well-formed batch. The checks of all services come before any {@link replace}.
+   *
+   * @param client - identifies the producer, so that expensive checks can be shared fairly
+   */
+  check?(service: Service, topic: string, batch: Uint8Array, client: string): Promise<RefusedBatch | undefined>;
   /** @returns undefined to leave the batch as it is; otherwise no later service sees it */
   replace?(
     service: Service,

@@ -22,12 +22,12 @@ export class ServiceProduceHooks implements ProduceHooks {
     return false;
   }
 
-  async intercept(partition: Partition, batch: CheckedBatch): ReturnType<ProduceHooks['intercept']> {
-    const refusal = await this.check(partition.topic, batch.bytes);
+  async intercept(partition: Partition, batch: CheckedBatch, client: string): ReturnType<ProduceHooks['intercept']> {
+    const refusal = await this.check(partition.topic, batch.bytes, client);
     if (refusal !== undefined) return refusal;
     for (const { definition, running } of this.#servicesOf(partition.topic)) {
       // A setting has changed since the checks, which started the services of the topic.
-      if (running === undefined) return this.intercept(partition, batch);
+      if (running === undefined) return this.intercept(partition, batch, client);
       const result = await definition.produce?.replace?.(running, partition, batch);
       if (result !== undefined) return result;
     }
@@ -35,7 +35,7 @@ export class ServiceProduceHooks implements ProduceHooks {
   }
 
   /** Starts the services of a topic and runs their checks. A batch is refused if one of them cannot start. */
-  async check(topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined> {
+  async check(topic: string, batch: Uint8Array, client = ''): Promise<RefusedBatch | undefined> {
     for (const service of this.#servicesOf(topic)) {
       let { running } = service;
       try {
@@ -43,7 +43,7 @@ export class ServiceProduceHooks implements ProduceHooks {
       } catch (thrown) {
         return startFailure(service.definition.name, thrown);
       }
-      const refusal = await service.definition.produce?.check?.(running, topic, batch);
+      const refusal = await service.definition.produce?.check?.(running, topic, batch, client);
       if (refusal !== undefined) return refusal;
     }
     return undefined;

@@ -24,7 +24,7 @@ export const registry: ServiceDefinition<RegistryService> = {
   ],
   produce: {
     appliesTo: (configs, config) => hasSchemaChecks(configs) && config.schemaRegistry,
-    check: ({ checks }, topic, batch) => checks.check(topic, batch),
+    check: async ({ checks }, topic, batch, client) => (await checks.get()).check(topic, batch, client),
   },
 };
 

@@ -238,6 +238,10 @@ export class JsonComparison {
     if (reader.uniqueItems && !this.#isCovered(writer, (base) => base.uniqueItems === true)) {
       this.#report('uniqueItems', path, `items have to be unique in ${roles.reader}, but not in ${roles.writer}`);
     }
+    const hasStrayItems = ({ strayItems }: JsonNode): boolean =>
+      strayItems === reader.strayItems || strayItems === 'false';
+    if (reader.strayItems !== undefined && !this.#isCovered(writer, hasStrayItems))
+      this.#report('additionalItems', path, `${roles.reader} restricts additional items more than ${roles.writer}`);
     let places = reader.prefixItems?.length ?? 0;
     for (const { prefixItems = [] } of this.#partsOf(writer)) places = Math.max(places, prefixItems.length);
     // The last iteration covers all items after `prefixItems`.

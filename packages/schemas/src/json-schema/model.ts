@@ -22,6 +22,8 @@ export interface JsonNode {
   prefixItems?: readonly JsonNode[];
   /** The schema of all other items. */
   items?: JsonNode;
+  /** The text of an `additionalItems` without `items`. It has no effect, but Confluent's registry compares it. */
+  strayItems?: string;
   minItems?: number;
   maxItems?: number;
   uniqueItems?: true;

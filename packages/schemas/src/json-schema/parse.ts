@@ -5,7 +5,7 @@ import { refuseSchema, SchemaError } from '../base/schema-error.ts';
 import { Documents, type Located, type Scope } from './documents.ts';
 import type { JsonKind, JsonNode } from './model.ts';
 import { Pattern } from './pattern.ts';
-import { ValueSet } from './values.ts';
+import { keyOf, ValueSet } from './values.ts';
 
 const kinds = new Set<unknown>(['null', 'boolean', 'integer', 'number', 'string', 'array', 'object']);
 const counts = [
@@ -194,6 +194,8 @@ class Parser {
     const items = own(json, 'items');
     const prefix = Array.isArray(items) ? items : own(json, 'prefixItems');
     const rest = Array.isArray(items) ? own(json, 'additionalItems') : items;
+    const stray = items === undefined ? keyOf(own(json, 'additionalItems') ?? true) : 'true';
+    if (stray !== 'true' && stray !== '{}') node.strayItems = stray;
     if (prefix !== undefined) node.prefixItems = this.#list(prefix as Json, 'items', context);
     if (rest !== undefined) node.items = this.#nodeOf(rest, inside(context, 'items'));
   }

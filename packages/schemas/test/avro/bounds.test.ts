@@ -45,7 +45,16 @@ it('validates a changed record exactly as it decodes it', () => {
     ...['int', 'long', 'float', 'double'].map((type) => ({ name: type, type })),
   );
   const schema = parse({ type: 'array', items: line });
-  const value = { note: 'größe', state: 'PAID', flags: { gift: true }, price: '1.50', int: 2 ** 30, long: 7, float: 1, double: 2 };
+  const value = {
+    note: 'größe',
+    state: 'PAID',
+    flags: { gift: true },
+    price: '1.50',
+    int: 2 ** 30,
+    long: 7,
+    float: 1,
+    double: 2,
+  };
   const bytes = schema.encode([value, value]);
   const errors = new Set<string | undefined>();
   for (const at of bytes.keys()) {
@@ -61,7 +70,11 @@ it('validates a changed record exactly as it decodes it', () => {
 
 it('counts the size of all defaults together', () => {
   const inner = doubling(14, { default: {} });
-  const fields = Array.from({ length: 100 }, (_, at) => ({ name: `f${at}`, type: at === 0 ? inner : 'R14', default: {} }));
+  const fields = Array.from({ length: 100 }, (_, at) => ({
+    name: `f${at}`,
+    type: at === 0 ? inner : 'R14',
+    default: {},
+  }));
   expect(() => parse(record('Wide', ...fields))).toThrow('the defaults have more than');
 });
 

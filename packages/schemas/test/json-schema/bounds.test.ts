@@ -20,7 +20,10 @@ function accepts(schema: object, json: string): boolean {
 /** Each definition refers to the next one twice. */
 function doubling(levels: number, wrap: (next: object) => object): object {
   const definitions = Array.from({ length: levels }, (_, at) => [`d${at}`, wrap({ $ref: `#/definitions/d${at + 1}` })]);
-  return { $ref: '#/definitions/d0', definitions: { ...Object.fromEntries(definitions), [`d${levels}`]: { type: 'string' } } };
+  return {
+    $ref: '#/definitions/d0',
+    definitions: { ...Object.fromEntries(definitions), [`d${levels}`]: { type: 'string' } },
+  };
 }
 
 describe('patterns', () => {
@@ -76,10 +79,23 @@ describe('what is not enforced', () => {
 
 describe('references', () => {
   it.each([
-    { $ref: 'types/a.json', $defs: { a: { $id: 'types/a.json', $ref: 'b.json' }, b: { $id: 'types/b.json', type: 'integer' } } },
+    {
+      $ref: 'types/a.json',
+      $defs: { a: { $id: 'types/a.json', $ref: 'b.json' }, b: { $id: 'types/b.json', type: 'integer' } },
+    },
     { $ref: 'a.json', properties: { default: { $id: 'a.json', type: 'integer' } } },
-    { $schema: 'http://json-schema.org/draft-04/schema#', $ref: '#a', definitions: { a: { id: '#a', type: 'integer' } } },
-    { $ref: 'b.json', $defs: { a: { $dynamicAnchor: 'x', type: 'integer' }, b: { $id: 'b.json', $dynamicRef: '#x', $defs: { x: { $dynamicAnchor: 'x' } } } } },
+    {
+      $schema: 'http://json-schema.org/draft-04/schema#',
+      $ref: '#a',
+      definitions: { a: { id: '#a', type: 'integer' } },
+    },
+    {
+      $ref: 'b.json',
+      $defs: {
+        a: { $dynamicAnchor: 'x', type: 'integer' },
+        b: { $id: 'b.json', $dynamicRef: '#x', $defs: { x: { $dynamicAnchor: 'x' } } },
+      },
+    },
   ])('are found: %j', (schema) => {
     expect([accepts(modern(schema), '1'), accepts(modern(schema), '"a"')]).toEqual([true, false]);
   });
@@ -90,6 +106,7 @@ describe('compatibility', () => {
   it.each([
     [{ contains: { const: 1 } }, { contains: { const: 1 }, minContains: 2 }],
     [{ contains: { const: 1 } }, { contains: { const: 1 }, maxContains: 2 }],
+    [{ additionalItems: true }, { additionalItems: false }],
     [{ prefixItems: [true] }, { prefixItems: [true], unevaluatedItems: false }],
   ])('%j cannot become %j, but the reverse is allowed', (wide, narrow) => {
     expect([isCompatible(wide, narrow), isCompatible(narrow, wide)]).toEqual([false, true]);

@@ -38,7 +38,6 @@ export function inspectBatches(
   { topicData }: ProduceRequest,
   context: RequestContext,
 ): readonly Inspection[] | Promise<readonly Inspection[]> {
-  const { apiVersion } = context;
   const parts = topicData.flatMap(({ name, partitionData }) => {
     const isAllowed = services.authorizer.allows(context, 'write', 'topic', name);
     return partitionData.map(({ index, records }) => ({ topic: name, isAllowed, index, records }));
@@ -48,8 +47,8 @@ export function inspectBatches(
   let isWaiting = false;
   for (const part of parts) {
     // Synchronous where possible: nearly all requests have few batches, and a promise for each would cost more.
-    if (turn.isOver) return inspectInTurns(services, parts, apiVersion, inspections);
-    const inspection = inspect(services, part, apiVersion);
+    if (turn.isOver) return inspectInTurns(services, parts, context, inspections);
+    const inspection = inspect(services, part, context);
     isWaiting ||= inspection instanceof Promise;
     inspections.push(inspection);
     turn.add(part.records?.length ?? 0);
@@ -61,7 +60,7 @@ export function inspectBatches(
 async function inspectInTurns(
   services: Services,
   parts: readonly Part[],
-  apiVersion: number,
+  context: RequestContext,
   inspections: readonly (Inspection | Promise<Inspection>)[],
 ): Promise<readonly Inspection[]> {
   const { clock } = services;
@@ -72,13 +71,13 @@ async function inspectInTurns(
       await nextTurn(clock);
       turn = new InspectionTurn(clock);
     }
-    all.push(inspect(services, part, apiVersion));
+    all.push(inspect(services, part, context));
     turn.add(part.records?.length ?? 0);
   }
   return Promise.all(all);
 }
 
-function inspect(services: Services, part: Part, apiVersion: number): Inspection | Promise<Inspection> {
+function inspect(services: Services, part: Part, context: RequestContext): Inspection | Promise<Inspection> {
   const { topic, index, records } = part;
   const failed = (error: ErrorName, message: string | null): Inspection => ({
     topic,
@@ -88,7 +87,7 @@ function inspect(services: Services, part: Part, apiVersion: number): Inspection
     message,
   });
   if (!part.isAllowed) return failed('TOPIC_AUTHORIZATION_FAILED', null);
-  if (!mayCarry(apiVersion, records)) {
+  if (!mayCarry(context.apiVersion, records)) {
     return failed('UNSUPPORTED_COMPRESSION_TYPE', 'zstd needs version 7 of Produce');
   }
   if (isInternalTopic(topic)) return failed('INVALID_TOPIC_EXCEPTION', `${topic} is an internal topic`);
@@ -99,7 +98,8 @@ function inspect(services: Services, part: Part, apiVersion: number): Inspection
   const ready = (batch: InspectedBatch): Inspection => ({ topic, index, kind: 'ready', partition, batch });
   const batch = partition.inspect(records);
   const configs = services.store.state.topics.get(topic)?.configs;
-  if (configs !== undefined && services.hooks.appliesTo(configs)) return intercept(services, ready, batch, partition);
+  if (configs !== undefined && services.hooks.appliesTo(configs))
+    return intercept(services, ready, batch, partition, context);
   return batch instanceof Promise ? batch.then(ready) : ready(batch);
 }
 
@@ -108,9 +108,11 @@ async function intercept(
   ready: (batch: InspectedBatch) => Inspection,
   inspected: InspectedBatch | Promise<InspectedBatch>,
   partition: Partition,
+  { principal, remoteAddress, clientId }: RequestContext,
 ): Promise<Inspection> {
+  const client = `${principal.name} ${remoteAddress.host} ${clientId}`;
   const batch = await inspected;
-  const result = batch.kind === 'checked' ? await hooks.intercept(partition, batch) : undefined;
+  const result = batch.kind === 'checked' ? await hooks.intercept(partition, batch, client) : undefined;
   if (result?.kind !== 'replaced') return ready(result ?? batch);
   return { ...ready(result.batch), replacement: result } as Inspection;
 }

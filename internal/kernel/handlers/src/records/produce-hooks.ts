@@ -22,6 +22,6 @@ export interface Replacement {
 export interface ProduceHooks {
   /** Whether {@link intercept} has work for a topic with these settings. It is called for every batch. */
   appliesTo(configs: ConfigValues): boolean;
-  /** @returns undefined to append the batch as it is */
-  intercept(partition: Partition, batch: CheckedBatch): Promise<RefusedBatch | Replacement | undefined>;
+  /** @param client - identifies the producer @returns undefined to append the batch as it is */
+  intercept(partition: Partition, batch: CheckedBatch, client: string): Promise<RefusedBatch | Replacement | undefined>;
 }

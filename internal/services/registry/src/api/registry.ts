@@ -37,6 +37,8 @@ export interface RegistryOptions {
   readonly logger: Logger;
   /** The id of the Kafka cluster. Clients with a bearer token may ask for it. */
   readonly clusterId?: string;
+  /** The version that `/v1/metadata/version` reports. */
+  readonly version?: string;
   /** How long a request waits for a leader of `_schemas`, and for records that another broker has. Default 10,000. */
   readonly timeoutMs?: number;
   /**
@@ -64,7 +66,7 @@ export class Registry implements Startable {
     this.#catalog = new Catalog(this.#tools);
     const services: Services = { clock: options.clock, reader: this.#reader, catalog: this.#catalog };
     this.#router = new Router([
-      ...serverRoutes(options.clusterId ?? ''),
+      ...serverRoutes(options),
       ...subjectRoutes(services),
       ...schemaRoutes(services),
       ...registerRoutes(services),
@@ -122,17 +124,17 @@ export class Registry implements Startable {
    * @throws SchemaError if the record does not match the schema
    */
   encodeRecord({ id, ...source }: RecordSchema, json: string, message?: string): Promise<Uint8Array> {
-    return this.#tools.encode(plainSource(source), id, json, message);
+    return this.#tools.encode(source.subjects[0] ?? '', plainSource(source), id, json, message);
   }
 
   /** Generates an example record for a schema, as JSON. @throws SchemaError if there is none, or only a large one */
   createExample(schema: RecordSchema): Promise<string> {
-    return this.#tools.example(plainSource(schema));
+    return this.#tools.example(schema.subjects[0] ?? '', plainSource(schema));
   }
 
   /** Lists which records of a schema cannot be read with another one, in both directions. @throws SchemaError */
   compare(next: RecordSchema, earlier: RecordSchema): Promise<readonly VersionProblem[]> {
-    return this.#tools.check('FULL', plainSource(next), [plainSource(earlier)]);
+    return this.#tools.check(next.subjects[0] ?? '', 'FULL', plainSource(next), [plainSource(earlier)]);
   }
 
   async #handleOnce(request: RegistryRequest, caller: RegistryCaller): Promise<RegistryResponse> {
@@ -230,10 +232,11 @@ function chooseType(accept: string | undefined): string {
   return mediaTypes.find((type) => accept === undefined || accept.includes(type)) ?? (mediaTypes[0] as string);
 }
 
-function serverRoutes(clusterId: string): readonly Route[] {
+function serverRoutes({ clusterId = '', version = 'unknown' }: RegistryOptions): readonly Route[] {
   const clusters = { 'kafka-cluster': clusterId, 'schema-registry-cluster': 'schema-registry' };
   return [
     { method: 'GET', path: '/', run: () => json({}) },
+    { method: 'GET', path: '/v1/metadata/version', run: () => json({ version, commitId: 'unknown' }) },
     { method: 'GET', path: '/v1/metadata/id', run: () => json({ id: '', scope: { path: [], clusters } }) },
   ];
 }

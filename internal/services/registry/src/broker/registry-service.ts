@@ -1,18 +1,17 @@
 import { answerRegistry, BrokerError, type PeerHandler, readSchemas } from '@streambus/broker-api';
 import { parseClient } from '@streambus/cluster';
-import { createRecordProcessor } from '@streambus/kafka';
 import { nextTurn } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 import { Lazy } from '@streambus/service/tasks';
 import type { RegistryRequest } from '../ports/request.ts';
-import { SchemaChecks } from '../schema-checks/schema-checks.ts';
+import type { SchemaChecks } from '../schema-checks/schema-checks.ts';
 import type { RegistryHttp } from './registry-http.ts';
 import type { RunningRegistry } from './running-registry.ts';
 import { readLeading } from './schema-topic.ts';
 
 /** The parts of the schema registry in a broker. Each is loaded at its first use: a broker that only leads `_schemas` needs none. */
 export class RegistryService {
-  readonly checks: SchemaChecks;
+  readonly checks: Lazy<SchemaChecks> = new Lazy(() => this.#startChecks());
   readonly registry: Lazy<RunningRegistry> = new Lazy(() => this.#startRegistry());
   readonly http: Lazy<RegistryHttp> = new Lazy(() => this.#startHttp());
   readonly #context: ServiceContext;
@@ -20,13 +19,9 @@ export class RegistryService {
 
   constructor(context: ServiceContext) {
     this.#context = context;
-    this.checks = new SchemaChecks({
-      store: context.store,
-      processor: createRecordProcessor(context.compression),
-      findSchema: async (id) => (await this.registry.get()).findSchema(id),
-    });
     context.onStop(async () => {
       this.#isStopped = true;
+      await (await this.checks.settled())?.stop();
       await (await this.registry.settled())?.stop();
     });
   }
@@ -52,6 +47,14 @@ export class RegistryService {
     handle: async (_from, range, signal) =>
       (await readLeading(this.#context, range, signal)) ?? { endOffset: -1, records: new Uint8Array() },
   };
+
+  async #startChecks(): Promise<SchemaChecks> {
+    const { store, clock } = this.#context;
+    const { SchemaChecks: Checks } = await import('../schema-checks/schema-checks.ts');
+    const checks = new Checks({ store, clock, findSchema: async (id) => (await this.registry.get()).findSchema(id) });
+    if (this.#isStopped) await checks.stop();
+    return checks;
+  }
 
   async #startRegistry(): Promise<RunningRegistry> {
     // Import the modules one at a time, because loading all at once would block the event loop for too long.

@@ -25,11 +25,12 @@ export class RunningRegistry {
 
   constructor(context: RegistryContext, compression: Compression) {
     this.#context = context;
-    const { clock, logger, clusterId } = context;
+    const { clock, logger, clusterId, version } = context;
     this.#registry = new Registry({
       clock,
       logger,
       clusterId,
+      version,
       log: createSchemaLog(context, compression),
       forward: (request, caller) => this.#forward(request, caller),
     });

@@ -63,7 +63,7 @@ export function compatibilityRoutes(services: Services): readonly Route[] {
     const earlier = versions(subject);
     const content = readSchema(services, subject, request);
     // An invalid schema is an error at every compatibility level.
-    const { content: next } = await services.catalog.read(scopeOf(services, subject), content, false);
+    const { content: next } = await services.catalog.read(scopeOf(services, subject), content, false, true);
     const { reasons } = await checkVersions(services, subject, next, earlier);
     return {
       is_compatible: reasons.length === 0,

@@ -27,6 +27,9 @@ interface Registration {
   readonly version: number | undefined;
 }
 
+/** A version, with what is not enforced if it is new. */
+type Registered = Version & { readonly warnings?: readonly string[] };
+
 /** Signals that the log has changed since a request was checked, so that it must be checked again. */
 const outdated = Symbol('outdated');
 
@@ -57,7 +60,7 @@ class Registrations {
     return this.#services.catalog.findVersions(scopeOf(this.#services, subject), subject, given, isNormalized);
   }
 
-  register(registration: Registration): Promise<Version> {
+  register(registration: Registration): Promise<Registered> {
     return this.#queues.run(registration.subject, async () => {
       for (let attempt = 0; attempt < maxAttempts; attempt++) {
         const done = await this.#tryToRegister(registration);
@@ -67,7 +70,7 @@ class Registrations {
     });
   }
 
-  async #tryToRegister(registration: Registration): Promise<Version | typeof outdated> {
+  async #tryToRegister(registration: Registration): Promise<Registered | typeof outdated> {
     const { reader } = this.#services;
     const { state } = reader;
     const { subject, id, version } = registration;
@@ -85,8 +88,13 @@ class Registrations {
     if (existing !== undefined) return existing;
     if (mode !== 'READWRITE' && !isImport)
       refuse('NOT_PERMITTED', `subject "${subject}" is in mode ${mode}, which allows no new versions`);
+    // Schemas are looked up leniently, because stored and imported ones may have faults that a new one must not have.
+    const scope = scopeOf(this.#services, subject);
+    const strict = isImport
+      ? undefined
+      : await this.#services.catalog.read(scope, registration.given.content, false, true);
     const plan = isImport ? await this.#planImport(registration, id as number) : await this.#planVersion(registration);
-    return reader.write((): Commit<Version | typeof outdated> => {
+    return reader.write((): Commit<Registered | typeof outdated> => {
       const isSame = reader.state === state && state.subjects.get(subject)?.revision === revision;
       const schema = isSame && hasReferences(scopeOf(this.#services, subject), registration) ? plan() : undefined;
       if (schema === undefined) return { records: [], result: outdated };
@@ -101,7 +109,7 @@ class Registrations {
       const next = state.nextId(state.context(parseSubject(subject).context));
       return {
         records: [...(schema.id === next.id ? next.records : []), record],
-        result: { ...added, timestampMs: 0 },
+        result: { ...added, timestampMs: 0, warnings: strict?.forms.warnings ?? [] },
       };
     });
   }
@@ -181,13 +189,13 @@ export function registerRoutes(services: Services): readonly Route[] {
       isWrite: true,
       async run(request) {
         const registration = await registrations.read(request);
-        const { schema, version } = await registrations.register(registration);
+        const { schema, version, warnings = [] } = await registrations.register(registration);
         const { id, metadata, ruleSet } = schema;
         const sent = registration.given.content;
         const isExtended = stableText([metadata, ruleSet]) !== stableText([sent.metadata, sent.ruleSet]);
         // Clients cache the schema in the response, so it is returned in the form in which it was sent.
         const details = isExtended ? { metadata, ruleSet, schema: request.body.text('schema') } : {};
-        return json({ id, version, guid: guidOf(schema), ...details });
+        return json({ id, version, guid: guidOf(schema), ...details, ...(warnings.length > 0 && { warnings }) });
       },
     },
     {

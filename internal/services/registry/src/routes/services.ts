@@ -32,10 +32,14 @@ export function checkAccess(caller: RegistryCaller, operation: RegistryOperation
   refuse('FORBIDDEN', `the client has no ${operation} permission on ${resource}`);
 }
 
-/** @throws RegistryError INVALID_SUBJECT */
-function checkSubjectName(subject: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are refused.
-  if (parseSubject(subject).name === '' || isReservation(subject) || /[\u0000-\u001f\u007f]/.test(subject))
+/** Confluent's registry uses these names for itself. */
+const reservedNames = new Set(['__GLOBAL', '__EMPTY']);
+
+/** A subject that already exists stays usable. @throws RegistryError INVALID_SUBJECT */
+export function checkSubjectName({ reader }: Services, subject: string): string {
+  const { name } = parseSubject(subject);
+  const isNotAllowed = (reservedNames.has(name) || /\p{Cc}/u.test(subject)) && !reader.state.subjects.has(subject);
+  if (name === '' || isReservation(subject) || isNotAllowed)
     refuse('INVALID_SUBJECT', `"${subject}" is not a valid subject name`);
   return subject;
 }
@@ -44,15 +48,15 @@ function checkSubjectName(subject: string): string {
  * Resolves the subject in the path, which may be an alias.
  * @throws RegistryError FORBIDDEN if the client may not use the target
  */
-export function targetSubject({ reader }: Services, request: RouteRequest): string {
-  const given = checkSubjectName(subjectInContext(request.parameters['subject'] ?? '', request.context));
-  const target = checkSubjectName(resolveAlias(reader.state, given));
+export function targetSubject(services: Services, request: RouteRequest): string {
+  const given = checkSubjectName(services, subjectInContext(request.parameters['subject'] ?? '', request.context));
+  const target = checkSubjectName(services, resolveAlias(services.reader.state, given));
   if (target !== given && request.operation !== undefined) checkAccess(request.caller, request.operation, target);
   return target;
 }
 
 export function scopeOf({ reader }: Services, subject: string): Scope {
-  return { state: reader.state, context: parseSubject(subject).context };
+  return { state: reader.state, context: parseSubject(subject).context, subject };
 }
 
 /** @param withDeleted - whether soft-deleted versions count @throws RegistryError SUBJECT_NOT_FOUND */

@@ -8,7 +8,7 @@ import { configRecord, modeRecord } from '../state/records.ts';
 import { configInScope, modeInScope } from '../state/settings.ts';
 import { parseSubject, settingsOfContext, subjectInContext } from '../state/subject-name.ts';
 import { json } from './responses.ts';
-import type { Services } from './services.ts';
+import { checkSubjectName, type Services } from './services.ts';
 
 /** The subject or context whose settings a path addresses. */
 function placeOf({ parameters, context }: RouteRequest): string {
@@ -45,10 +45,15 @@ function readConfig(body: Body): { readonly config: Config; readonly removed: re
   return { config, removed };
 }
 
-async function putConfig({ reader }: Services, request: RouteRequest): Promise<object> {
+async function putConfig(services: Services, request: RouteRequest): Promise<object> {
+  const { reader } = services;
   const place = placeOf(request);
+  if (isSubject(place)) checkSubjectName(services, place);
   const { config, removed } = readConfig(request.body);
   await reader.write(() => {
+    const mode = modeInScope(reader.state, place);
+    if (isSubject(place) && mode.startsWith('READONLY'))
+      refuse('NOT_PERMITTED', `subject "${place}" is in mode ${mode}, which allows no change of its settings`);
     const merged = { ...reader.state.configs.get(place), ...config };
     const kept = Object.fromEntries(Object.entries(merged).filter(([name]) => !removed.includes(name)));
     return { records: [configRecord(place, kept)], result: undefined };
@@ -84,8 +89,10 @@ function configRoutes(services: Services): readonly Route[] {
   return withAndWithoutSubject('/config', get, put, remove);
 }
 
-async function putMode({ reader }: Services, request: RouteRequest): Promise<object> {
+async function putMode(services: Services, request: RouteRequest): Promise<object> {
+  const { reader } = services;
   const place = placeOf(request);
+  if (isSubject(place)) checkSubjectName(services, place);
   const given = request.body.text('mode') ?? '';
   const mode = modes.find((one) => one === given.toUpperCase());
   if (mode === undefined) refuse('INVALID_MODE', `"${given}" is not a mode; it must be one of ${modes.join(', ')}`);

@@ -1,24 +1,14 @@
-import { extname } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import type { RecordProcessor } from '@streambus/kafka';
 import type { ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { RefusedBatch } from '@streambus/replication';
-import { reportIfProgrammingError, toError } from '@streambus/runtime';
-import type { SchemaId } from '@streambus/schemas';
-import type {
-  CheckRequest,
-  CheckResult,
-  KnownSchema,
-  Misfit,
-  RecordPart,
-  RegisteredSchema,
-  UsedSchema,
-} from './check-messages.ts';
+import { type Clock, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { SchemaError, type SchemaId } from '@streambus/schemas';
+import { SchemaThreads } from '../schemas/schema-threads.ts';
+import type { CheckRequest, KnownSchema, Misfit, RecordPart, RegisteredSchema, UsedSchema } from './check-messages.ts';
 import { isChecked, isTrue, parts } from './checked-parts.ts';
 
 export interface SchemaChecksDependencies {
   readonly store: Pick<MetadataStore, 'state'>;
-  readonly processor: Pick<RecordProcessor, 'check'>;
+  readonly clock: Clock;
   /** @returns undefined for a schema that does not exist @throws any error if that is not known */
   findSchema(id: SchemaId): Promise<RegisteredSchema | undefined>;
 }
@@ -26,27 +16,37 @@ export interface SchemaChecksDependencies {
 /** How many recent schemas per topic are sent to a thread with the first attempt. */
 const maxRecent = 16;
 const maxTopics = 1000;
+const timeoutMs = 10_000;
 
 /** Refuses records that do not fit the schemas of their topic. */
 export class SchemaChecks {
   readonly #dependencies: SchemaChecksDependencies;
+  readonly #threads: SchemaThreads;
   /** The schemas of the latest records, by topic. */
   readonly #recent = new Map<string, readonly SchemaId[]>();
 
   constructor(dependencies: SchemaChecksDependencies) {
     this.#dependencies = dependencies;
+    this.#threads = new SchemaThreads(dependencies.clock, { timeoutMs });
   }
 
-  /** @returns why a well-formed batch is refused, if it is */
-  async check(topic: string, bytes: Uint8Array): Promise<RefusedBatch | undefined> {
+  stop(): Promise<void> {
+    return this.#threads.stop();
+  }
+
+  /** @returns why a well-formed batch is refused, if it is @param client - clients take turns */
+  async check(topic: string, bytes: Uint8Array, client: string): Promise<RefusedBatch | undefined> {
     const configs = this.#dependencies.store.state.topics.get(topic)?.configs;
     if (configs === undefined) return undefined;
     try {
-      const misfits = await this.#findMisfits(topic, configs, bytes);
+      const misfits = await this.#findMisfits(topic, configs, bytes, client);
       const [first] = misfits;
       if (first === undefined) return undefined;
       return { kind: 'refused', code: 'INVALID_RECORD', message: first.message, recordErrors: misfits };
     } catch (thrown) {
+      // A limit of time or memory, which a retry would exceed too.
+      if (thrown instanceof SchemaError)
+        return { kind: 'refused', code: 'INVALID_RECORD', message: `the records cannot be checked: ${thrown.message}` };
       const message = `the schemas of ${topic} cannot be checked now: ${toError(thrown).message}`;
       // The client tries again after a storage error.
       const code = reportIfProgrammingError(thrown) ? 'UNKNOWN_SERVER_ERROR' : 'KAFKA_STORAGE_ERROR';
@@ -54,8 +54,14 @@ export class SchemaChecks {
     }
   }
 
-  async #findMisfits(topic: string, configs: ConfigValues, bytes: Uint8Array): Promise<readonly Misfit[]> {
-    const { processor } = this.#dependencies;
+  async #findMisfits(
+    topic: string,
+    configs: ConfigValues,
+    bytes: Uint8Array,
+    client: string,
+  ): Promise<readonly Misfit[]> {
+    // A message to a thread copies the whole buffer of a view.
+    const batch = new Uint8Array(bytes);
     const request: Omit<CheckRequest, 'schemas'> = {
       parts: parts.filter((part) => isChecked(configs, part)),
       decodes: isTrue(configs.get('streambus.schema.validation.content')),
@@ -63,7 +69,7 @@ export class SchemaChecks {
     const needsSchemas = request.decodes || parts.some((part) => strategyOf(configs, part) !== 'TopicNameStrategy');
     const recent = needsSchemas ? await this.#findRecent(topic) : [];
     for (let schemas = recent; ; ) {
-      const result = (await processor.check(bytes, checker, { ...request, schemas })) as CheckResult;
+      const result = await this.#threads.run(client, 'checkBatch', batch, { ...request, schemas });
       if (result.misfits.length > 0) return result.misfits;
       const { misfits, missing } = await this.#compare(topic, configs, result.used, needsSchemas);
       if (misfits.length > 0) return misfits;
@@ -115,11 +121,6 @@ export class SchemaChecks {
     this.#recent.set(topic, [...ids].slice(0, maxRecent));
   }
 }
-
-/** Beside this file in the sources, in the compiled package and in a bundle. */
-const checkerUrl = new URL(`./record-checker${extname(import.meta.url)}`, import.meta.url);
-/** A bundle loads its files with `require`, which needs a path instead of a URL. */
-const checker = checkerUrl.pathname.endsWith('.cjs') ? fileURLToPath(checkerUrl) : checkerUrl.href;
 
 /** The name of a class of Confluent's serializers, without its package. */
 function strategyOf(configs: ConfigValues, part: RecordPart): string {

@@ -1,6 +1,6 @@
 import { type CompatibilityLevel, SchemaError, type SchemaReference, type VersionProblem } from '@streambus/schemas';
 import { stableText } from '../base/json.ts';
-import { refuse } from '../base/registry-error.ts';
+import { RegistryError, refuse } from '../base/registry-error.ts';
 import type { Metadata, RuleSet, SchemaContent, StoredSchema, Version, VersionReference } from '../state/model.ts';
 import type { RegistryState } from '../state/state.ts';
 import { subjectInContext } from '../state/subject-name.ts';
@@ -11,6 +11,8 @@ import type { SchemaForms, SchemaSource } from './schema-work.ts';
 export interface Scope {
   readonly state: RegistryState;
   readonly context: string;
+  /** The subject that the request is about. Subjects take turns in the worker threads. */
+  readonly subject?: string;
 }
 
 /** A schema that a client has sent, with the forms by which it is compared. */
@@ -35,9 +37,9 @@ export class Catalog {
     return { type, text, references: collectReferences(scope, references) };
   }
 
-  /** @throws RegistryError INVALID_SCHEMA */
-  async read(scope: Scope, content: SchemaContent, isNormalized: boolean): Promise<GivenSchema> {
-    const forms = await refuseInvalid(this.#tools.read(this.sourceOf(scope, content)));
+  /** @param isNew - see {@link SchemaTools.read} @throws RegistryError INVALID_SCHEMA */
+  async read(scope: Scope, content: SchemaContent, isNormalized: boolean, isNew = false): Promise<GivenSchema> {
+    const forms = await refuseInvalid(this.#tools.read(scope.subject ?? '', this.sourceOf(scope, content), isNew));
     if (!isNormalized) return { content: { ...content, text: forms.text }, forms };
     return {
       content: { ...content, text: forms.normalized },
@@ -52,12 +54,12 @@ export class Catalog {
     earlier: readonly Version[],
   ): Promise<readonly VersionProblem[]> {
     const sources = earlier.map(({ schema }) => this.sourceOf(scope, schema));
-    return refuseInvalid(this.#tools.check(level, this.sourceOf(scope, next), sources));
+    return refuseInvalid(this.#tools.check(scope.subject ?? '', level, this.sourceOf(scope, next), sources));
   }
 
   format(scope: Scope, schema: SchemaContent, format: string | undefined): Promise<string> {
     if (format !== 'resolved' && format !== 'serialized') return Promise.resolve(schema.text);
-    return refuseInvalid(this.#tools.format(this.sourceOf(scope, schema), format));
+    return refuseInvalid(this.#tools.format(scope.subject ?? '', this.sourceOf(scope, schema), format));
   }
 
   /**
@@ -123,9 +125,15 @@ export class Catalog {
     let found = this.#identities.get(schema);
     if (found === undefined) {
       try {
-        const { identity, normalizedIdentity, resolvedIdentity } = await this.#tools.read(this.sourceOf(scope, schema));
+        const { identity, normalizedIdentity, resolvedIdentity } = await this.#tools.read(
+          scope.subject ?? '',
+          this.sourceOf(scope, schema),
+        );
         found = { identity, normalizedIdentity, resolvedIdentity };
-      } catch {
+      } catch (thrown) {
+        // After any other failure, a registered schema would get a second id.
+        if (!(thrown instanceof SchemaError || (thrown instanceof RegistryError && thrown.code === 'INVALID_SCHEMA')))
+          throw thrown;
         return undefined;
       }
       this.#identities.set(schema, found);

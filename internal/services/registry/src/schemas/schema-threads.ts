@@ -6,16 +6,20 @@ import { refuse } from '../base/registry-error.ts';
 import type { SchemaWork } from './schema-work.ts';
 import type { WorkReply, WorkRequest } from './schema-worker.ts';
 
-/** With two threads, one stays free while the other runs an expensive comparison. */
-const threadCount = 2;
-const maxWaitingTasks = 1000;
-/** The steps of a comparison are bounded, so this only catches schemas that are slow in some other way. */
-const timeoutMs = 60_000;
-/** A thread takes about 20 MB, and few schemas are large. */
-const endAfterIdleMs = 10_000;
+/** An owner uses one thread at a time, so two slow owners leave a thread for all others. */
+const threadCount = 3;
+const maxWaitingPerOwner = 10_000;
+/** A thread takes about 20 MB. */
+const endAfterIdleMs = 60_000;
 const memoryMb = 512;
 
+export interface SchemaThreadsOptions {
+  /** Ends a task that the step limits of the algorithms have not ended. */
+  readonly timeoutMs: number;
+}
+
 interface Task {
+  readonly owner: string;
   readonly request: WorkRequest;
   readonly done: Deferred<unknown>;
 }
@@ -23,47 +27,66 @@ interface Task {
 interface Thread {
   readonly worker: Worker;
   task: Task | undefined;
+  /** Whether it has loaded its code, which does not count for the timeout. */
+  isReady: boolean;
+  /** Whether it has finished a task, and may have cached schemas. */
+  isUsed: boolean;
   /** Terminates the thread when it has been idle or busy for too long. */
   timer: Timer | undefined;
 }
 
-/**
- * Threads for schemas that would occupy the event loop for too long. The first one starts with the first such schema.
- */
+/** Threads with limits of time and memory, for work on untrusted schemas and records. They start when needed. */
 export class SchemaThreads {
   readonly #clock: Clock;
+  readonly #timeoutMs: number;
   readonly #threads = new Set<Thread>();
-  readonly #waiting: Task[] = [];
+  /** By owner. The owner that has waited longest comes first. */
+  readonly #waiting = new Map<string, Task[]>();
+  #isStopped = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, { timeoutMs }: SchemaThreadsOptions) {
     this.#clock = clock;
+    this.#timeoutMs = timeoutMs;
   }
 
-  /** @throws SchemaError; RegistryError TOO_MANY_REQUESTS */
-  run<Name extends keyof SchemaWork>(
+  /**
+   * @param owner - whom the work is for. Owners take turns.
+   * @throws SchemaError, with SCHEMA_TOO_COMPLEX at a limit; RegistryError TOO_MANY_REQUESTS
+   */
+  async run<Name extends keyof SchemaWork>(
+    owner: string,
     name: Name,
     ...parameters: Parameters<SchemaWork[Name]>
-  ): Promise<ReturnType<SchemaWork[Name]>> {
-    if (this.#waiting.length >= maxWaitingTasks)
-      refuse('TOO_MANY_REQUESTS', `${maxWaitingTasks} large schemas are waiting to be read; try again later`);
-    const task: Task = { request: { name, parameters }, done: defer() };
-    this.#waiting.push(task);
+  ): Promise<Awaited<ReturnType<SchemaWork[Name]>>> {
+    if (this.#isStopped) throw new Error('the registry was stopped');
+    const waiting = this.#waiting.get(owner) ?? [];
+    if (waiting.length >= maxWaitingPerOwner)
+      refuse('TOO_MANY_REQUESTS', `${maxWaitingPerOwner} tasks of this client are waiting; try again later`);
+    const task: Task = { owner, request: { name, parameters }, done: defer() };
+    waiting.push(task);
+    this.#waiting.set(owner, waiting);
     this.#dispatch();
-    return task.done.promise as Promise<ReturnType<SchemaWork[Name]>>;
+    return (await task.done.promise) as Awaited<ReturnType<SchemaWork[Name]>>;
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true;
     const threads = [...this.#threads];
-    for (const { done } of this.#waiting.splice(0)) done.reject(new Error('the registry was stopped'));
-    for (const thread of threads) this.#end(thread, new Error('the registry was stopped'));
+    const reason = new Error('the registry was stopped');
+    for (const { done } of [...this.#waiting.values()].flat()) done.reject(reason);
+    this.#waiting.clear();
+    for (const thread of threads) this.#end(thread, reason);
     await Promise.all(threads.map(({ worker }) => worker.terminate()));
   }
 
   #dispatch(): void {
-    while (this.#waiting.length > 0) {
-      const idle = [...this.#threads].find(({ task }) => task === undefined);
-      if (idle === undefined && this.#threads.size >= threadCount) return;
-      this.#hand(idle ?? this.#start(), this.#waiting.shift() as Task);
+    for (const [owner, tasks] of this.#waiting) {
+      const threads = [...this.#threads];
+      if (threads.some(({ task }) => task?.owner === owner)) continue;
+      const idle = threads.find(({ task }) => task === undefined);
+      if (idle === undefined && threads.length >= threadCount) return;
+      this.#hand(idle ?? this.#start(), tasks.shift() as Task);
+      if (tasks.length === 0) this.#waiting.delete(owner);
     }
   }
 
@@ -75,11 +98,14 @@ export class SchemaThreads {
       resourceLimits: { maxOldGenerationSizeMb: memoryMb },
       ...(extension === '.ts' && { execArgv: ['--conditions=@streambus/source'] }),
     });
-    const thread: Thread = { worker, task: undefined, timer: undefined };
-    worker.on('message', (reply: WorkReply) => this.#finish(thread, reply));
-    worker.on('error', (thrown: unknown) => this.#end(thread, describeFailure(toError(thrown))));
-    // Idle threads do not keep the process alive.
-    worker.unref();
+    const thread: Thread = { worker, task: undefined, isReady: false, isUsed: false, timer: undefined };
+    worker.on('message', (reply: WorkReply) => {
+      if (!this.#threads.has(thread)) return;
+      if (thread.isReady) return this.#finish(thread, reply);
+      thread.isReady = true;
+      this.#limitTime(thread);
+    });
+    worker.on('error', (thrown: unknown) => this.#fail(thread, toError(thrown)));
     this.#threads.add(thread);
     return thread;
   }
@@ -87,15 +113,20 @@ export class SchemaThreads {
   #hand(thread: Thread, task: Task): void {
     thread.task = task;
     thread.worker.ref();
-    this.#setTimer(thread, timeoutMs, () =>
-      this.#end(thread, tooComplex(`takes more than ${timeoutMs / 1000} seconds`)),
-    );
+    if (thread.isReady) this.#limitTime(thread);
     thread.worker.postMessage(task.request);
   }
 
+  #limitTime(thread: Thread): void {
+    this.#setTimer(thread, this.#timeoutMs, () =>
+      this.#end(thread, tooComplex(`takes more than ${this.#timeoutMs / 1000} seconds`)),
+    );
+  }
+
   #finish(thread: Thread, { result, error }: WorkReply): void {
-    const { task } = thread;
-    thread.task = undefined;
+    const task = this.#release(thread);
+    thread.isUsed = true;
+    // Idle threads do not keep the process alive.
     thread.worker.unref();
     this.#setTimer(thread, endAfterIdleMs, () => this.#end(thread));
     if (error === undefined) task?.done.resolve(result);
@@ -103,11 +134,31 @@ export class SchemaThreads {
     this.#dispatch();
   }
 
+  /** Takes the task from a thread, and puts its owner behind all others. */
+  #release(thread: Thread): Task | undefined {
+    const { task } = thread;
+    thread.task = undefined;
+    const waiting = task && this.#waiting.get(task.owner);
+    if (task !== undefined && waiting !== undefined) {
+      this.#waiting.delete(task.owner);
+      this.#waiting.set(task.owner, waiting);
+    }
+    return task;
+  }
+
+  #fail(thread: Thread, error: Error & { readonly code?: string }): void {
+    const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+    // The cached schemas of other clients may have filled the memory, so the task gets another thread.
+    const task = isOutOfMemory && thread.isUsed ? this.#release(thread) : undefined;
+    if (task !== undefined) this.#waiting.set(task.owner, [task, ...(this.#waiting.get(task.owner) ?? [])]);
+    this.#end(thread, isOutOfMemory ? tooComplex(`takes more than ${memoryMb} MB of memory`) : error);
+  }
+
   /** @param reason - the error for the client that waits for the thread */
   #end(thread: Thread, reason?: Error): void {
     if (!this.#threads.delete(thread)) return;
     thread.timer?.cancel();
-    if (reason !== undefined) thread.task?.done.reject(reason);
+    if (reason !== undefined) this.#release(thread)?.done.reject(reason);
     void thread.worker.terminate();
     this.#dispatch();
   }
@@ -120,8 +171,4 @@ export class SchemaThreads {
 
 function tooComplex(reason: string): SchemaError {
   return new SchemaError('SCHEMA_TOO_COMPLEX', `the work on the schema ${reason}`);
-}
-
-function describeFailure(error: Error & { readonly code?: string }): Error {
-  return error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? tooComplex(`takes more than ${memoryMb} MB of memory`) : error;
 }

@@ -1,66 +1,51 @@
 import type { Clock } from '@streambus/runtime';
-import { type CompatibilityLevel, SchemaError, type VersionProblem } from '@streambus/schemas';
+import type { CompatibilityLevel, VersionProblem } from '@streambus/schemas';
 import { SchemaThreads } from './schema-threads.ts';
-import { type SchemaForms, type SchemaSource, schemaWork } from './schema-work.ts';
+import type { SchemaForms, SchemaSource } from './schema-work.ts';
 
-/** Parsing a shorter schema takes less time than a round trip to a thread. */
-const maxDirectCharacters = 16_384;
-/** This many comparison steps take a few milliseconds. */
-const directSteps = 4000;
 /** Characters that are copied for a thread in one turn of the event loop. */
 const maxCopiedCharacters = 4_194_304;
+const timeoutMs = 20_000;
 
-/** Runs schema operations on the main thread if they are certain to be short, and otherwise in a worker thread. */
+/**
+ * Runs schema operations in worker threads: even a short schema can take long. The `owner` of each is the subject that
+ * it is for. All methods throw SchemaError.
+ */
 export class SchemaTools {
   readonly #threads: SchemaThreads;
 
   constructor(clock: Clock) {
-    this.#threads = new SchemaThreads(clock);
+    this.#threads = new SchemaThreads(clock, { timeoutMs });
   }
 
-  /** @throws SchemaError */
-  async read(source: SchemaSource): Promise<SchemaForms> {
-    return isShort([source]) ? schemaWork.read(source) : this.#threads.run('read', source);
+  /** @param isNew - whether to reject faults that stored schemas may have, and to list what is not enforced */
+  read(owner: string, source: SchemaSource, isNew = false): Promise<SchemaForms> {
+    return this.#threads.run(owner, 'read', source, isNew);
   }
 
-  /** @throws SchemaError */
-  async format(source: SchemaSource, format: string): Promise<string> {
-    return isShort([source]) ? schemaWork.format(source, format) : this.#threads.run('format', source, format);
+  format(owner: string, source: SchemaSource, format: string): Promise<string> {
+    return this.#threads.run(owner, 'format', source, format);
   }
 
-  /** @throws SchemaError */
-  async encode(source: SchemaSource, id: number, json: string, message?: string): Promise<Uint8Array> {
-    const isDirect = isShort([source]) && json.length <= maxDirectCharacters;
-    return isDirect
-      ? schemaWork.encode(source, id, json, message)
-      : this.#threads.run('encode', source, id, json, message);
+  encode(owner: string, source: SchemaSource, id: number, json: string, message?: string): Promise<Uint8Array> {
+    return this.#threads.run(owner, 'encode', source, id, json, message);
   }
 
-  /** @throws SchemaError */
-  async example(source: SchemaSource): Promise<string> {
-    return isShort([source]) ? schemaWork.example(source) : this.#threads.run('example', source);
+  example(owner: string, source: SchemaSource): Promise<string> {
+    return this.#threads.run(owner, 'example', source);
   }
 
-  /** @throws SchemaError */
   async check(
+    owner: string,
     level: CompatibilityLevel,
     next: SchemaSource,
     earlier: readonly SchemaSource[],
   ): Promise<readonly VersionProblem[]> {
-    const all = [next, ...earlier];
-    if (isShort(all)) {
-      try {
-        return schemaWork.check(level, next, earlier, { maxSteps: directSteps / earlier.length });
-      } catch (error) {
-        // Short schemas can take long too.
-        if (!(error instanceof SchemaError) || error.code !== 'SCHEMA_TOO_COMPLEX') throw error;
-      }
-    }
-    if (lengthOf(all) <= maxCopiedCharacters || earlier.length < 2)
-      return this.#threads.run('check', level, next, earlier);
+    if (lengthOf([next, ...earlier]) <= maxCopiedCharacters || earlier.length < 2)
+      return this.#threads.run(owner, 'check', level, next, earlier);
     const problems: VersionProblem[] = [];
     for (const [version, schema] of earlier.entries()) {
-      const found = await this.#threads.run('check', level, next, [schema]);
+      const found = await this.#threads.run(owner, 'check', level, next, [schema]);
       for (const problem of found) problems.push({ ...problem, version });
     }
     return problems;
@@ -78,8 +63,4 @@ function lengthOf(sources: readonly SchemaSource[]): number {
     for (const reference of references) length += reference.text.length;
   }
   return length;
-}
-
-function isShort(sources: readonly SchemaSource[]): boolean {
-  return lengthOf(sources) <= maxDirectCharacters;
 }

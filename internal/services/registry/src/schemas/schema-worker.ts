@@ -8,22 +8,26 @@ export interface WorkRequest<Name extends keyof SchemaWork = keyof SchemaWork> {
   readonly parameters: Parameters<SchemaWork[Name]>;
 }
 
-/** The reply of the thread: `result` or an error. */
+/** The reply of the thread: `result` or an error. Its first message has neither, and says that it is ready. */
 export interface WorkReply {
   readonly result?: unknown;
   readonly error?: { readonly code: SchemaErrorCode; readonly message: string };
 }
 
-parentPort?.on('message', ({ name, parameters }: WorkRequest) => {
-  parentPort?.postMessage(run(name, parameters));
+parentPort?.on('message', async ({ name, parameters }: WorkRequest) => {
+  parentPort?.postMessage(await run(name, parameters));
 });
+parentPort?.postMessage({} satisfies WorkReply);
 
 /** Schema errors are sent as replies. Any other error ends the thread, which its owner detects. */
-function run(name: keyof SchemaWork, parameters: readonly unknown[]): WorkReply {
+async function run(name: keyof SchemaWork, parameters: readonly unknown[]): Promise<WorkReply> {
   try {
-    return { result: (schemaWork[name] as (...given: readonly unknown[]) => unknown)(...parameters) };
+    return { result: await (schemaWork[name] as (...given: readonly unknown[]) => unknown)(...parameters) };
   } catch (thrown) {
-    if (!(thrown instanceof SchemaError)) throw thrown;
-    return { error: { code: thrown.code, message: thrown.message } };
+    if (thrown instanceof SchemaError) return { error: { code: thrown.code, message: thrown.message } };
+    // The stack is a limit of memory too.
+    if (thrown instanceof RangeError && thrown.message.includes('call stack'))
+      return { error: { code: 'SCHEMA_TOO_COMPLEX', message: 'the schema or the record is nested too deeply' } };
+    throw thrown;
   }
 }

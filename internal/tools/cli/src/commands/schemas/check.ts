@@ -2,6 +2,7 @@ import { toError } from '@streambus/runtime';
 import {
   type CompatibilityLevel,
   checkCompatibility,
+  type ParseOptions,
   parseSchema,
   type Schema,
   type SchemaReference,
@@ -66,7 +67,8 @@ async function run(files: readonly string[], options: CheckOptions, context: Cli
   const references: SchemaReference[] = [];
   for (const [name, file] of options.reference ?? []) references.push({ name, text: await readFile(file, context) });
   const versions: Schema[] = [];
-  for (const file of files) versions.push(await readSchema(file, options, references, context));
+  for (const file of old) versions.push(await readSchema(file, { ...options, lenient: true }, references, context));
+  versions.push(await readSchema(next, options, references, context));
   const level = `${options.level.toUpperCase()}_TRANSITIVE` as CompatibilityLevel;
   const problems = compare(level, versions);
   const listed = problems.map(({ version, ...problem }) => ({ file: old[version] ?? '', ...problem }));
@@ -107,7 +109,7 @@ function formatProblems(problems: readonly (Omit<VersionProblem, 'version'> & { 
 
 async function readSchema(
   file: string,
-  options: CheckOptions,
+  options: CheckOptions & ParseOptions,
   references: readonly SchemaReference[],
   context: CliContext,
 ): Promise<Schema> {
@@ -117,7 +119,7 @@ async function readSchema(
   if (type === undefined)
     throw new CliError('CLI_USAGE', `the format of ${file} is unclear; name it with --type avro, json or protobuf`);
   try {
-    return parseSchema(type, text, references);
+    return parseSchema(type, text, references, options);
   } catch (thrown) {
     throw new CliError('CLI_USAGE', `${file} is not a valid ${type} schema: ${toError(thrown).message}`, {
       cause: thrown,

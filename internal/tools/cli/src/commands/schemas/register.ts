@@ -53,13 +53,22 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
       'CLI_USAGE',
       `${file} has no recognizable format; specify it with --type avro, json or protobuf`,
     );
-  const { id, version } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, (registry) =>
-    registry.ask<{ readonly id: number; readonly version?: number }>('POST', `${subjectPath(subject)}/versions`, {
-      schema,
-      schemaType,
-      references,
-    }),
+  const {
+    id,
+    version,
+    warnings = [],
+  } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, (registry) =>
+    registry.ask<{ readonly id: number; readonly version?: number; readonly warnings?: readonly string[] }>(
+      'POST',
+      `${subjectPath(subject)}/versions`,
+      {
+        schema,
+        schemaType,
+        references,
+      },
+    ),
   );
+  for (const warning of warnings) context.stderr.write(`streambus: warning: ${warning}\n`);
   const shown = version === undefined ? subject : `version ${version} of ${subject}`;
   printResult(context, options, { subject, version, id }, `${shown} has the id ${id}\n`);
 }

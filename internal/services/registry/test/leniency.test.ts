@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { recordWith, startTestRegistry } from './test-registry.ts';
+
+const plain = { schema: JSON.stringify(recordWith('id')) };
+
+it('reports what is not enforced', async () => {
+  const { send } = await startTestRegistry();
+  const schema = JSON.stringify({ properties: { host: { pattern: '^(?!-)' } } });
+  expect((await send('POST', '/subjects/hosts/versions', { schemaType: 'JSON', schema })).body).toMatchObject({
+    warnings: ['properties.host: the pattern "^(?!-)" is not enforced'],
+  });
+});
+
+it('imports and finds a schema with a wrong default, which it does not accept as a new one', async () => {
+  const { send } = await startTestRegistry();
+  const schema = JSON.stringify({
+    type: 'record',
+    name: 'Rate',
+    fields: [{ name: 'a', type: 'string', default: null }],
+  });
+  await send('PUT', '/mode/rates', { mode: 'IMPORT' });
+  expect((await send('POST', '/subjects/rates/versions', { schema, id: 500, version: 1 })).status).toBe(200);
+  await send('DELETE', '/mode/rates');
+  expect((await send('POST', '/subjects/rates/versions', { schema })).body).toMatchObject({ id: 500 });
+  expect((await send('POST', '/subjects/others/versions', { schema })).body).toMatchObject({ error_code: 42201 });
+});
+
+it.each(['__GLOBAL', '__EMPTY', 'a%01b'])('rejects the subject name %s', async (name) => {
+  const { send } = await startTestRegistry();
+  const responses = [
+    await send('POST', `/subjects/${name}/versions`, plain),
+    await send('PUT', `/config/${name}`, { compatibility: 'NONE' }),
+    await send('PUT', `/mode/${name}`, { mode: 'READONLY' }),
+  ];
+  for (const { body } of responses) expect(body).toMatchObject({ error_code: 42208 });
+});
+
+it('does not change the settings of a read-only subject', async () => {
+  const { send } = await startTestRegistry();
+  await send('PUT', '/mode/orders', { mode: 'READONLY' });
+  expect((await send('PUT', '/config/orders', { compatibility: 'NONE' })).body).toMatchObject({ error_code: 42205 });
+});
+
+it('reports its version', async () => {
+  const { send } = await startTestRegistry();
+  expect((await send('GET', '/v1/metadata/version')).body).toEqual({ version: 'unknown', commitId: 'unknown' });
+});
