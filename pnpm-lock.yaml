@@ -117,6 +117,9 @@ importers:
       '@streambus/partitions':
         specifier: workspace:^
         version: link:../../internal/kernel/partitions
+      '@streambus/queues':
+        specifier: workspace:^
+        version: link:../../internal/services/queues
       '@streambus/registry':
         specifier: workspace:^
         version: link:../../internal/services/registry
@@ -686,6 +689,40 @@ importers:
       '@streambus-testing/broker':
         specifier: workspace:^
         version: link:../../../testing/libraries/broker
+
+  internal/services/queues:
+    dependencies:
+      '@streambus/coordinator':
+        specifier: ^0.0.0
+        version: link:../../../packages/coordinator
+      '@streambus/handlers':
+        specifier: ^0.0.0
+        version: link:../../kernel/handlers
+      '@streambus/kafka':
+        specifier: ^0.0.0
+        version: link:../../../packages/kafka
+      '@streambus/metadata':
+        specifier: ^0.0.0
+        version: link:../../../packages/metadata
+      '@streambus/partitions':
+        specifier: ^0.0.0
+        version: link:../../kernel/partitions
+      '@streambus/replication':
+        specifier: ^0.0.0
+        version: link:../../../packages/replication
+      '@streambus/runtime':
+        specifier: ^0.0.0
+        version: link:../../../packages/runtime
+      '@streambus/service':
+        specifier: ^0.0.0
+        version: link:../../kernel/service
+    devDependencies:
+      '@streambus-testing/broker':
+        specifier: workspace:^
+        version: link:../../../testing/libraries/broker
+      '@streambus/client':
+        specifier: workspace:^
+        version: link:../../../packages/client
 
   internal/services/registry:
     dependencies:

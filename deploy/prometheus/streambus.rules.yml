@@ -142,6 +142,24 @@ groups:
           summary: The consumer group {{ $labels.group }} is {{ $value }} records behind on {{ $labels.topic }}.
           action: Add consumers, or choose a limit that suits the topic.
 
+      - alert: StreamBusJobsFailed
+        expr: sum by (queue) (streambus_jobs{state="failed"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The job queue {{ $labels.queue }} has {{ $value }} failed jobs.
+          action: Read their errors and fix the cause. Then retry or delete them.
+
+      - alert: StreamBusJobsWaiting
+        expr: max by (queue) (streambus_jobs_oldest_waiting_seconds) > 900 unless max by (queue) (streambus_jobs_paused) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A job of the queue {{ $labels.queue }} has waited for a worker for {{ $value }} seconds.
+          action: Check that workers run. Add workers, raise the rate limit, or choose a threshold that suits the queue.
+
       - alert: StreamBusQueueNearlyFull
         expr: streambus_queue_depth / streambus_queue_limit > 0.9
         for: 5m

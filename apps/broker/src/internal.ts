@@ -19,6 +19,7 @@ export {
   type WriteCondition,
 } from '@streambus/object-store';
 export { type FakeS3, s3Failure, startFakeS3 } from '@streambus/object-store/testing';
+export { loadQueueService } from '@streambus/queues/service';
 export { silentLogger } from '@streambus/runtime';
 export { createAuthorizer } from '@streambus/security';
 export type { BrokerPorts } from '@streambus/settings';

@@ -16,6 +16,8 @@ import {
   encodeRecordBatch,
   type Field,
   type Fields,
+  manageQueue,
+  queueActions,
   type RequestInputOf,
   versionsOf,
 } from '@streambus/kafka';
@@ -109,6 +111,7 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   [manageBrokers, () => ['describe', 'drain'].map((action) => ({ action }))],
   [manageUpgrade, () => ['describe', 'finalize'].map((action) => ({ action }))],
   [manageMirrors, () => (['list', 'pause'] as const).map((action) => ({ action: mirrorActions.indexOf(action) }))],
+  [manageQueue, () => queueActions.map((_name, action) => ({ action }))],
   [manageDelayedRecords, () => delayedRecordActions.map((_name, action) => ({ action }))],
   [
     manageSchedules,

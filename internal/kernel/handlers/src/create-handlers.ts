@@ -40,6 +40,7 @@ import { withNodeZero } from './responses/node-ids.ts';
 import { securityHandlers } from './security/security-handlers.ts';
 import type { BrokerServices } from './services/services.ts';
 import { shareFetchHandlers } from './share-fetch/share-handlers.ts';
+import type { ShareHooks } from './share-fetch/shared-partition.ts';
 import { shareGroupHandlers } from './share-groups/share-group-handlers.ts';
 import { streamsGroupDescribeHandler } from './streams-groups/describe.ts';
 import { streamsGroupHeartbeatHandler } from './streams-groups/heartbeat.ts';
@@ -66,6 +67,7 @@ export function createControllerHandlers(
 /** What services add to the handling of clients' requests. */
 export interface HandlerExtensions {
   readonly hooks: ProduceHooks;
+  readonly shareHooks: ShareHooks;
   /** @param authorizer - records denials for the audit log */
   createHandlers(authorizer: Authorizer): readonly (Handler & { readonly audit: AuditedApi | undefined })[];
 }
@@ -81,7 +83,7 @@ export function createHandlers(
   extensions: HandlerExtensions,
 ): Handler[] {
   const refusals = new Refusals(broker.authorizer);
-  const services = { ...broker, authorizer: refusals, hooks: extensions.hooks };
+  const services = { ...broker, authorizer: refusals, hooks: extensions.hooks, shareHooks: extensions.shareHooks };
   const handlers = [
     produceHandler(services),
     fetchHandler(services),

@@ -23,5 +23,12 @@ export { ClientSeries } from './services/telemetry/client-series.ts';
 export { ClientTelemetry } from './services/telemetry/client-telemetry.ts';
 export { createTopicMeters, type TopicMeters } from './services/topic-meters.ts';
 export { appendBatch, produceForBroker } from './share-fetch/dead-letters/append-batch.ts';
+export type {
+  AcquireLimits,
+  FoundPartition,
+  SharedPartition,
+  ShareHooks,
+  WaitingFetch,
+} from './share-fetch/shared-partition.ts';
 export { metadataHandler } from './topics/metadata.ts';
 export { transactionPeerHandlers } from './transactions/transaction-handlers.ts';

@@ -24,6 +24,8 @@ type SharedDependencies = Pick<
   | 'config'
   | 'coordinator'
   | 'dataDir'
+  | 'elections'
+  | 'groupSettings'
   | 'offsetsTopic'
   | 'partitions'
   | 'peers'

@@ -1,7 +1,7 @@
 import type { PeerHandler } from '@streambus/broker-api';
-import type { AuditedApi, Replacement, RightsOfApi } from '@streambus/handlers';
+import type { AuditedApi, FoundPartition, Replacement, RightsOfApi } from '@streambus/handlers';
 import type { Api, RequestOf, ResponseInputOf } from '@streambus/kafka';
-import type { ConfigValues, MetadataState } from '@streambus/metadata';
+import type { ConfigValues, MetadataDelta, MetadataState, Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import type { MetricFamily } from '@streambus/runtime';
 import type { Operation, ResourceType } from '@streambus/security';
@@ -23,8 +23,10 @@ export interface ServiceDefinition<Service extends object = object> {
   /**
    * Whether to start the service without a request for it. It is checked at startup and after each change of the
    * metadata, until the service runs. Default: never.
+   *
+   * @param delta - what has changed since the last check, if that is known
    */
-  isNeeded?(state: MetadataState, config: BrokerConfig): boolean;
+  isNeeded?(state: MetadataState, config: BrokerConfig, delta?: MetadataDelta): boolean;
   /** Starts the service. After a failure, whatever it has begun through `context` is stopped, and it is called again later. */
   start(context: ServiceContext): Promise<Service> | Service;
   /** APIs for clients. */
@@ -32,6 +34,7 @@ export interface ServiceDefinition<Service extends object = object> {
   /** APIs for other brokers. A request starts the service. */
   readonly peerApis?: readonly PeerApi<Service>[];
   readonly produce?: ProduceHook<Service>;
+  readonly share?: ShareHook<Service>;
   /** The offset from which a replica must keep its records for this service, which may not run yet; Infinity for none. */
   neededOffset?(service: ServiceHandle<Service>, partition: Partition): number;
   /** Called before another service truncates a read-only partition. @returns false if it has to be called again first */
@@ -102,4 +105,12 @@ export interface ProduceHook<Service> {
     partition: Partition,
     batch: CheckedBatch,
   ): Promise<RefusedBatch | Replacement | undefined>;
+}
+
+/** Delivers a topic's records to a share group, in place of the kernel. The group's first request starts the service. */
+export interface ShareHook<Service> {
+  /** Called for every request of every share group, so it must be cheap. */
+  appliesTo(groupId: string, topic: Topic): boolean;
+  /** @param partition - led by this broker */
+  open(service: Service, partition: Partition): FoundPartition;
 }

@@ -1,4 +1,5 @@
 import { BrokerError } from '@streambus/broker-api';
+import type { MetadataDelta } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import { Closers, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { createContext, type OtherServices, type ServiceContext, type ServiceKernel } from './context.ts';
@@ -29,9 +30,9 @@ export class HostedService<Service extends object = object> implements ServiceHa
     return this.#service.current;
   }
 
-  get isNeeded(): boolean {
+  isNeeded(delta?: MetadataDelta): boolean {
     const { store, config } = this.context;
-    return this.definition.isNeeded?.(store.state, config) ?? false;
+    return this.definition.isNeeded?.(store.state, config, delta) ?? false;
   }
 
   /** Retention runs until after the services have stopped, and a stopped service no longer knows what it needs. */
@@ -45,8 +46,8 @@ export class HostedService<Service extends object = object> implements ServiceHa
   }
 
   /** Starts the service in the background if it is needed, and retries for as long as it is. */
-  startIfNeeded(): void {
-    if (this.running !== undefined || this.#isStartingInBackground || !this.isNeeded) return;
+  startIfNeeded(delta?: MetadataDelta): void {
+    if (this.running !== undefined || this.#isStartingInBackground || !this.isNeeded(delta)) return;
     this.#isStartingInBackground = true;
     this.load().catch((thrown: unknown) => {
       reportIfProgrammingError(thrown);

@@ -1,7 +1,8 @@
 import type { PeerHandler } from '@streambus/broker-api';
-import type { HandlerExtensions } from '@streambus/handlers';
+import type { HandlerExtensions, ShareHooks } from '@streambus/handlers';
+import type { MetadataDelta } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import { assert, type Closers, type MetricFamily } from '@streambus/runtime';
+import { assert, type Closers, fallbackTo, type MetricFamily } from '@streambus/runtime';
 import type { Authorizer } from '@streambus/security';
 import type { RequestContext } from '@streambus/server';
 import type { OtherServices, ServiceKernel } from './context.ts';
@@ -12,6 +13,17 @@ import { ServiceProduceHooks } from './produce-hooks.ts';
 /** Runs the services of one broker: starts each at its first need, and passes requests to it. */
 export class ServiceHost implements HandlerExtensions {
   readonly hooks: ServiceProduceHooks;
+  readonly shareHooks: ShareHooks = {
+    find: (groupId, topic, partition) => {
+      const service = this.#services.find(({ definition }) => definition.share?.appliesTo(groupId, topic));
+      const share = service?.definition.share;
+      if (service === undefined || share === undefined) return undefined;
+      if (service.running !== undefined) return share.open(service.running, partition);
+      return service
+        .load()
+        .then((running) => share.open(running, partition), fallbackTo('KAFKA_STORAGE_ERROR' as const));
+    },
+  };
   readonly #services: readonly HostedService[];
   readonly #store: ServiceKernel['store'];
 
@@ -36,9 +48,9 @@ export class ServiceHost implements HandlerExtensions {
    */
   async start(closers: Closers): Promise<void> {
     for (const service of this.#services) closers.add(() => service.stop());
-    for (const service of this.#services) if (service.isNeeded) await service.load();
-    const startNeeded = (): void => {
-      for (const service of this.#services) service.startIfNeeded();
+    for (const service of this.#services) if (service.isNeeded()) await service.load();
+    const startNeeded = (delta?: MetadataDelta): void => {
+      for (const service of this.#services) service.startIfNeeded(delta);
     };
     closers.add(this.#store.subscribe(startNeeded, { isFromNow: true }));
     startNeeded();

@@ -15,7 +15,7 @@ export const manageQueue = {
   key: 1050,
   name: 'ManageQueue',
   versions: '0',
-  flexible: '0+',
+  flexible: 'none',
   request: {
     /** The index in {@link queueActions}. */
     action: { type: 'int8', versions: '0+' },
@@ -70,7 +70,7 @@ export const manageQueue = {
           },
         },
         /** The error of the last failed attempt, as JSON with `name`, `message` and `stack`; empty without one. */
-        failure: { type: 'string', versions: '0+' },
+        failure: { type: 'bytes', versions: '0+' },
       },
     },
   },

@@ -16,6 +16,8 @@ export interface Replacement {
    * @returns another base offset for the response, if there is one
    */
   beforeAcknowledge(endOffset: number): Promise<number | undefined>;
+  /** The indexes of the records that were dropped as duplicates. Called after {@link beforeAcknowledge}. */
+  duplicatesAt?(firstOffset: number): readonly number[];
 }
 
 /** Lets services refuse or replace the batches of producers. */

@@ -188,6 +188,8 @@ function append(services: Services, { acks }: ProduceRequest, inspection: Inspec
     await whenReplicated;
     const firstOffset = await replacement.beforeAcknowledge(endOffset);
     if (firstOffset !== undefined) appended.answer = { ...answer, baseOffset: firstOffset };
+    const duplicateRecords = replacement.duplicatesAt?.(result.firstOffset) ?? [];
+    if (duplicateRecords.length > 0) appended.answer = { ...appended.answer, duplicateRecords };
   };
   const appended: Appended = { answer, whenSafe: whenKept(), whenStored };
   return appended;

@@ -2,9 +2,9 @@ import { type Acknowledgement, acknowledgeTypes } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { RequestContext } from '@streambus/server';
 import { shareErrorName } from './share-errors.ts';
-import type { SharePartition } from './share-partition.ts';
 import type { ShareServices } from './share-services.ts';
 import type { SessionPartition } from './share-sessions.ts';
+import type { SharedPartition } from './shared-partition.ts';
 
 /** The longest time for which an acknowledgement waits to be stored. */
 const maxStoreMs = 10_000;
@@ -99,7 +99,7 @@ async function acknowledge(
 
 /** Resolves when the changes of a partition are stored, or with the error for members that learn of them. */
 export async function storeChange(
-  partition: SharePartition,
+  partition: SharedPartition,
   { clock, continuations }: Pick<ShareServices, 'clock' | 'continuations'>,
 ): Promise<ErrorName | undefined> {
   const { promise, resolve } = Promise.withResolvers<ErrorName | undefined>();

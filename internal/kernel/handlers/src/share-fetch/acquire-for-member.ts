@@ -3,9 +3,9 @@ import type { ErrorName, ShareFetchRequest } from '@streambus/kafka';
 import { createTurns, fallbackTo } from '@streambus/runtime';
 import type { RequestContext } from '@streambus/server';
 import { storeChange } from './acknowledge.ts';
-import type { SharePartition } from './share-partition.ts';
 import type { ShareServices } from './share-services.ts';
 import { partitionKey, type SessionPartition, type ShareSession } from './share-sessions.ts';
+import type { SharedPartition } from './shared-partition.ts';
 import { waitForRecords } from './wait-for-records.ts';
 
 /** The meanings of `shareAcquireMode`. */
@@ -38,7 +38,7 @@ export interface AcquiredPartition {
 
 /** A partition of the session that can be read. */
 interface Acquired extends AcquiredPartition {
-  readonly share: SharePartition;
+  readonly share: SharedPartition;
 }
 
 interface Pass {
@@ -146,7 +146,7 @@ async function load(
 function acquireLoaded(
   { clock, config, meters }: ShareServices,
   { memberId, held, partitions }: ShareSession,
-  { maxBytes, maxRecords, batchSize, shareAcquireMode, reportsAttempts }: ShareFetchRequest,
+  { maxBytes, maxRecords, batchSize, shareAcquireMode, reportsAttempts, maxAttempts }: ShareFetchRequest,
   { readable }: Pass,
   { answerMemory, quotas }: RequestContext,
 ): void {
@@ -158,7 +158,14 @@ function acquireLoaded(
     // The first batch is always complete.
     if (rest.records <= 0 || (rest.bytes <= 0 && rest.records < maxRecords)) break;
     const { partition, topic = '', share } = one;
-    const limits = { maxRecords: rest.records, batchSize, mode, reportsAttempts, nowMs: clock.monotonicMs() };
+    const limits = {
+      maxRecords: rest.records,
+      batchSize,
+      mode,
+      reportsAttempts,
+      maxAttempts,
+      nowMs: clock.monotonicMs(),
+    };
     const found = share.acquire(memberId, limits, rest.bytes);
     if (found.acquired.length === 0) continue;
     Object.assign(one, found);
@@ -218,7 +225,7 @@ function findPartition(
   { topicId, partition }: SessionPartition,
   topic: string | undefined,
   context: RequestContext,
-): SharePartition | ErrorName | Promise<SharePartition | ErrorName> {
+): SharedPartition | ErrorName | Promise<SharedPartition | ErrorName> {
   if (topic === undefined) return 'UNKNOWN_TOPIC_ID';
   if (!authorizer.allows(context, 'read', 'topic', topic)) return 'TOPIC_AUTHORIZATION_FAILED';
   return sharePartitions.find({ groupId, topicId, partition }, topic);

@@ -7,12 +7,15 @@ import { shareFetchHandler } from './share-fetch.ts';
 import { SharePartitions } from './share-partitions.ts';
 import type { ShareServices } from './share-services.ts';
 import { ShareSessions } from './share-sessions.ts';
+import type { ShareHooks } from './shared-partition.ts';
 
 /** One write completes the requests of all members, and continuing each of them takes about 0.1 ms. */
 const continuedPerTurn = 32;
 
 /** The handlers with which members of share groups receive records. */
-export function shareFetchHandlers(services: BrokerServices): readonly Handler[] {
+export function shareFetchHandlers(
+  services: BrokerServices & { readonly shareHooks?: ShareHooks },
+): readonly Handler[] {
   const sessions = new ShareSessions(() => services.config.groupShareMaxShareSessions, services.stopping);
   const sharePartitions = new SharePartitions({ ...services, deadLetters: new DeadLetters(services) });
   const continuations = new PacedCalls(services.clock, continuedPerTurn);

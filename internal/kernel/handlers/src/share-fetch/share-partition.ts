@@ -1,6 +1,5 @@
 import {
   type AcquiredRecords,
-  type AcquireRequest,
   Deliveries,
   type DeliverySettings,
   type RefusedRecords,
@@ -12,15 +11,10 @@ import { type Clock, fallbackTo, type Random, type Timer } from '@streambus/runt
 import { DeliveryWriter, type DeliveryWriterDependencies } from './delivery-writer.ts';
 import { batchesWith, LoadedRecords } from './loaded-records.ts';
 import { shareErrorName } from './share-errors.ts';
+import type { AcquireLimits, SharedPartition, WaitingFetch } from './shared-partition.ts';
 
 /** Maximum number of reads that one fetch waits for. */
 const maxLoads = 4;
-
-/** A fetch that waits for records. */
-export interface WaitingFetch {
-  /** Called when records may be available, after the fetch has been removed from the queue. */
-  wake(): void;
-}
 
 export interface SharePartitionDependencies {
   readonly clock: Clock;
@@ -44,7 +38,7 @@ export interface SharePartitionDependencies {
  * A partition in a share group, for as long as this broker leads it in one epoch: its deliveries, their locks, and the
  * fetches that wait for records.
  */
-export class SharePartition {
+export class SharePartition implements SharedPartition {
   readonly partition: Partition;
   readonly deliveries: Deliveries;
   readonly leaderEpoch: number;
@@ -103,13 +97,11 @@ export class SharePartition {
     return nextOffset !== undefined && nextOffset < this.records.readableEnd;
   }
 
-  /** Counts the loaded bytes from the next available record on, as far as `wantedBytes`. */
   loadedBytes(wantedBytes: number): number {
     const { nextOffset } = this.deliveries;
     return nextOffset === undefined ? 0 : this.records.countBytes(nextOffset, wantedBytes);
   }
 
-  /** Loads the next available records, if there are any. @returns the error of the read, or `NONE` */
   loadNext(maxRecords: number): ErrorName | Promise<ErrorName> {
     try {
       const loading = this.#load(maxRecords, maxRecords);
@@ -147,17 +139,15 @@ export class SharePartition {
     }
   }
 
-  /** Returns the number of unfinished records that the log has lost, and that no member has been told of. */
   takeUnreportedRemovals(): number {
     const count = this.#unreportedRemovals;
     this.#unreportedRemovals = 0;
     return count;
   }
 
-  /** Acquires available records that are loaded. */
   acquire(
     memberId: string,
-    limits: Pick<AcquireRequest, 'maxRecords' | 'mode' | 'batchSize' | 'nowMs' | 'reportsAttempts'>,
+    limits: AcquireLimits,
     maxBytes: number,
   ): { readonly acquired: readonly AcquiredRecords[]; readonly records: readonly Uint8Array[] } {
     const fromOffset = this.deliveries.nextOffset;
@@ -183,7 +173,6 @@ export class SharePartition {
     return this.#writer.whenStored();
   }
 
-  /** Adds a fetch that has found no records, or too few. */
   wait(fetch: WaitingFetch): void {
     this.#waiting.set(fetch, this.#changes);
     this.#stopWatching ??= this.partition.onHighWatermark(() => {
@@ -200,7 +189,6 @@ export class SharePartition {
     this.#stopWatching = undefined;
   }
 
-  /** Wakes one fetch if there are records that it has not seen. If that fetch leaves records, it wakes the next. */
   wakeNext(): void {
     if (this.#waiting.size === 0 || !this.hasRecords) return;
     for (const [fetch, seen] of this.#waiting) {

@@ -8,6 +8,7 @@ import type { BrokerServices } from '../services/services.ts';
 import type { DeadLetters } from './dead-letters/dead-letters.ts';
 import { shareErrorName } from './share-errors.ts';
 import { SharePartition } from './share-partition.ts';
+import type { FoundPartition, ShareHooks } from './shared-partition.ts';
 import { startOffsetOf } from './start-offset.ts';
 
 /** How often unused partitions are forgotten. */
@@ -19,6 +20,7 @@ export interface SharePartitionsServices
     'clock' | 'random' | 'store' | 'partitions' | 'stopping' | 'logger' | 'meters' | 'shareState' | 'groupSettings'
   > {
   readonly deadLetters: Pick<DeadLetters, 'write'>;
+  readonly shareHooks?: ShareHooks;
 }
 
 interface Entry {
@@ -50,13 +52,16 @@ export class SharePartitions {
    *
    * @returns Kafka's error if this broker cannot serve it
    */
-  find(key: SharePartitionKey, topic: string): SharePartition | ErrorName | Promise<SharePartition | ErrorName> {
+  find(key: SharePartitionKey, topic: string): FoundPartition {
     const lookup = this.#services.partitions.lookup(topic, key.partition);
     const text = `${key.topicId}-${key.partition}-${key.groupId}`;
     if (lookup.kind !== 'leading') {
       this.#forget(text);
       return lookupError(this.#services, lookup, topic, key.partition);
     }
+    const metadata = this.#services.store.state.topics.get(topic);
+    const served = metadata && this.#services.shareHooks?.find(key.groupId, metadata, lookup.partition);
+    if (served !== undefined) return served;
     const entry = this.#entries.get(text);
     if (entry !== undefined) {
       entry.isUsed = true;

@@ -1,6 +1,6 @@
 import type { ErrorName } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
-import type { SharePartition } from './share-partition.ts';
+import type { SharedPartition } from './shared-partition.ts';
 
 /** Epochs of a request that do not continue a session. */
 export const sessionEpochs = { initial: 0, final: -1 } as const;
@@ -22,7 +22,7 @@ export interface ShareSession {
   /** In reading order: a partition that returned records moves to the end. */
   readonly partitions: Map<string, SessionPartition>;
   /** Partitions in which the member may have acquired records. */
-  readonly held: Set<SharePartition>;
+  readonly held: Set<SharedPartition>;
   nextEpoch: number;
   /** Stops watching the member's connection. */
   stopWatching(): void;

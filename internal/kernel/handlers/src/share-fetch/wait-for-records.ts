@@ -1,9 +1,9 @@
-import type { SharePartition, WaitingFetch } from './share-partition.ts';
 import type { ShareServices } from './share-services.ts';
+import type { SharedPartition, WaitingFetch } from './shared-partition.ts';
 
 /** Resolves when a partition may have records for this fetch, the timeout expires, or a signal is aborted. */
 export function waitForRecords(
-  partitions: readonly SharePartition[],
+  partitions: readonly SharedPartition[],
   { clock, continuations }: Pick<ShareServices, 'clock' | 'continuations'>,
   timeoutMs: number,
   signals: readonly AbortSignal[],

@@ -67,8 +67,9 @@ export function partitionSettings(
       indexIntervalBytes: Math.max(1, count('index.interval.bytes')),
       maxQueuedBytes: limits.maxQueuedAppendBytes,
       tailCacheBytes,
-      // The source cluster may have stored batches under a different limit.
-      maxFrameBytes: mirroredBy ? maxFrameBytes : Math.min(maxMessageBytes + frameSlackBytes, maxFrameBytes),
+      // The source cluster may have stored batches under a different limit, and a queue writes batches of its own.
+      maxFrameBytes:
+        mirroredBy || isQueue(configs) ? maxFrameBytes : Math.min(maxMessageBytes + frameSlackBytes, maxFrameBytes),
     },
     maxMessageBytes,
     maxRecordBytes: count('max.decompressed.message.bytes'),

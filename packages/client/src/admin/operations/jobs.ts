@@ -207,7 +207,7 @@ function toJob(partition: number, job: QueueResponse['jobs'][number]): StoredJob
     addedMs,
     dueMs: state === 'failed' ? undefined : timeMs,
     failedMs: state === 'failed' ? timeMs : undefined,
-    error: failure === '' ? undefined : (JSON.parse(failure) as JobFailure),
+    error: failure.length === 0 ? undefined : (JSON.parse(new TextDecoder().decode(failure)) as JobFailure),
   };
 }
 

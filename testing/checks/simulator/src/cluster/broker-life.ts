@@ -3,7 +3,7 @@ import type { RaftNode } from '@streambus/raft-node';
 import { lookInside } from '@streambus/raft-node/testing';
 import { assert, type SocketAddress, silentLogger, toError } from '@streambus/runtime';
 import type { Transport } from '@streambus/transport';
-import { Broker, loadDelayService, makeBrokerConfig, type Quorum } from 'streambus/internal';
+import { Broker, loadDelayService, loadQueueService, makeBrokerConfig, type Quorum } from 'streambus/internal';
 import { withErrorLines } from '../setup/error-lines.ts';
 import type { BrokerSubject } from '../subjects/broker-subject.ts';
 import { clusterId, hostOf, type Life, type LifeParts, peerPort } from './life.ts';
@@ -13,7 +13,7 @@ export const kafkaPort = 9092;
 
 /** All codecs and parts, loaded before any run begins: what a thread loads while it runs comes when it comes. */
 const compression = createCompression();
-await Promise.all([...compressionTypes.map((type) => compression.load(type)), loadDelayService()]);
+await Promise.all([...compressionTypes.map((type) => compression.load(type)), loadDelayService(), loadQueueService()]);
 
 /** A broker whose parts appear while it starts. */
 class BrokerLife implements Life {

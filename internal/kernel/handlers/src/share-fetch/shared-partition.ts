@@ -1,0 +1,50 @@
+import type { AcquiredRecords, AcquireRequest, Deliveries } from '@streambus/coordinator';
+import type { ErrorName } from '@streambus/kafka';
+import type { Topic } from '@streambus/metadata';
+import type { Partition } from '@streambus/replication';
+
+/** A fetch that waits for records. */
+export interface WaitingFetch {
+  /** Called when records may be available, after the fetch has been removed from the queue. */
+  wake(): void;
+}
+
+export interface AcquireLimits
+  extends Pick<AcquireRequest, 'maxRecords' | 'mode' | 'batchSize' | 'nowMs' | 'reportsAttempts'> {
+  /** The member's own limit on the attempts of a job; 0 for none. */
+  readonly maxAttempts?: number;
+}
+
+/** What the requests of share group members need of a partition, for as long as this broker leads it in one epoch. */
+export interface SharedPartition {
+  readonly deliveries: Pick<Deliveries, 'nextOffset' | 'hasChange' | 'acknowledge' | 'takeBack' | 'releaseMember'>;
+  /** Whether the partition has to be looked up again. */
+  readonly isOver: boolean;
+  /** Loads the next available records, if there are any. @returns the error of the read, or `NONE` */
+  loadNext(maxRecords: number): ErrorName | Promise<ErrorName>;
+  /** Counts the loaded bytes from the next available record on, as far as `wantedBytes`. */
+  loadedBytes(wantedBytes: number): number;
+  /** Acquires available records that are loaded. */
+  acquire(
+    memberId: string,
+    limits: AcquireLimits,
+    maxBytes: number,
+  ): { readonly acquired: readonly AcquiredRecords[]; readonly records: readonly Uint8Array[] };
+  /** Returns the number of unfinished records that the log has lost, and that no member has been told of. */
+  takeUnreportedRemovals(): number;
+  /** Must follow every change of the deliveries. Resolves when the changes are stored. */
+  changed(): Promise<void>;
+  /** Adds a fetch that has found no records, or too few. */
+  wait(fetch: WaitingFetch): void;
+  stopWaiting(fetch: WaitingFetch): void;
+  /** Wakes one fetch if there are records that it has not seen. If that fetch leaves records, it wakes the next. */
+  wakeNext(): void;
+}
+
+export type FoundPartition = SharedPartition | ErrorName | Promise<SharedPartition | ErrorName>;
+
+/** Lets a service deliver the records of a partition to a share group. */
+export interface ShareHooks {
+  /** @returns undefined if the group reads the partition as usual */
+  find(groupId: string, topic: Topic, partition: Partition): FoundPartition | undefined;
+}

@@ -1,0 +1,275 @@
+import type { AcquiredRecords, DeliverySettings } from '@streambus/coordinator';
+import type { AcquireLimits, SharedPartition, WaitingFetch } from '@streambus/handlers';
+import type { ErrorName } from '@streambus/kafka';
+import type { Clock, Timer } from '@streambus/runtime';
+import { toJobBatch } from '../log/log-reader.ts';
+import type { JobChange, LogListener, QueueLog } from '../log/queue-log.ts';
+import { changeTypes } from '../log/state-batch.ts';
+import type { QueueSettings } from '../queue-settings.ts';
+import { rowStates } from '../table/job-rows.ts';
+import { type JobTable, rowFlags } from '../table/job-table.ts';
+import { BatchCache, maxCachedBytes } from './batch-cache.ts';
+import { Leases } from './leases.ts';
+import type { RateLimiter } from './rate-limiter.ts';
+
+/** The number of delayed jobs that become waiting in one turn of the event loop. */
+const maxPromotedJobs = 2000;
+/** The number of jobs whose batches are read ahead. */
+const loadedJobs = 1000;
+/** With a longer backlog, new batches would be evicted before their turn. */
+const maxBacklogToCache = 5000;
+/** The cache is dropped when no worker has fetched for this long. */
+const idleMs = 10_000;
+/** Node.js limits the duration of timers. */
+const maxTimerMs = 60_000;
+
+export interface DispatcherDependencies {
+  readonly partition: number;
+  readonly log: QueueLog;
+  readonly limiter: RateLimiter;
+  readonly clock: Clock;
+  settings(): QueueSettings;
+  groupSettings(): DeliverySettings;
+  /** A worker has ended an attempt, or was lost. */
+  onOutcome(change: JobChange): void;
+  /** Logs a failed read, and returns the error for workers. */
+  onReadError(thrown: unknown): ErrorName;
+}
+
+/** Hands the waiting jobs of a partition to the members of its share group, in the order of their due times. */
+export class Dispatcher implements SharedPartition, LogListener {
+  readonly deliveries: SharedPartition['deliveries'];
+  readonly #dependencies: DispatcherDependencies;
+  readonly #table: JobTable;
+  readonly #leases: Leases;
+  readonly #cache = new BatchCache();
+  /** Each fetch, with the number of changes that it has seen. The one that has waited longest is first. */
+  readonly #waiting = new Map<WaitingFetch, number>();
+  #changes = 0;
+  #loading: Promise<ErrorName> | undefined;
+  #fetchedAtMs = Number.NEGATIVE_INFINITY;
+  #timer: Timer | undefined;
+  #timerAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(dependencies: DispatcherDependencies) {
+    const { log, limiter, clock } = dependencies;
+    this.#dependencies = dependencies;
+    this.#table = log.state.table;
+    const leases = new Leases({
+      settings: dependencies.groupSettings,
+      wallTimeMs: () => clock.wallTimeMs(),
+      change(offset, change) {
+        log.change(offset, change);
+        dependencies.onOutcome(change);
+      },
+      onUnused: ({ startedMs }) => limiter.refund(startedMs),
+    });
+    this.#leases = leases;
+    const nextOffset = (): number | undefined => {
+      const row = this.#next();
+      return row === undefined ? undefined : this.#table.offsetOf(row);
+    };
+    this.deliveries = {
+      get nextOffset() {
+        return nextOffset();
+      },
+      // A fetch without jobs has nothing to wait for.
+      hasChange: false,
+      acknowledge: (memberId, acknowledgements, nowMs) => leases.acknowledge(memberId, acknowledgements, nowMs),
+      takeBack: (memberId, acquired) => leases.takeBack(memberId, acquired),
+      releaseMember: (memberId, cause) => leases.releaseMember(memberId, cause),
+    };
+  }
+
+  get isOver(): boolean {
+    return this.#dependencies.log.isOver;
+  }
+
+  /** Reports enough bytes for any fetch once a job is loaded, because no job should wait for others. */
+  loadedBytes(wantedBytes: number): number {
+    const row = this.#next();
+    return row !== undefined && this.#isLoaded(row) ? wantedBytes : 0;
+  }
+
+  loadNext(): ErrorName | Promise<ErrorName> {
+    this.#fetchedAtMs = this.#dependencies.clock.monotonicMs();
+    const row = this.#next();
+    if (row === undefined || this.#isLoaded(row)) return 'NONE';
+    this.#loading ??= this.#load().finally(() => {
+      this.#loading = undefined;
+    });
+    return this.#loading;
+  }
+
+  takeUnreportedRemovals(): number {
+    return 0;
+  }
+
+  acquire(memberId: string, limits: AcquireLimits, maxBytes: number): ReturnType<SharedPartition['acquire']> {
+    const { limiter, clock, partition } = this.#dependencies;
+    const table = this.#table;
+    const startedMs = clock.wallTimeMs();
+    const most = Math.min(limits.maxRecords, this.#room());
+    const rows: number[] = [];
+    for (let bytes = 0, row = table.waiting.first; row !== undefined && rows.length < most; row = table.waiting.first) {
+      bytes += table.get(row, 'sizeBytes');
+      // Kafka's clients do not run suspects alone by themselves.
+      const isAlone = !limits.reportsAttempts && table.has(row, rowFlags.suspect);
+      if (!this.#isLoaded(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
+      table.setState(row, rowStates.active);
+      rows.push(row);
+      if (isAlone) break;
+    }
+    if (rows.length > 0) limiter.take(rows.length, startedMs);
+    rows.sort((one, other) => one - other);
+    const records = [...Map.groupBy(rows, (row) => table.batchOffsetOf(row))].flatMap(([baseOffset, some]) => {
+      const offsets = some.map((row) => table.offsetOf(row));
+      return this.#cache.get(baseOffset)?.toSend(offsets, partition) ?? [];
+    });
+    return { acquired: this.#lease(rows, memberId, limits, startedMs), records };
+  }
+
+  /** Locks active rows for a member. Their start is stored, so that the next leader does not report them cancelled. */
+  #lease(rows: readonly number[], memberId: string, limits: AcquireLimits, startedMs: number): AcquiredRecords[] {
+    const table = this.#table;
+    const { recordLockDurationMs, deliveryCountLimit } = this.#dependencies.groupSettings();
+    const { maxAttempts = 0, reportsAttempts = false } = limits;
+    const ranges: { firstOffset: number; lastOffset: number; deliveryCount: number; isSuspect?: true }[] = [];
+    for (const row of rows) {
+      const offset = table.offsetOf(row);
+      const attempts = table.get(row, 'attempts');
+      const isSuspect = table.has(row, rowFlags.suspect);
+      this.#leases.add(offset, {
+        memberId,
+        attempts,
+        attemptLimit: table.get(row, 'maxAttempts') || (maxAttempts > 0 ? maxAttempts : deliveryCountLimit),
+        decidesFailure: maxAttempts > 0,
+        isSuspect,
+        startedMs,
+        lockedUntilMs: limits.nowMs + recordLockDurationMs,
+        isLossCounted: !reportsAttempts,
+      });
+      this.#dependencies.log.change(offset, { type: changeTypes.started, isSuspect });
+      const isMarked = isSuspect && reportsAttempts;
+      const last = ranges.at(-1);
+      if (last?.lastOffset === offset - 1 && last.deliveryCount === attempts + 1 && !!last.isSuspect === isMarked)
+        last.lastOffset = offset;
+      else
+        ranges.push({
+          firstOffset: offset,
+          lastOffset: offset,
+          deliveryCount: attempts + 1,
+          ...(isMarked && { isSuspect: true }),
+        });
+    }
+    return ranges;
+  }
+
+  changed(): Promise<void> {
+    this.refresh();
+    return this.#dependencies.log.whenWritten();
+  }
+
+  wait(fetch: WaitingFetch): void {
+    this.#waiting.set(fetch, this.#changes);
+    this.#arm();
+  }
+
+  stopWaiting(fetch: WaitingFetch): void {
+    this.#waiting.delete(fetch);
+  }
+
+  wakeNext(): void {
+    if (this.#waiting.size === 0 || this.#next() === undefined) return;
+    for (const [fetch, seen] of this.#waiting) {
+      if (seen === this.#changes) continue;
+      fetch.wake();
+      return;
+    }
+  }
+
+  onJobs(batch: Uint8Array, section: Uint8Array): void {
+    if (!this.#isIdle && this.#table.count(rowStates.waiting) < maxBacklogToCache)
+      this.#cache.add(toJobBatch(batch, section));
+  }
+
+  onApplied(): void {
+    this.refresh();
+  }
+
+  /** Makes due jobs wait, ends expired locks, and wakes a worker. Call it when jobs, settings or the time have changed. */
+  refresh(): void {
+    const { clock } = this.#dependencies;
+    if (this.isOver) return;
+    this.#table.promoteDue(clock.wallTimeMs(), maxPromotedJobs);
+    this.#leases.expireLocks(clock.monotonicMs());
+    if (this.#isIdle) this.#cache.clear();
+    this.#changes++;
+    this.wakeNext();
+    this.#arm();
+  }
+
+  /** Waiting fetches look the partition up again. */
+  end(): void {
+    this.#timer?.cancel();
+    for (const fetch of [...this.#waiting.keys()]) fetch.wake();
+  }
+
+  get #isIdle(): boolean {
+    return this.#waiting.size === 0 && this.#dependencies.clock.monotonicMs() - this.#fetchedAtMs > idleMs;
+  }
+
+  /** The number of jobs that workers may get now. */
+  #room(): number {
+    const { settings, groupSettings, limiter, clock } = this.#dependencies;
+    const { isPaused, isMirrored } = settings();
+    if (isPaused || isMirrored || this.isOver) return 0;
+    return Math.min(groupSettings().partitionMaxRecordLocks - this.#leases.size, limiter.available(clock.wallTimeMs()));
+  }
+
+  #next(): number | undefined {
+    const row = this.#table.waiting.first;
+    return row !== undefined && this.#room() > 0 ? row : undefined;
+  }
+
+  #isLoaded(row: number): boolean {
+    return this.#cache.get(this.#table.batchOffsetOf(row)) !== undefined;
+  }
+
+  async #load(): Promise<ErrorName> {
+    const { log, onReadError } = this.#dependencies;
+    try {
+      // Forgets the jobs that DeleteRecords has removed.
+      await log.whenApplied(0);
+      const wanted = new Set(this.#table.waiting.peek(loadedJobs).map((row) => this.#table.batchOffsetOf(row)));
+      const missing = [...wanted].filter((baseOffset) => this.#cache.get(baseOffset) === undefined);
+      const batches = await log.reader.load(missing, maxCachedBytes / 4);
+      // The batch of the next job is added last, so that large ones after it do not evict it.
+      for (const batch of [...batches.values()].reverse()) this.#cache.add(batch);
+      return 'NONE';
+    } catch (thrown) {
+      return onReadError(thrown);
+    }
+  }
+
+  /** One timer serves the next due job, the next lock timeout and the rate limit. */
+  #arm(): void {
+    const { clock, limiter } = this.#dependencies;
+    const wallMs = clock.wallTimeMs();
+    const nowMs = clock.monotonicMs();
+    const isLimited = this.#table.waiting.first !== undefined && limiter.available(wallMs) === 0;
+    const dueMs = Math.min(
+      this.#table.delayed.firstTimeMs,
+      isLimited ? limiter.nextMs(wallMs) : Number.POSITIVE_INFINITY,
+    );
+    const atMs = Math.min(nowMs + dueMs - wallMs, this.#leases.nextExpiryMs);
+    // The two clocks differ by fractions of a millisecond, which must not restart the timer.
+    if (atMs >= this.#timerAtMs - 1 || this.isOver) return;
+    this.#timer?.cancel();
+    this.#timerAtMs = atMs;
+    this.#timer = clock.setTimer(Math.min(Math.max(0, atMs - nowMs), maxTimerMs), () => {
+      this.#timerAtMs = Number.POSITIVE_INFINITY;
+      this.refresh();
+    });
+  }
+}

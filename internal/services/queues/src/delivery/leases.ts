@@ -1,0 +1,157 @@
+import {
+  type Acknowledgement,
+  type AcquiredRecords,
+  acknowledgeTypes,
+  type DeliverySettings,
+} from '@streambus/coordinator';
+import { maxAttempts } from '../log/job-options.ts';
+import type { JobChange } from '../log/queue-log.ts';
+import { changeTypes } from '../log/state-batch.ts';
+import { failureOf, readFailure } from './failure.ts';
+
+const finished: JobChange = { type: changeTypes.finished };
+/** Keeps due times within safe integers. */
+const maxBackoffMs = 100 * 365 * 24 * 60 * 60 * 1000;
+
+const failures = {
+  rejected: failureOf('JobRejected', 'the worker rejected the job'),
+  released: failureOf('JobReleased', 'the worker released the job'),
+  crashed: failureOf('WorkerLost', 'the worker crashed or lost its connection while it ran the job'),
+  expired: failureOf('WorkerLost', 'the worker did not renew its lock while it ran the job'),
+};
+
+/** A job that a worker holds. */
+export interface Lease {
+  readonly memberId: string;
+  /** Failed attempts before this one. */
+  readonly attempts: number;
+  /** The number of failed attempts at which the broker fails the job. */
+  readonly attemptLimit: number;
+  /** Whether the worker rejects the job itself after its last attempt. */
+  readonly decidesFailure: boolean;
+  readonly isSuspect: boolean;
+  /** On the wall clock. */
+  readonly startedMs: number;
+  /** On the monotonic clock. */
+  lockedUntilMs: number;
+  /** Whether the loss of the worker uses an attempt: the job runs alone, or the worker is one of Kafka's clients. */
+  isLossCounted: boolean;
+}
+
+export interface LeasesDependencies {
+  settings(): Pick<DeliverySettings, 'recordLockDurationMs'>;
+  wallTimeMs(): number;
+  /** Stores how a lease has ended. */
+  change(offset: number, change: JobChange): void;
+  /** No handler has seen the job. */
+  onUnused(lease: Lease): void;
+}
+
+/** The jobs that workers hold, by offset. It turns acknowledgements, crashes and timeouts into changes of jobs. */
+export class Leases {
+  readonly #dependencies: LeasesDependencies;
+  readonly #leases = new Map<number, Lease>();
+  #nextExpiryMs = Number.POSITIVE_INFINITY;
+
+  constructor(dependencies: LeasesDependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  get size(): number {
+    return this.#leases.size;
+  }
+
+  /** No lock ends earlier. */
+  get nextExpiryMs(): number {
+    return this.#nextExpiryMs;
+  }
+
+  add(offset: number, lease: Lease): void {
+    this.#leases.set(offset, lease);
+    this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lease.lockedUntilMs);
+  }
+
+  /** Applies all acknowledgements or, with an error, none. */
+  acknowledge(memberId: string, all: readonly Acknowledgement[], nowMs: number): 'INVALID_RECORD_STATE' | undefined {
+    for (const { firstOffset, lastOffset } of all)
+      for (let offset = firstOffset; offset <= lastOffset; offset++)
+        if (this.#leases.get(offset)?.memberId !== memberId) return 'INVALID_RECORD_STATE';
+    for (const source of all) {
+      const { firstOffset, lastOffset, acknowledgeTypes: types } = source;
+      const failure = source.failure ? readFailure(source.failure) : undefined;
+      for (let offset = firstOffset; offset <= lastOffset; offset++) {
+        const lease = this.#leases.get(offset);
+        const type = types[offset - firstOffset] ?? types[0];
+        if (lease === undefined) continue;
+        if (type !== acknowledgeTypes.renew) this.#end(offset, this.#outcome(lease, type, source, failure));
+        else {
+          lease.lockedUntilMs = nowMs + this.#dependencies.settings().recordLockDurationMs;
+          lease.isLossCounted ||= source.runsAlone === true;
+        }
+      }
+    }
+    return undefined;
+  }
+
+  /** Takes back jobs that their worker has not received. */
+  takeBack(memberId: string, acquired: readonly AcquiredRecords[]): void {
+    for (const { firstOffset, lastOffset } of acquired) {
+      for (let offset = firstOffset; offset <= lastOffset; offset++) {
+        const lease = this.#leases.get(offset);
+        if (lease?.memberId !== memberId) continue;
+        this.#dependencies.onUnused(lease);
+        this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.isSuspect });
+      }
+    }
+  }
+
+  releaseMember(memberId: string, cause: 'left' | 'crashed' = 'crashed'): void {
+    for (const [offset, lease] of this.#leases) {
+      if (lease.memberId !== memberId) continue;
+      if (cause === 'crashed') this.#lose(offset, lease, failures.crashed);
+      else this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.isSuspect });
+    }
+  }
+
+  expireLocks(nowMs: number): void {
+    if (nowMs < this.#nextExpiryMs) return;
+    this.#nextExpiryMs = Number.POSITIVE_INFINITY;
+    for (const [offset, lease] of this.#leases) {
+      if (lease.lockedUntilMs <= nowMs) this.#lose(offset, lease, failures.expired);
+      else this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lease.lockedUntilMs);
+    }
+  }
+
+  #outcome(lease: Lease, type: number | undefined, source: Acknowledgement, failure: string | undefined): JobChange {
+    if (type === acknowledgeTypes.accept) return finished;
+    const nowMs = this.#dependencies.wallTimeMs();
+    const attempts = Math.min(lease.attempts + 1, maxAttempts);
+    // Every acquired offset has a job, so a gap means that the worker could not read it.
+    if (type !== acknowledgeTypes.release)
+      return { type: changeTypes.failed, attempts, timeMs: nowMs, failure: failure ?? failures.rejected };
+    const delayMs = Math.min(Math.max(source.releaseDelayMs ?? 0, source.longReleaseDelayMs ?? 0), maxBackoffMs);
+    const later = delayMs > 0 ? { type: changeTypes.delayed, timeMs: nowMs + delayMs } : undefined;
+    if (source.isUnused) {
+      if (later === undefined) this.#dependencies.onUnused(lease);
+      // A suspect is cleared once a handler has survived it.
+      return { type: changeTypes.waiting, ...later, isSuspect: lease.isSuspect && !lease.isLossCounted };
+    }
+    const isLast = !lease.decidesFailure && attempts >= lease.attemptLimit;
+    const next = isLast ? { type: changeTypes.failed } : (later ?? { type: changeTypes.waiting });
+    return { timeMs: nowMs, ...next, attempts, failure: failure ?? failures.released };
+  }
+
+  /** Any job of a lost worker may be the cause, or may only have been prefetched. So each runs alone next time. */
+  #lose(offset: number, lease: Lease, failure: string): void {
+    const attempts = Math.min(lease.attempts + 1, maxAttempts);
+    if (!lease.isLossCounted) this.#end(offset, { type: changeTypes.waiting, isSuspect: true });
+    else if (attempts < lease.attemptLimit)
+      this.#end(offset, { type: changeTypes.waiting, attempts, failure, isSuspect: true });
+    else this.#end(offset, { type: changeTypes.failed, attempts, failure, timeMs: this.#dependencies.wallTimeMs() });
+  }
+
+  #end(offset: number, change: JobChange): void {
+    this.#leases.delete(offset);
+    this.#dependencies.change(offset, change);
+  }
+}

@@ -1,0 +1,156 @@
+import {
+  type JobState,
+  jobStates,
+  type manageQueue,
+  parseJobRef,
+  type QueueAction,
+  type RequestOf,
+  type ResponseInputOf,
+} from '@streambus/kafka';
+import type { JobChange } from './log/queue-log.ts';
+import { changeTypes } from './log/state-batch.ts';
+import type { LoadedQueue } from './queue.ts';
+import { readJobs } from './read-jobs.ts';
+import { type RowState, rowStates } from './table/job-rows.ts';
+import { type JobTable, rowFlags } from './table/job-table.ts';
+
+type Request = RequestOf<typeof manageQueue>;
+export type QueueResult = Partial<ResponseInputOf<typeof manageQueue>>;
+type ChangeAction = Exclude<QueueAction, 'describe' | 'sync' | 'list' | 'get'>;
+
+const maxListedJobs = 1000;
+const maxChangedJobs = 2000;
+/** A string in the response has at most 32,767 bytes. */
+const maxHeaderKeyLength = 10_000;
+
+/** The states from which each action changes a job. */
+const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
+  cancel: [rowStates.waiting, rowStates.delayed, rowStates.active],
+  promote: [rowStates.delayed],
+  retry: [rowStates.failed],
+  delete: [rowStates.failed],
+};
+
+/** Executes an authorized request on a queue that has applied its log. @throws PartitionError, KafkaError */
+export function executeRequest(
+  queue: LoadedQueue,
+  action: QueueAction,
+  state: JobState,
+  request: Request,
+): QueueResult | Promise<QueueResult> {
+  const { table } = queue.log.state;
+  switch (action) {
+    case 'describe':
+    case 'sync':
+      return describe(queue);
+    case 'get':
+      return show(queue, rowsWith(table, request.id ?? '', request.partition).slice(0, 1));
+    case 'list':
+      return list(queue, state, request);
+    default:
+      return change(queue, action, state, request);
+  }
+}
+
+function describe(queue: LoadedQueue): QueueResult {
+  const { table } = queue.log.state;
+  const { isPaused, rateLimit } = queue.settings();
+  return {
+    counts: jobStates.map((state) => table.count(rowStates[state])),
+    oldestWaitingMs: queue.oldestWaitingMs(),
+    bytes: table.bytes,
+    isPaused,
+    rateMax: rateLimit.max,
+    rateMs: rateLimit.perMs,
+  };
+}
+
+async function list(queue: LoadedQueue, state: JobState, { fromOffset, limit }: Request): Promise<QueueResult> {
+  const { table } = queue.log.state;
+  const most = Math.min(Math.max(1, limit), maxListedJobs);
+  const rows = firstRows(table, state, fromOffset, most + 1);
+  const offsets = rows.map((row) => table.offsetOf(row));
+  const { jobs = [] } = await show(queue, rows.slice(0, most));
+  return { jobs, nextOffset: offsets[jobs.length] ?? -1 };
+}
+
+async function show({ log }: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
+  const jobs = (await readJobs(log, rows)).map(({ state, origin, attempts, timeMs, failure, record }) => ({
+    origin,
+    state: jobStates.findIndex((name) => rowStates[name] === state),
+    attempts,
+    addedMs: record.timestamp,
+    timeMs,
+    key: record.key,
+    value: record.value,
+    headers: record.headers.map(({ key, value }) => ({ key: key.slice(0, maxHeaderKeyLength), value })),
+    failure: Buffer.from(failure),
+  }));
+  return { jobs };
+}
+
+async function change(
+  queue: LoadedQueue,
+  action: ChangeAction,
+  state: JobState,
+  request: Request,
+): Promise<QueueResult> {
+  const { log } = queue;
+  const { table } = log.state;
+  const { id, partition, fromOffset } = request;
+  const found = id === null ? firstRows(table, state, fromOffset, maxChangedJobs + 1) : rowsWith(table, id, partition);
+  const next = found[maxChangedJobs];
+  const rows = found.slice(0, maxChangedJobs).filter((row) => changeable[action].includes(table.rows.stateOf(row)));
+  if (rows.some((row) => table.has(row, rowFlags.held))) {
+    await log.whenWritten();
+    return change(queue, action, state, request);
+  }
+  const nextOffset = next === undefined ? -1 : table.offsetOf(next);
+  const allowed = action === 'retry' ? withFreeIds(table, rows) : rows.filter((row) => !queue.mayBeWithWorker(row));
+  const jobChange = changeOf(action, queue.clock.wallTimeMs());
+  for (const row of allowed) {
+    const isSuspect = action === 'promote' && table.has(row, rowFlags.suspect);
+    table.hold(row);
+    log.change(table.offsetOf(row), { ...jobChange, isSuspect });
+  }
+  // Without a change, the write proves that no later leader has accepted the job.
+  log.checkpoint();
+  await log.whenWritten();
+  return { changed: allowed.length, skipped: rows.length - allowed.length, nextOffset };
+}
+
+function changeOf(action: ChangeAction, nowMs: number): JobChange {
+  if (action === 'retry') return { type: changeTypes.waiting, timeMs: nowMs, attempts: 0 };
+  return action === 'promote' ? { type: changeTypes.waiting, timeMs: nowMs } : { type: changeTypes.finished };
+}
+
+/** Leaves out rows whose id is taken, by an unfinished job or by an earlier one of these rows. */
+function withFreeIds(table: JobTable, rows: readonly number[]): number[] {
+  const taken = new Set<string>();
+  return rows.filter((row) => {
+    const id = table.idOf(row);
+    if (id.length === 0) return true;
+    const text = Buffer.from(id).toString('latin1');
+    if (taken.has(text) || table.unfinishedWith(id).length > 0) return false;
+    taken.add(text);
+    return true;
+  });
+}
+
+function firstRows(table: JobTable, state: JobState, fromOffset: number, count: number): number[] {
+  const rows: number[] = [];
+  for (const row of table.rows.from(fromOffset, rowStates[state])) if (rows.push(row) === count) break;
+  return rows;
+}
+
+/** The jobs with an id or a ref; unfinished ones come first. */
+function rowsWith(table: JobTable, id: string, partition: number): number[] {
+  const ref = parseJobRef(id);
+  if (ref !== undefined) {
+    const row = ref.partition === partition ? table.addedAt(ref.offset) : undefined;
+    return row === undefined || table.rows.stateOf(row) === rowStates.uncommitted ? [] : [row];
+  }
+  const bytes = Buffer.from(id);
+  const failed = table.failedWith(bytes);
+  return [...table.unfinishedWith(bytes), ...(failed === undefined ? [] : [failed])];
+}

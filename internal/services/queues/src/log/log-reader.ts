@@ -1,0 +1,110 @@
+import { batchBaseOffset, batchCompression, batchHeaderBytes, nextBatch, type RecordProcessor } from '@streambus/kafka';
+import { type Partition, PartitionError } from '@streambus/replication';
+import { type Clock, createTurns, returnMemory } from '@streambus/runtime';
+import { JobBatch } from './job-batch.ts';
+import { type Checkpoint, decodeStateBatch } from './state-batch.ts';
+
+const replayBytes = 1024 * 1024;
+/** Batches at most this many offsets apart are fetched with one read of `nearBytes`. */
+const nearOffsets = 1000;
+const nearBytes = 128 * 1024;
+
+/** Reads the committed batches of a queue's partition. Its methods throw PartitionError and KafkaError. */
+export class LogReader {
+  readonly #partition: Partition;
+  readonly #processor: RecordProcessor;
+  readonly #clock: Clock;
+
+  constructor(partition: Partition, processor: RecordProcessor, clock: Clock) {
+    this.#partition = partition;
+    this.#processor = processor;
+    this.#clock = clock;
+  }
+
+  /** Reads once, from the batch that contains an offset. The batches are valid until `release` is called. */
+  async read(fromOffset: number, maxBytes: number = replayBytes): Promise<ReadBatches> {
+    const { chunks, nextOffset } = await this.#partition.read({ fromOffset, maxBytes, minOneBatch: true });
+    const batches: Uint8Array[] = [];
+    for (const chunk of chunks)
+      for (let at = 0, end = 0; at < chunk.length; at = end) {
+        end = nextBatch(chunk, at);
+        batches.push(chunk.subarray(at, end));
+      }
+    if (batches.length === 0) throw this.missing(fromOffset);
+    return { batches, nextOffset, release: () => returnMemory(chunks) };
+  }
+
+  /** The records of a batch without compression. */
+  sectionOf(batch: Uint8Array): Uint8Array | Promise<Uint8Array> {
+    return isCompressed(batch) ? this.#processor.decompress(batch) : batch.subarray(batchHeaderBytes);
+  }
+
+  /** Searches backward, in growing ranges of offsets. */
+  async lastCheckpoint(signal: AbortSignal): Promise<Checkpoint | undefined> {
+    const turns = createTurns(this.#clock);
+    for (let end = this.#partition.highWatermark, size = 64; end > this.#partition.earliestOffset; size *= 4) {
+      const start = Math.max(this.#partition.earliestOffset, end - size);
+      let found: Uint8Array | undefined;
+      for (let offset = start; offset < end; ) {
+        signal.throwIfAborted();
+        const { batches, nextOffset, release } = await this.read(offset);
+        const last = batches.findLast((batch) => decodeStateBatch(batch) !== undefined);
+        if (last !== undefined) found = Buffer.from(last);
+        release();
+        offset = nextOffset;
+        await turns.next();
+      }
+      if (found !== undefined) return decodeStateBatch(found)?.checkpoint;
+      end = start;
+    }
+    return undefined;
+  }
+
+  /** Reads the batches with these base offsets, in order, until they have `maxBytes`. The first one is always read. */
+  async load(baseOffsets: readonly number[], maxBytes: number): Promise<Map<number, JobBatch>> {
+    const wanted = new Set(baseOffsets);
+    const found = new Map<number, JobBatch>();
+    let bytes = 0;
+    for (const [index, baseOffset] of baseOffsets.entries()) {
+      if (bytes >= maxBytes) break;
+      if (found.has(baseOffset)) continue;
+      const distance = (baseOffsets[index + 1] ?? -1) - baseOffset;
+      const { batches, release } = await this.read(baseOffset, distance > 0 && distance < nearOffsets ? nearBytes : 1);
+      for (const batch of batches) {
+        if (!wanted.delete(batchBaseOffset(batch))) continue;
+        const loaded = toJobBatch(batch, await this.sectionOf(batch));
+        found.set(loaded.baseOffset, loaded);
+        bytes += loaded.sizeBytes;
+      }
+      release();
+      if (!found.has(baseOffset)) throw this.missing(baseOffset);
+    }
+    return found;
+  }
+
+  async loadOne(baseOffset: number): Promise<JobBatch> {
+    const batch = (await this.load([baseOffset], 1)).get(baseOffset);
+    if (batch === undefined) throw this.missing(baseOffset);
+    return batch;
+  }
+
+  missing(offset: number): PartitionError {
+    const { topic, partition } = this.#partition;
+    return new PartitionError('PARTITION_OFFSET_OUT_OF_RANGE', `${topic}-${partition} has no job at offset ${offset}`);
+  }
+}
+
+export interface ReadBatches {
+  readonly batches: readonly Uint8Array[];
+  readonly nextOffset: number;
+  release(): void;
+}
+
+/** Copies a batch out of the memory of its read. */
+export function toJobBatch(batch: Uint8Array, section: Uint8Array): JobBatch {
+  return new JobBatch(batch, isCompressed(batch) ? section : undefined);
+}
+
+function isCompressed(batch: Uint8Array): boolean {
+  return batchCompression(batch) !== 'none';
+}

@@ -1,0 +1,250 @@
+import { batchIsControl, type RecordProcessor } from '@streambus/kafka';
+import { type Partition, PartitionError } from '@streambus/replication';
+import {
+  type Clock,
+  createTurns,
+  type Deferred,
+  defer,
+  delay,
+  fallbackTo,
+  type Logger,
+  type Random,
+  type Turns,
+} from '@streambus/runtime';
+import { QueueState } from '../queue-state.ts';
+import { LogReader } from './log-reader.ts';
+import { type Change, encodeStateBatch, type MovedJob } from './state-batch.ts';
+
+const retryMs = 100;
+/** The approximate limit for the changes in one batch. */
+const maxChangeBytes = 512 * 1024;
+const changeBytes = 32;
+
+export interface QueueLogDependencies {
+  readonly partition: Partition;
+  readonly processor: RecordProcessor;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly signal: AbortSignal;
+  /** The log cannot be read or written, or the leadership is lost. The owner must abort `signal`. */
+  onFailure(thrown: unknown): void;
+}
+
+/** Observes the batches that are applied after the initial replay. */
+export interface LogListener {
+  /** The batch is valid only during the call. */
+  onJobs(batch: Uint8Array, section: Uint8Array): void;
+  onApplied(): void;
+}
+
+/** A change of one job. Fields that are left out keep their value, except `isSuspect`. */
+export type JobChange = Pick<Change, 'type'> & Partial<Omit<Change, 'offset' | 'count'>>;
+
+interface Write {
+  readonly changes: { -readonly [Field in keyof Change]: Change[Field] }[];
+  readonly moved: MovedJob[];
+  readonly applied: Deferred<void>;
+  bytes: number;
+}
+
+/**
+ * Applies the committed log of a partition to its {@link QueueState}, and writes changes to it. A change takes effect
+ * only when it is read back, so every leader derives the same state.
+ */
+export class QueueLog {
+  readonly state: QueueState;
+  readonly reader: LogReader;
+  listener: LogListener | undefined;
+  readonly #dependencies: QueueLogDependencies;
+  readonly #leaderEpoch: number;
+  #waiters: { readonly offset: number; readonly applied: Deferred<void> }[] = [];
+  /** Writes that have not begun. Only the last one takes more changes. */
+  readonly #writes: Write[] = [];
+  #writing: Write | undefined;
+  #isWriterRunning = false;
+  #isApplying = false;
+
+  /** Waits for the appends of earlier leaders to commit, and prepares their replay. @throws PartitionError, KafkaError */
+  static async open(dependencies: QueueLogDependencies): Promise<QueueLog> {
+    const { partition, processor, clock, random, signal } = dependencies;
+    const { leaderEpoch, logEndOffset } = partition;
+    while (partition.highWatermark < Math.min(logEndOffset, partition.logEndOffset)) {
+      if (partition.leaderEpoch !== leaderEpoch) throw notLeader(partition);
+      await delay(clock, retryMs / 10, signal);
+    }
+    const reader = new LogReader(partition, processor, clock);
+    const last = await reader.lastCheckpoint(signal);
+    signal.throwIfAborted();
+    const state = new QueueState(partition.earliestOffset, last, random.below(2 ** 31));
+    return new QueueLog(dependencies, reader, state, leaderEpoch);
+  }
+
+  private constructor(dependencies: QueueLogDependencies, reader: LogReader, state: QueueState, leaderEpoch: number) {
+    this.#dependencies = dependencies;
+    this.reader = reader;
+    this.state = state;
+    this.#leaderEpoch = leaderEpoch;
+    const stopWatching = dependencies.partition.onHighWatermark(() => this.#follow());
+    dependencies.signal.addEventListener('abort', () => {
+      stopWatching();
+      for (const { applied } of [...this.#waiters, ...this.#writes]) applied.reject(notLeader(dependencies.partition));
+      this.#writing?.applied.reject(notLeader(dependencies.partition));
+    });
+  }
+
+  get isOver(): boolean {
+    const { signal, partition } = this.#dependencies;
+    return signal.aborted || partition.leaderEpoch !== this.#leaderEpoch;
+  }
+
+  /** Resolves when the state reflects the log below an offset. @throws PartitionError */
+  whenApplied(offset: number): Promise<void> {
+    if (this.isOver) return Promise.reject(notLeader(this.#dependencies.partition));
+    if (this.state.appliedOffset >= offset && !this.#isTrimmed) return Promise.resolve();
+    const applied = defer<void>();
+    this.#waiters.push({ offset, applied });
+    this.#follow();
+    return applied.promise;
+  }
+
+  /** Queues a change. Its job must be active or held until the change is applied. */
+  change(offset: number, { type, attempts = -1, timeMs = -1, failure = '', isSuspect = false }: JobChange): void {
+    const write = this.#nextWrite();
+    const last = write.changes.at(-1);
+    const isNext = last !== undefined && last.offset + last.count === offset && last.type === type;
+    if (
+      isNext &&
+      last.attempts === attempts &&
+      last.timeMs === timeMs &&
+      last.isSuspect === isSuspect &&
+      last.failure === failure
+    )
+      last.count++;
+    else {
+      write.changes.push({ type, offset, count: 1, attempts, timeMs, failure, isSuspect });
+      write.bytes += changeBytes + failure.length;
+    }
+  }
+
+  /** Queues copies of held jobs. */
+  move(jobs: readonly MovedJob[]): void {
+    this.#nextWrite().moved.push(...jobs);
+  }
+
+  /** Queues a checkpoint, even if nothing has changed. */
+  checkpoint(): void {
+    this.#nextWrite();
+  }
+
+  /** Resolves when all queued changes are committed and applied. @throws PartitionError */
+  whenWritten(): Promise<void> {
+    if (this.isOver) return Promise.reject(notLeader(this.#dependencies.partition));
+    return (this.#writes.at(-1) ?? this.#writing)?.applied.promise ?? Promise.resolve();
+  }
+
+  #nextWrite(): Write {
+    const last = this.#writes.at(-1);
+    if (last !== undefined && last.bytes < maxChangeBytes) return last;
+    const write: Write = { changes: [], moved: [], applied: defer(), bytes: 0 };
+    write.applied.promise.catch(fallbackTo(undefined));
+    this.#writes.push(write);
+    if (!this.#isWriterRunning) {
+      this.#isWriterRunning = true;
+      this.#dependencies.clock.nextTurn(() => void this.#writeAll().catch(this.#dependencies.onFailure));
+    }
+    return write;
+  }
+
+  async #writeAll(): Promise<void> {
+    const { partition } = this.#dependencies;
+    for (this.#writing = this.#writes.shift(); this.#writing !== undefined; this.#writing = this.#writes.shift()) {
+      const endOffset = await this.#append(this.#writing);
+      // If the disk refuses the batch, other records take its offsets.
+      await partition.whenStored(endOffset);
+      await this.whenApplied(endOffset);
+      this.#writing.applied.resolve();
+    }
+    this.#isWriterRunning = false;
+  }
+
+  async #append({ changes, moved }: Write): Promise<number> {
+    const { partition, clock, signal } = this.#dependencies;
+    for (;;) {
+      while (this.state.isInBatch) await this.whenApplied(this.state.appliedOffset + 1);
+      if (this.isOver) throw notLeader(partition);
+      const batch = encodeStateBatch({ checkpoint: this.state.checkpoint(changes), moved }, clock.wallTimeMs());
+      const result = partition.append(batch, { acks: 'all' });
+      if (result.kind !== 'refused') return result.endOffset;
+      await delay(clock, retryMs, signal);
+    }
+  }
+
+  get #isTrimmed(): boolean {
+    return this.#dependencies.partition.earliestOffset > this.state.floorOffset;
+  }
+
+  #follow(): void {
+    if (this.#isApplying) return;
+    this.#isApplying = true;
+    // The partition may be in the middle of a change when it calls its listeners.
+    Promise.resolve()
+      .then(() => this.#applyCommitted())
+      .catch(this.#dependencies.onFailure);
+  }
+
+  async #applyCommitted(): Promise<void> {
+    const { partition, clock, logger } = this.#dependencies;
+    const turns = createTurns(clock, undefined, 2);
+    for (;;) {
+      if (this.isOver) throw notLeader(partition);
+      if (this.#isTrimmed) {
+        const jobs = await this.#run(this.state.trimBefore(partition.earliestOffset), turns);
+        if (jobs > 0)
+          logger.warn(
+            { topic: partition.topic, partition: partition.partition, jobs },
+            'unfinished jobs were deleted from a queue',
+          );
+      } else if (this.state.appliedOffset < partition.highWatermark) await this.#applyNext(turns);
+      else break;
+      this.#notify();
+    }
+    this.#isApplying = false;
+  }
+
+  async #applyNext(turns: Turns): Promise<void> {
+    const { batches, release } = await this.reader.read(this.state.appliedOffset);
+    for (const batch of batches) {
+      const reading = this.reader.sectionOf(batch);
+      const section = reading instanceof Promise ? await reading : reading;
+      // In another epoch, these offsets may hold other records.
+      if (this.isOver) return;
+      if (!batchIsControl(batch)) this.listener?.onJobs(batch, section);
+      await this.#run(this.state.apply(batch, section), turns);
+      if (!turns.isOver()) continue;
+      this.#notify();
+      await turns.next();
+    }
+    release();
+  }
+
+  async #run<Result>(steps: Generator<void, Result>, turns: Turns): Promise<Result> {
+    for (;;) {
+      const { done, value } = steps.next();
+      if (done === true) return value;
+      if (turns.isOver()) await turns.next();
+    }
+  }
+
+  #notify(): void {
+    if (this.isOver) return;
+    const { appliedOffset } = this.state;
+    for (const { offset, applied } of this.#waiters) if (offset <= appliedOffset) applied.resolve();
+    this.#waiters = this.#waiters.filter(({ offset }) => offset > appliedOffset);
+    this.listener?.onApplied();
+  }
+}
+
+export function notLeader({ topic, partition }: Partition): PartitionError {
+  return new PartitionError('PARTITION_NOT_LEADER', `this broker no longer serves the queue ${topic}-${partition}`);
+}

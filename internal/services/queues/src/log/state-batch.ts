@@ -1,0 +1,128 @@
+import {
+  batchIsControl,
+  batchIsTransactional,
+  decodeMessage,
+  decodeRecords,
+  encodeMessage,
+  encodeRecordBatch,
+  KafkaError,
+  type MessageOf,
+} from '@streambus/kafka';
+import type { CheckedBatch } from '@streambus/replication';
+
+/** The key of our control records: the version, and a type that Apache Kafka does not use. Consumers skip them. */
+const controlKey = Uint8Array.of(0, 0, 0x53, 0x51);
+const version = 0;
+
+export const changeTypes = { started: 0, finished: 1, waiting: 2, delayed: 3, failed: 4 } as const;
+
+const checkpointSchema = {
+  name: 'QueueCheckpoint',
+  versions: '0',
+  flexible: '0+',
+  fields: {
+    /** The writer had applied the log below this offset. */
+    appliedOffset: { type: 'int64', versions: '0+' },
+    /** No job below this offset was unfinished or failed then. */
+    floorOffset: { type: 'int64', versions: '0+' },
+    /** The records since the previous `appliedOffset` that were dropped, because their id was taken. */
+    duplicates: { type: 'array', versions: '0+', items: 'int64' },
+    /** The jobs that those records have replaced, and copies of jobs that were gone when they had been moved. */
+    replaced: { type: 'array', versions: '0+', items: 'int64' },
+    /** They take effect in order, at the offset of this record. */
+    changes: {
+      type: 'array',
+      versions: '0+',
+      items: {
+        /** One of {@link changeTypes}. */
+        type: { type: 'int8', versions: '0+' },
+        offset: { type: 'int64', versions: '0+' },
+        /** The number of jobs, at consecutive offsets. */
+        count: { type: 'int32', versions: '0+' },
+        /** This field and those after it leave the job's value as it is if they have their default. */
+        attempts: { type: 'int16', versions: '0+', tag: 0, tagged: '0+', default: -1 },
+        timeMs: { type: 'int64', versions: '0+', tag: 1, tagged: '0+', default: -1 },
+        failure: { type: 'string', versions: '0+', tag: 2, tagged: '0+', default: '' },
+        /** Applies also if it is false. */
+        isSuspect: { type: 'boolean', versions: '0+', tag: 3, tagged: '0+', default: false },
+      },
+    },
+  },
+} as const;
+
+const movedJobSchema = {
+  name: 'MovedJob',
+  versions: '0',
+  flexible: '0+',
+  fields: {
+    fromOffset: { type: 'int64', versions: '0+' },
+    origin: { type: 'int64', versions: '0+' },
+    isFailed: { type: 'boolean', versions: '0+' },
+    isSuspect: { type: 'boolean', versions: '0+' },
+    attempts: { type: 'int16', versions: '0+' },
+    timeMs: { type: 'int64', versions: '0+' },
+    failure: { type: 'string', versions: '0+' },
+    addedMs: { type: 'int64', versions: '0+' },
+    key: { type: 'bytes', versions: '0+', nullable: '0+' },
+    value: { type: 'bytes', versions: '0+', nullable: '0+' },
+    headers: {
+      type: 'array',
+      versions: '0+',
+      items: { key: { type: 'string', versions: '0+' }, value: { type: 'bytes', versions: '0+', nullable: '0+' } },
+    },
+  },
+} as const;
+
+export type Checkpoint = MessageOf<typeof checkpointSchema>;
+export type Change = Checkpoint['changes'][number];
+/** A delayed or failed job that continues at the offset of this record, so that the log before it can be removed. */
+export type MovedJob = MessageOf<typeof movedJobSchema>;
+
+/** The content of a control batch that a queue has written: a checkpoint, and then one record for each moved job. */
+export interface StateBatch {
+  readonly checkpoint: Checkpoint;
+  readonly moved: readonly MovedJob[];
+}
+
+export function encodeStateBatch({ checkpoint, moved }: StateBatch, timestamp: number): CheckedBatch {
+  const values = [
+    encodeMessage(checkpointSchema, version, checkpoint, true),
+    ...moved.map((job) => encodeMessage(movedJobSchema, version, job, true)),
+  ];
+  const records = values.map((value) => ({ key: controlKey, value }));
+  return {
+    kind: 'checked',
+    bytes: encodeRecordBatch(records, { timestamp, isControl: true }),
+    recordCount: records.length,
+    maxTimestampMs: timestamp,
+    producerId: -1,
+    producerEpoch: -1,
+    firstSequence: -1,
+    lastSequence: -1,
+    isTransactional: false,
+  };
+}
+
+/** @returns undefined for every other batch @throws KafkaError */
+export function decodeStateBatch(batch: Uint8Array): StateBatch | undefined {
+  if (!batchIsControl(batch) || batchIsTransactional(batch)) return undefined;
+  const values: Uint8Array[] = [];
+  for (const { key, value } of decodeRecords(batch)) {
+    if (key === null || value === null || Buffer.compare(key, controlKey) !== 0) return undefined;
+    if (value[0] !== 0 || value[1] !== version)
+      throw new KafkaError('KAFKA_CORRUPT_BATCH', `the state of a queue has version ${value[1]}; expected ${version}`);
+    values.push(value);
+  }
+  const [first, ...others] = values;
+  if (first === undefined) return undefined;
+  return {
+    checkpoint: decodeMessage(checkpointSchema, version, first, 2, false),
+    moved: others.map((value) => decodeMessage(movedJobSchema, version, value, 2, false)),
+  };
+}
+
+/** The approximate size of a moved job in the log. */
+export function sizeOfMoved({ key, value, headers, failure }: MovedJob): number {
+  const headerBytes = headers.reduce((total, header) => total + header.key.length + (header.value?.length ?? 0), 0);
+  return 64 + (key?.length ?? 0) + (value?.length ?? 0) + headerBytes + Buffer.byteLength(failure);
+}

@@ -1,0 +1,70 @@
+import {
+  type ErrorName,
+  errorCode,
+  jobStates,
+  manageQueue,
+  type QueueAction,
+  queueActions,
+  type ResponseInputOf,
+} from '@streambus/kafka';
+import { isQueue } from '@streambus/metadata';
+import { lookupError } from '@streambus/partitions';
+import { defineApi, type ServiceApi } from '@streambus/service';
+import type { QueueService } from './queue-service.ts';
+
+/** A producer can replace a job anyway, so Write suffices to cancel one. Only Delete removes many, or failed ones. */
+const operations = {
+  describe: 'describe',
+  sync: 'describe',
+  list: 'read',
+  get: 'read',
+  cancel: 'write',
+  retry: 'write',
+  promote: 'write',
+  delete: 'delete',
+} as const;
+
+function isChange(action: QueueAction): boolean {
+  return operations[action] === 'write' || operations[action] === 'delete';
+}
+
+/** Counts, lists and changes the jobs of a queue. */
+export const manageQueueApi: ServiceApi<QueueService> = defineApi({
+  api: manageQueue,
+  permissions: ['describe topic', 'read topic', 'write topic', 'delete topic'],
+  audit: {
+    action: 'manage jobs',
+    changesOf({ action: code, topic, id, state }, { errorCode, errorMessage }) {
+      const action = queueActions[code];
+      // Applications cancel single jobs as routinely as they add them.
+      if (action === undefined || !isChange(action) || (action === 'cancel' && id !== null)) return [];
+      return [{ fields: { action, topic, jobs: id ?? `all ${jobStates[state]}` }, errorCode, errorMessage }];
+    },
+  },
+  async handle(request, { allows, context, load }) {
+    const { topic: name, partition: index, id } = request;
+    const action = queueActions[request.action];
+    const state = jobStates[request.state];
+    if (action === undefined) return refused('INVALID_REQUEST', `there is no action ${request.action}`);
+    if (state === undefined) return refused('INVALID_REQUEST', `there is no state ${request.state}`);
+    if (!allows(action === 'cancel' && id === null ? 'delete' : operations[action], 'topic', name))
+      return refused('TOPIC_AUTHORIZATION_FAILED');
+    if (action === 'sync') await context.store.read({ barrier: true });
+    const lookup = context.partitions.lookup(name, index);
+    if (lookup.kind !== 'leading') return refused(lookupError(context, lookup, name, index));
+    const { partition } = lookup;
+    const configs = context.store.state.topics.get(name)?.configs;
+    if (configs === undefined || !isQueue(configs)) return refused('INVALID_REQUEST', `${name} is not a queue`);
+    const { mirroredBy } = partition.settings;
+    if (mirroredBy !== undefined && isChange(action))
+      return refused('POLICY_VIOLATION', `${name} is read-only while the mirror ${mirroredBy} copies it`);
+    const result = await (await load()).execute(partition, action, state, request);
+    return typeof result === 'string'
+      ? refused(result)
+      : { errorCode: errorCode('NONE'), counts: [], jobs: [], ...result };
+  },
+});
+
+function refused(error: ErrorName, errorMessage: string | null = null): ResponseInputOf<typeof manageQueue> {
+  return { errorCode: errorCode(error), errorMessage, counts: [], jobs: [] };
+}

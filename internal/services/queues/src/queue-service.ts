@@ -1,0 +1,214 @@
+import type { Replacement, SharedPartition } from '@streambus/handlers';
+import { createRecordProcessor, type ErrorName, type RecordProcessor } from '@streambus/kafka';
+import { isQueue, type MetadataDelta } from '@streambus/metadata';
+import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
+import { defer } from '@streambus/runtime';
+import type { ServiceContext } from '@streambus/service';
+import { every } from '@streambus/service/tasks';
+import { checkJobs, checkRoom } from './check-jobs.ts';
+import { executeRequest, type QueueResult } from './job-requests.ts';
+import type { JobChange } from './log/queue-log.ts';
+import { changeTypes } from './log/state-batch.ts';
+import { type LoadedQueue, Queue } from './queue.ts';
+import { readQueueSettings } from './queue-settings.ts';
+import { rowStates } from './table/job-rows.ts';
+
+const tickMs = 1000;
+/** How long a request waits for a queue's replay, or for its own write. The client then tries again. */
+const maxWaitMs = 5000;
+/** How long a fetch waits for a replay, during which it serves no other partition. */
+const maxFetchWaitMs = 500;
+/** The time until a queue whose log has failed is loaded again. */
+const reloadAfterMs = 2000;
+
+/** The figures of a queue, over the partitions that this broker leads. */
+export interface QueueFigures {
+  readonly name: string;
+  readonly counts: { waiting: number; active: number; delayed: number; failed: number };
+  oldestWaitingMs: number;
+  isPaused: boolean;
+  readonly outcomes: Outcomes;
+}
+
+/** The numbers of attempts since this broker started. */
+interface Outcomes {
+  completed: number;
+  retried: number;
+  failed: number;
+}
+
+/** The queues whose partitions this broker leads. */
+export class QueueService {
+  readonly #context: ServiceContext;
+  readonly #processor: RecordProcessor;
+  readonly #queues = new Map<Partition, Queue>();
+  /** The topics that are queues. */
+  readonly #names = new Set<string>();
+  readonly #outcomes = new Map<string, Outcomes>();
+  #isStopped = false;
+
+  constructor(context: ServiceContext) {
+    this.#context = context;
+    this.#processor = createRecordProcessor(context.compression);
+    context.onStop(() => {
+      this.#isStopped = true;
+      for (const queue of this.#queues.values()) queue.end();
+    });
+    context.onStop(context.store.subscribe((delta) => this.#followMetadata(delta), { isFromNow: true }));
+    context.onStop(every(context, tickMs, 'maintain the queues', () => this.#tick()));
+    for (const { name, configs } of context.store.state.topics.values()) if (isQueue(configs)) this.#names.add(name);
+    this.#tick();
+  }
+
+  /** Validates a producer's batch. It is appended as it is; the response waits until its ids are decided. */
+  async admit(partition: Partition, batch: CheckedBatch): Promise<RefusedBatch | Replacement> {
+    const queue = this.#queueOf(partition);
+    if (queue === undefined)
+      return { kind: 'refused', code: 'NOT_LEADER_OR_FOLLOWER', message: 'the leader has changed' };
+    const section = await this.#processor.decompress(batch.bytes);
+    const checked = await checkJobs(section, queue.settings, this.#context.clock);
+    if (checked.kind === 'refused') return checked;
+    const loaded = queue.loaded ?? (await this.#within(maxWaitMs, queue, queue.loading));
+    if (typeof loaded === 'string')
+      return { kind: 'refused', code: 'NOT_ENOUGH_REPLICAS', message: `the queue ${partition.topic} is being loaded` };
+    const { log } = loaded;
+    const added = { jobs: batch.recordCount, bytes: section.length };
+    const refusal = checkRoom(partition.topic, log.state.table, added, queue.settings);
+    if (refusal !== undefined) return refusal;
+    return {
+      kind: 'replaced',
+      batch,
+      around: {},
+      onAppended() {},
+      beforeAcknowledge: (endOffset) => log.whenApplied(endOffset).then(() => undefined),
+      duplicatesAt(firstOffset) {
+        const duplicates: number[] = [];
+        for (let index = 0; checked.hasIds && index < batch.recordCount; index++)
+          if (log.state.isDuplicate(firstOffset + index)) duplicates.push(index);
+        return duplicates;
+      },
+    };
+  }
+
+  /** The jobs of a partition, for the members of its share group. */
+  share(partition: Partition): SharedPartition | ErrorName | Promise<SharedPartition | ErrorName> {
+    const queue = this.#queueOf(partition);
+    if (queue === undefined) return 'NOT_LEADER_OR_FOLLOWER';
+    if (queue.loaded !== undefined) return queue.loaded.dispatcher;
+    return this.#within(maxFetchWaitMs, queue, queue.loading).then((loaded) => {
+      if (loaded === 'REQUEST_TIMED_OUT') return 'OFFSET_NOT_AVAILABLE';
+      return typeof loaded === 'string' ? loaded : loaded.dispatcher;
+    });
+  }
+
+  /** Executes an authorized ManageQueue request. It sees every job whose producer has had its response. */
+  async execute(partition: Partition, ...request: RequestArguments): Promise<QueueResult | ErrorName> {
+    const queue = this.#queueOf(partition);
+    if (queue === undefined) return 'NOT_LEADER_OR_FOLLOWER';
+    const run = async (loaded: LoadedQueue): Promise<QueueResult> => {
+      await loaded.log.whenApplied(partition.highWatermark);
+      loaded.dispatcher.refresh();
+      return executeRequest(loaded, ...request);
+    };
+    return this.#within(maxWaitMs, queue, queue.loading.then(run));
+  }
+
+  /** A follower does not know which jobs are finished, so it removes only what its leader has removed. */
+  neededOffset(partition: Partition): number {
+    return this.#queues.get(partition)?.loaded?.log.state.floorOffset ?? 0;
+  }
+
+  figures(): readonly QueueFigures[] {
+    const all = new Map<string, QueueFigures>();
+    for (const { partition, loaded, settings } of this.#queues.values()) {
+      if (loaded === undefined || settings.isMirrored) continue;
+      const name = partition.topic;
+      const counts = { waiting: 0, active: 0, delayed: 0, failed: 0 };
+      const { isPaused } = settings;
+      const figures = all.get(name) ?? { name, counts, oldestWaitingMs: 0, isPaused, outcomes: this.#outcomesOf(name) };
+      all.set(name, figures);
+      for (const state of ['waiting', 'active', 'delayed', 'failed'] as const)
+        figures.counts[state] += loaded.log.state.table.count(rowStates[state]);
+      figures.oldestWaitingMs = Math.max(figures.oldestWaitingMs, loaded.oldestWaitingMs());
+    }
+    return [...all.values()];
+  }
+
+  /** Returns the queue of a partition that this broker leads, and begins to load it if necessary. */
+  #queueOf(partition: Partition): Queue | undefined {
+    const { store, clock, random, logger, groupSettings } = this.#context;
+    const present = this.#queues.get(partition);
+    const failedAtMs = present?.failedAtMs ?? Number.NEGATIVE_INFINITY;
+    if (present?.isOver === false || clock.monotonicMs() - failedAtMs < reloadAfterMs) return present;
+    present?.end();
+    this.#queues.delete(partition);
+    const topic = store.state.topics.get(partition.topic);
+    if (topic === undefined || !isQueue(topic.configs) || partition.leaderEpoch < 0 || this.#isStopped)
+      return undefined;
+    const outcomes = this.#outcomesOf(topic.name);
+    const queue = new Queue(readQueueSettings(store.state, topic), {
+      partition,
+      processor: this.#processor,
+      clock,
+      random,
+      logger,
+      groupSettings: () => groupSettings(topic.name).share,
+      onOutcome: (change) => count(outcomes, change),
+    });
+    this.#queues.set(partition, queue);
+    return queue;
+  }
+
+  #outcomesOf(name: string): Outcomes {
+    const outcomes = this.#outcomes.get(name) ?? { completed: 0, retried: 0, failed: 0 };
+    this.#outcomes.set(name, outcomes);
+    return outcomes;
+  }
+
+  #followMetadata({ topicsCreated, topicsDeleted, topicsConfigured, partitions }: MetadataDelta): void {
+    const { state } = this.#context.store;
+    for (const { name } of topicsDeleted) {
+      this.#names.delete(name);
+      this.#outcomes.delete(name);
+    }
+    const changed = new Set([...topicsConfigured, ...[...topicsCreated, ...partitions].map(({ name }) => name)]);
+    for (const name of changed) if (isQueue(state.topics.get(name)?.configs ?? new Map())) this.#names.add(name);
+    for (const queue of this.#queues.values()) {
+      const topic = state.topics.get(queue.partition.topic);
+      if (topic === undefined) queue.end();
+      else if (changed.has(topic.name)) queue.configure(readQueueSettings(state, topic));
+    }
+  }
+
+  /** Queues are loaded without a request too, because retention and metrics need them. */
+  #tick(): void {
+    const { leading, store } = this.#context;
+    for (const [partition, queue] of this.#queues) {
+      if (leading(partition.topic, partition.partition) === partition) continue;
+      queue.end();
+      this.#queues.delete(partition);
+    }
+    for (const name of this.#names) {
+      for (const index of store.state.topics.get(name)?.partitions.keys() ?? []) {
+        const partition = leading(name, index);
+        if (partition !== undefined) this.#queueOf(partition)?.tick();
+      }
+    }
+  }
+
+  async #within<Result>(timeoutMs: number, queue: Queue, work: Promise<Result>): Promise<Result | ErrorName> {
+    const late = defer<ErrorName>();
+    const timer = this.#context.clock.setTimer(timeoutMs, () => late.resolve('REQUEST_TIMED_OUT'));
+    const result = await Promise.race([work.catch((thrown: unknown) => queue.errorOf(thrown)), late.promise]);
+    timer.cancel();
+    return result;
+  }
+}
+
+type RequestArguments = Parameters<typeof executeRequest> extends [unknown, ...infer Rest] ? Rest : never;
+
+function count(outcomes: Outcomes, { type, attempts }: JobChange): void {
+  if (type === changeTypes.finished) outcomes.completed++;
+  else if (type === changeTypes.failed) outcomes.failed++;
+  else if (attempts !== undefined) outcomes.retried++;
+}

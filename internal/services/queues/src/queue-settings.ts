@@ -1,0 +1,33 @@
+import { queueSettings } from '@streambus/kafka';
+import { effectiveTopicConfig, type MetadataState, type Topic } from '@streambus/metadata';
+import type { RateLimit } from './delivery/rate-limiter.ts';
+
+/** Limits that are off are infinite. */
+export interface QueueSettings {
+  readonly isPaused: boolean;
+  /** A mirror writes the log, so this cluster only reads it. */
+  readonly isMirrored: boolean;
+  readonly rateLimit: RateLimit;
+  readonly maxJobs: number;
+  readonly maxBytes: number;
+  readonly maxDelayMs: number;
+  readonly failedRetentionMs: number;
+}
+
+export function readQueueSettings(state: MetadataState, { configs, partitions }: Topic): QueueSettings {
+  const get = (name: string): unknown => effectiveTopicConfig(state, configs, name, {});
+  const limit = (name: string): number => (Number(get(name)) < 0 ? Number.POSITIVE_INFINITY : Number(get(name)));
+  return {
+    isPaused: get(queueSettings.paused) === true,
+    isMirrored: Boolean(configs.get('mirror.name')),
+    rateLimit: {
+      max: limit(queueSettings.rateMax),
+      perMs: limit(queueSettings.rateMs),
+      partitionCount: partitions.length,
+    },
+    maxJobs: limit(queueSettings.maxJobs),
+    maxBytes: limit(queueSettings.maxBytes),
+    maxDelayMs: limit('streambus.delay.max.ms'),
+    failedRetentionMs: limit(queueSettings.failedRetentionMs),
+  };
+}

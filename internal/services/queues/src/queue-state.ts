@@ -1,0 +1,280 @@
+import {
+  batchBaseOffset,
+  batchIsControl,
+  batchIsTransactional,
+  batchLastOffset,
+  batchMaxTimestamp,
+  batchProducerId,
+  batchRecordCount,
+  createRecordCursor,
+  decodeTransactionMarker,
+  headersOf,
+} from '@streambus/kafka';
+import { readJobOptions } from './log/job-options.ts';
+import {
+  type Change,
+  type Checkpoint,
+  changeTypes,
+  decodeStateBatch,
+  type MovedJob,
+  sizeOfMoved,
+} from './log/state-batch.ts';
+import { rowStates } from './table/job-rows.ts';
+import { JobTable, rowFlags } from './table/job-table.ts';
+
+/** The number of duplicates that are remembered for producers that wait for their response, or send a batch again. */
+const maxRecentDuplicates = 100_000;
+const jobsPerStep = 500;
+
+/** The outcome of an id conflict that no checkpoint has recorded yet. */
+interface Drop {
+  /** The offset of the batch that caused it. */
+  readonly causeOffset: number;
+  readonly offset: number;
+  readonly isDuplicate: boolean;
+}
+
+/**
+ * The jobs of a partition, as a function of its committed log. It does no I/O and reads no clock.
+ *
+ * Whether an id is taken depends on earlier jobs, which a replay that starts at a checkpoint's floor does not see. So
+ * checkpoints record the outcome of id conflicts, and a replay decides conflicts itself only from the last checkpoint's
+ * `appliedOffset` on. This requires that a checkpoint is written only after the previous one has been applied.
+ */
+export class QueueState {
+  readonly table: JobTable;
+  /** Called for the jobs that the log shows as handed to workers. */
+  onStarted: ((count: number, timeMs: number) => void) | undefined;
+  #appliedOffset: number;
+  #floorOffset: number;
+  #checkpointOffset: number;
+  #jobsEndOffset = 0;
+  #logBytes = 0;
+  #isInBatch = false;
+  /** The checkpoint at which the replay begins to decide conflicts. */
+  #resumeFrom: Pick<Checkpoint, 'appliedOffset' | 'duplicates' | 'replaced'> | undefined;
+  #drops: Drop[] = [];
+  readonly #recentDuplicates = new Set<number>();
+  /** The rows of open transactions, by producer id. */
+  readonly #uncommitted = new Map<number, number[]>();
+
+  /** @param last - the last checkpoint of the log */
+  constructor(logStartOffset: number, last: Checkpoint | undefined, hashSeed: number) {
+    this.table = new JobTable(hashSeed);
+    this.#appliedOffset = Math.max(logStartOffset, last?.floorOffset ?? 0);
+    this.#floorOffset = this.#appliedOffset;
+    this.#checkpointOffset = this.#appliedOffset;
+    this.#resumeFrom = last ?? { appliedOffset: 0, duplicates: [], replaced: [] };
+  }
+
+  /** The offset of the next batch to apply. */
+  get appliedOffset(): number {
+    return this.#appliedOffset;
+  }
+
+  /** Whether {@link apply} is between two steps. No checkpoint may be taken then. */
+  get isInBatch(): boolean {
+    return this.#isInBatch;
+  }
+
+  /** The next replay starts here, so the log must be kept from here on. */
+  get floorOffset(): number {
+    return this.#floorOffset;
+  }
+
+  /** The size of the log from the oldest job on. */
+  get pinnedBytes(): number {
+    const { oldest } = this.table;
+    return oldest === undefined ? 0 : this.#logBytes - this.table.get(oldest, 'logBytes');
+  }
+
+  /** Whether a checkpoint without changes would free finished jobs for retention, or shorten the next replay. */
+  get isCheckpointDue(): boolean {
+    if (this.#drops.length > 0 || this.#appliedOffset - this.#checkpointOffset > 10_000) return true;
+    return this.#floorOffset < Math.min(this.#oldestOffset, this.#jobsEndOffset);
+  }
+
+  get #oldestOffset(): number {
+    const { oldest } = this.table;
+    return oldest === undefined ? this.#appliedOffset : this.table.offsetOf(oldest);
+  }
+
+  checkpoint(changes: readonly Change[]): Checkpoint {
+    const dropped = (isDuplicate: boolean): number[] =>
+      this.#drops.filter((drop) => drop.isDuplicate === isDuplicate).map(({ offset }) => offset);
+    return {
+      appliedOffset: this.#appliedOffset,
+      floorOffset: this.#oldestOffset,
+      duplicates: dropped(true),
+      replaced: dropped(false),
+      changes,
+    };
+  }
+
+  /** Whether the record at an offset was recently dropped, because its id was taken. */
+  isDuplicate(offset: number): boolean {
+    return this.#recentDuplicates.has(offset);
+  }
+
+  /** Applies the next batch, in steps. @param section - its records without compression @throws KafkaError */
+  *apply(batch: Uint8Array, section: Uint8Array): Generator<void, void> {
+    const offset = batchBaseOffset(batch);
+    this.#isInBatch = true;
+    if (this.#resumeFrom !== undefined && offset >= this.#resumeFrom.appliedOffset) {
+      this.#applyDrops(this.#resumeFrom);
+      yield* this.table.indexIds();
+      this.#resumeFrom = undefined;
+    }
+    if (!batchIsControl(batch)) yield* this.#addJobs(batch, section);
+    else if (batchIsTransactional(batch)) yield* this.#endTransaction(batch);
+    else yield* this.#applyState(batch);
+    this.#logBytes += Math.max(batch.length, section.length);
+    this.#appliedOffset = batchLastOffset(batch) + 1;
+    this.#isInBatch = false;
+  }
+
+  /** Forgets the jobs that DeleteRecords has removed, in steps. @returns their number */
+  *trimBefore(logStartOffset: number): Generator<void, number> {
+    let count = 0;
+    for (const row of this.table.rows.from(0)) {
+      if (this.table.offsetOf(row) >= logStartOffset) break;
+      this.table.remove(row);
+      if (++count % jobsPerStep === 0) yield;
+    }
+    this.#appliedOffset = Math.max(this.#appliedOffset, logStartOffset);
+    this.#floorOffset = Math.max(this.#floorOffset, logStartOffset);
+    return count;
+  }
+
+  *#addJobs(batch: Uint8Array, section: Uint8Array): Generator<void, void> {
+    const batchOffset = batchBaseOffset(batch);
+    const addedMs = batchMaxTimestamp(batch);
+    const transaction = batchIsTransactional(batch) ? this.#transactionOf(batchProducerId(batch)) : undefined;
+    const cursor = createRecordCursor(section);
+    const logBytes = this.#logBytes;
+    for (let count = 1; cursor.next(); count++) {
+      const offset = batchOffset + cursor.offsetDelta;
+      if (offset < this.#appliedOffset) continue;
+      const headers = cursor.headerCount === 0 ? [] : headersOf(section, cursor);
+      const { id, replaces, dueMs: timeMs, maxAttempts } = readJobOptions(headers, addedMs);
+      const sizeBytes = cursor.end - cursor.start;
+      const row = this.table.add({ offset, batchOffset, origin: offset, id, timeMs, logBytes, sizeBytes, maxAttempts });
+      if (replaces) this.table.mark(row, rowFlags.replaces);
+      if (transaction === undefined) this.#admit(row, batchOffset, addedMs);
+      else transaction.push(row);
+      this.#jobsEndOffset = offset + 1;
+      if (count % jobsPerStep === 0) yield;
+    }
+  }
+
+  #transactionOf(producerId: number): number[] {
+    const rows = this.#uncommitted.get(producerId) ?? [];
+    this.#uncommitted.set(producerId, rows);
+    return rows;
+  }
+
+  *#endTransaction(batch: Uint8Array): Generator<void, void> {
+    const marker = batchRecordCount(batch) === 0 ? undefined : decodeTransactionMarker(batch);
+    if (marker === undefined) return;
+    const rows = this.#uncommitted.get(marker.producerId) ?? [];
+    this.#uncommitted.delete(marker.producerId);
+    for (const [index, row] of rows.entries()) {
+      if (this.table.rows.stateOf(row) !== rowStates.uncommitted) continue;
+      if (marker.committed) this.#admit(row, batchBaseOffset(batch), batchMaxTimestamp(batch));
+      else this.table.remove(row);
+      if (index % jobsPerStep === 0) yield;
+    }
+  }
+
+  /** Turns an uncommitted row into a job, unless its id is taken. */
+  #admit(row: number, causeOffset: number, nowMs: number): void {
+    const { table } = this;
+    const id = table.idOf(row);
+    const holders = id.length === 0 || this.#resumeFrom !== undefined ? [] : table.unfinishedWith(id);
+    if (holders.length > 0 && !table.has(row, rowFlags.replaces)) {
+      this.#drop(row, causeOffset, true);
+      return;
+    }
+    for (const holder of holders) this.#drop(holder, causeOffset, false);
+    table.setState(row, table.get(row, 'timeMs') > nowMs ? rowStates.delayed : rowStates.waiting);
+  }
+
+  #drop(row: number, causeOffset: number, isDuplicate: boolean): void {
+    const offset = this.table.offsetOf(row);
+    this.#drops.push({ causeOffset, offset, isDuplicate });
+    if (isDuplicate) this.#rememberDuplicate(offset);
+    this.table.remove(row);
+  }
+
+  #rememberDuplicate(offset: number): void {
+    const recent = this.#recentDuplicates;
+    recent.add(offset);
+    if (recent.size <= maxRecentDuplicates) return;
+    for (const oldest of recent) if (recent.delete(oldest) && recent.size <= 0.9 * maxRecentDuplicates) break;
+  }
+
+  #applyDrops({ duplicates, replaced }: Pick<Checkpoint, 'duplicates' | 'replaced'>): void {
+    for (const offset of duplicates) this.#rememberDuplicate(offset);
+    for (const offset of [...duplicates, ...replaced]) {
+      const row = this.table.rows.at(offset);
+      if (row !== undefined) this.table.remove(row);
+    }
+  }
+
+  *#applyState(batch: Uint8Array): Generator<void, void> {
+    const decoded = decodeStateBatch(batch);
+    if (decoded === undefined) return;
+    const { checkpoint, moved } = decoded;
+    const batchOffset = batchBaseOffset(batch);
+    if (this.#resumeFrom !== undefined) this.#applyDrops(checkpoint);
+    this.#drops = this.#drops.filter(({ causeOffset }) => causeOffset >= checkpoint.appliedOffset);
+    let count = 0;
+    for (const change of checkpoint.changes) {
+      if (change.type === changeTypes.started) this.onStarted?.(change.count, batchMaxTimestamp(batch));
+      for (let offset = change.offset; offset < change.offset + change.count; offset++) {
+        const row = this.table.rows.at(offset);
+        if (row !== undefined) this.#change(row, change, batchOffset);
+        if (++count % jobsPerStep === 0) yield;
+      }
+    }
+    for (const [index, job] of moved.entries()) this.#move(job, batchOffset + 1 + index, batchOffset);
+    this.#floorOffset = Math.max(this.#floorOffset, checkpoint.floorOffset);
+    this.#checkpointOffset = batchOffset;
+  }
+
+  #change(row: number, { type, attempts, timeMs, failure, isSuspect }: Change, batchOffset: number): void {
+    const { table } = this;
+    if (type === changeTypes.started) {
+      // In a replay, no timer has made the job wait.
+      if (table.rows.stateOf(row) === rowStates.delayed) table.setState(row, rowStates.waiting);
+      table.mark(row, rowFlags.started | (isSuspect ? rowFlags.suspect : 0));
+    } else if (type === changeTypes.finished) table.remove(row);
+    else {
+      const pending = type === changeTypes.delayed ? rowStates.delayed : rowStates.waiting;
+      table.setState(row, type === changeTypes.failed ? rowStates.failed : pending, timeMs < 0 ? undefined : timeMs);
+      if (attempts >= 0) table.set(row, 'attempts', attempts);
+      if (failure !== '') table.set(row, 'failureOffset', batchOffset);
+      if (isSuspect) table.mark(row, rowFlags.suspect);
+    }
+  }
+
+  #move(job: MovedJob, offset: number, batchOffset: number): void {
+    const { table } = this;
+    const { origin, timeMs } = job;
+    const { id, maxAttempts } = readJobOptions(job.headers, job.addedMs);
+    const original = table.rows.at(job.fromOffset);
+    if (original !== undefined) table.remove(original);
+    const place = { offset, batchOffset, logBytes: this.#logBytes, sizeBytes: sizeOfMoved(job) };
+    const row = table.add({ ...place, origin, id, timeMs, maxAttempts });
+    this.#jobsEndOffset = offset + 1;
+    // The job was replaced while its copy was being written.
+    if (original === undefined && this.#resumeFrom === undefined) {
+      this.#drop(row, batchOffset, false);
+      return;
+    }
+    table.setState(row, job.isFailed ? rowStates.failed : rowStates.delayed);
+    table.set(row, 'attempts', job.attempts);
+    if (job.failure !== '') table.set(row, 'failureOffset', batchOffset);
+    if (job.isSuspect) table.mark(row, rowFlags.suspect);
+  }
+}

@@ -1,0 +1,172 @@
+import type { DeliverySettings } from '@streambus/coordinator';
+import { type ErrorName, KafkaError, type RecordProcessor } from '@streambus/kafka';
+import { partitionErrorName } from '@streambus/partitions';
+import { type Partition, PartitionError } from '@streambus/replication';
+import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
+import { Dispatcher } from './delivery/dispatcher.ts';
+import { RateLimiter } from './delivery/rate-limiter.ts';
+import { expireFailedJobs, moveOldJobs } from './housekeeping.ts';
+import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
+import type { QueueSettings } from './queue-settings.ts';
+import { rowStates } from './table/job-rows.ts';
+import { rowFlags } from './table/job-table.ts';
+
+const logEveryMs = 60_000;
+
+export interface QueueDependencies {
+  readonly partition: Partition;
+  readonly processor: RecordProcessor;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  groupSettings(): DeliverySettings;
+  onOutcome(change: JobChange): void;
+}
+
+/** A queue's partition whose log has been replayed. */
+export interface LoadedQueue {
+  readonly log: QueueLog;
+  readonly dispatcher: Dispatcher;
+  readonly clock: Clock;
+  settings(): QueueSettings;
+  /** For how long the next job has been due. */
+  oldestWaitingMs(): number;
+  /** Whether a worker holds a job, or may have got it from the previous leader. */
+  mayBeWithWorker(row: number): boolean;
+}
+
+/** One partition of a queue, for as long as this broker leads it in one epoch. */
+export class Queue {
+  readonly partition: Partition;
+  /** Rejects with a PartitionError. */
+  readonly loading: Promise<LoadedQueue>;
+  readonly #dependencies: QueueDependencies;
+  readonly #leaderEpoch: number;
+  readonly #ending = new AbortController();
+  #settings: QueueSettings;
+  #loaded: LoadedQueue | undefined;
+  #failedAtMs: number | undefined;
+  #loggedAtMs = Number.NEGATIVE_INFINITY;
+  #isTidying = false;
+
+  constructor(settings: QueueSettings, dependencies: QueueDependencies) {
+    this.#dependencies = dependencies;
+    this.#settings = settings;
+    this.partition = dependencies.partition;
+    this.#leaderEpoch = this.partition.leaderEpoch;
+    this.loading = this.#load().catch((thrown: unknown) => {
+      this.#fail(thrown);
+      throw thrown instanceof PartitionError ? thrown : notLeader(this.partition);
+    });
+    this.loading.catch(fallbackTo(undefined));
+  }
+
+  get loaded(): LoadedQueue | undefined {
+    return this.isOver ? undefined : this.#loaded;
+  }
+
+  get settings(): QueueSettings {
+    return this.#settings;
+  }
+
+  get isOver(): boolean {
+    return this.#ending.signal.aborted || this.partition.leaderEpoch !== this.#leaderEpoch;
+  }
+
+  /** When the log could not be read or written, on the monotonic clock; undefined once the leader epoch is over. */
+  get failedAtMs(): number | undefined {
+    return this.partition.leaderEpoch === this.#leaderEpoch ? this.#failedAtMs : undefined;
+  }
+
+  configure(settings: QueueSettings): void {
+    // A mirror may have truncated the log.
+    if (settings.isMirrored !== this.#settings.isMirrored) this.end();
+    this.#settings = settings;
+    this.loaded?.dispatcher.refresh();
+  }
+
+  /** Called every second. It also notices a clock that has jumped. */
+  tick(): void {
+    const { loaded } = this;
+    if (loaded === undefined) return;
+    if (this.partition.highWatermark < loaded.log.state.appliedOffset) this.end();
+    loaded.dispatcher.refresh();
+    if (this.#isTidying || this.#settings.isMirrored || this.isOver) return;
+    this.#isTidying = true;
+    void this.#tidy(loaded.log)
+      .catch((thrown: unknown) => this.errorOf(thrown))
+      .finally(() => {
+        this.#isTidying = false;
+      });
+  }
+
+  /** Returns the error code for a failed operation, and logs it unless the leader has changed. */
+  errorOf(thrown: unknown): ErrorName {
+    const { clock, logger } = this.#dependencies;
+    if (this.isOver && (thrown === this.#ending.signal.reason || thrown instanceof PartitionError))
+      return this.failedAtMs === undefined ? 'NOT_LEADER_OR_FOLLOWER' : 'KAFKA_STORAGE_ERROR';
+    reportIfProgrammingError(thrown);
+    const error = thrown instanceof PartitionError ? partitionErrorName(thrown) : undefined;
+    if (error === 'NOT_LEADER_OR_FOLLOWER') return error;
+    if (clock.monotonicMs() - this.#loggedAtMs >= logEveryMs) {
+      this.#loggedAtMs = clock.monotonicMs();
+      const { topic, partition } = this.partition;
+      logger.error({ err: thrown, topic, partition }, 'cannot read or write the jobs of a queue');
+    }
+    return error !== undefined || thrown instanceof KafkaError ? 'KAFKA_STORAGE_ERROR' : 'UNKNOWN_SERVER_ERROR';
+  }
+
+  end(): void {
+    this.#ending.abort();
+    this.#loaded?.dispatcher.end();
+  }
+
+  #fail(thrown: unknown): void {
+    if (this.errorOf(thrown) !== 'NOT_LEADER_OR_FOLLOWER') this.#failedAtMs ??= this.#dependencies.clock.monotonicMs();
+    this.end();
+  }
+
+  async #load(): Promise<LoadedQueue> {
+    const { partition, clock, groupSettings, onOutcome } = this.#dependencies;
+    const settings = (): QueueSettings => this.#settings;
+    const { signal } = this.#ending;
+    const log = await QueueLog.open({ ...this.#dependencies, signal, onFailure: (thrown) => this.#fail(thrown) });
+    const { table } = log.state;
+    const limiter = new RateLimiter(partition.partition, () => settings().rateLimit);
+    log.state.onStarted = (count, timeMs) => limiter.take(count, timeMs);
+    await log.whenApplied(partition.highWatermark);
+    log.state.onStarted = undefined;
+    const dispatcher = new Dispatcher({
+      partition: partition.partition,
+      log,
+      limiter,
+      clock,
+      settings,
+      groupSettings,
+      onOutcome,
+      onReadError: (thrown) => this.errorOf(thrown),
+    });
+    log.listener = dispatcher;
+    dispatcher.refresh();
+    const earlierLocksEndMs = clock.monotonicMs() + groupSettings().recordLockDurationMs;
+    this.#loaded = {
+      log,
+      dispatcher,
+      clock,
+      settings,
+      oldestWaitingMs: () => Math.max(0, clock.wallTimeMs() - table.waiting.firstTimeMs),
+      mayBeWithWorker: (row) =>
+        table.rows.stateOf(row) === rowStates.active ||
+        (table.has(row, rowFlags.started) && clock.monotonicMs() < earlierLocksEndMs),
+    };
+    return this.#loaded;
+  }
+
+  async #tidy(log: QueueLog): Promise<void> {
+    await log.whenApplied(0);
+    await expireFailedJobs(log, this.#dependencies.clock.wallTimeMs() - this.#settings.failedRetentionMs);
+    await moveOldJobs(log, this.partition.settings.log.segmentBytes ?? Number.POSITIVE_INFINITY);
+    if (log.state.isCheckpointDue) log.checkpoint();
+    await log.whenWritten();
+  }
+}

@@ -1,0 +1,60 @@
+import type { KafkaRecord } from '@streambus/kafka';
+import type { JobBatch } from './log/job-batch.ts';
+import type { QueueLog } from './log/queue-log.ts';
+import type { RowState } from './table/job-rows.ts';
+import { rowFlags } from './table/job-table.ts';
+
+/** The limit for the jobs of one response or one move, which have at least one job. */
+const maxJobBytes = 1024 * 1024;
+
+/** A job with its data, as it was when it was requested. */
+export interface ReadJob {
+  readonly row: number;
+  readonly state: RowState;
+  readonly origin: number;
+  readonly attempts: number;
+  readonly timeMs: number;
+  readonly isSuspect: boolean;
+  readonly record: KafkaRecord;
+  readonly failure: string;
+}
+
+/** Reads the first of some rows, up to a limit on bytes. @throws PartitionError, KafkaError */
+export async function readJobs({ state: { table }, reader }: QueueLog, rows: readonly number[]): Promise<ReadJob[]> {
+  // The table can change during a read.
+  const wanted = rows.map((row) => ({
+    offset: table.offsetOf(row),
+    batchOffset: table.batchOffsetOf(row),
+    failureOffset: table.get(row, 'failureOffset'),
+    facts: {
+      row,
+      state: table.rows.stateOf(row),
+      origin: table.get(row, 'origin'),
+      attempts: table.get(row, 'attempts'),
+      timeMs: table.get(row, 'timeMs'),
+      isSuspect: table.has(row, rowFlags.suspect),
+    },
+  }));
+  const jobs: ReadJob[] = [];
+  let failures: JobBatch | undefined;
+  let bytes = 0;
+  for (const [batchOffset, some] of Map.groupBy(wanted, (job) => job.batchOffset)) {
+    const batch = await reader.loadOne(batchOffset);
+    const records = batch.records(some.map(({ offset }) => offset));
+    for (const [index, { offset, failureOffset, facts }] of some.entries()) {
+      if (failureOffset > 0 && failures?.baseOffset !== failureOffset) failures = await reader.loadOne(failureOffset);
+      const failure = (failureOffset > 0 && failures?.failureOf(offset)) || '';
+      const record = records[index];
+      if (record?.offset !== offset) throw reader.missing(offset);
+      jobs.push({ ...facts, record, failure });
+      bytes += failure.length + sizeOf(record);
+      if (bytes >= maxJobBytes) return jobs;
+    }
+  }
+  return jobs;
+}
+
+function sizeOf({ key, value, headers }: KafkaRecord): number {
+  const content = (key?.length ?? 0) + (value?.length ?? 0);
+  return headers.reduce((total, header) => total + header.key.length + (header.value?.length ?? 0), content);
+}

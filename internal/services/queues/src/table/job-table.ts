@@ -1,0 +1,220 @@
+import { JobRows, type RowState, rowStates, slotOf } from './job-rows.ts';
+import { RowHeap } from './row-heap.ts';
+import { hashBytes, hashNumber, RowIndex } from './row-index.ts';
+
+export const rowFlags = {
+  /** A worker crashed while it held the job. */
+  suspect: 1,
+  /** The log says that a worker holds the job, perhaps one of an earlier leader. */
+  started: 2,
+  /** A change of the job is being written. */
+  held: 4,
+  /** The job replaces others with its id when its transaction commits. */
+  replaces: 8,
+} as const;
+
+/** The columns that are read as they were written. */
+type Column =
+  | 'offset'
+  | 'offsetDelta'
+  | 'origin'
+  | 'timeMs'
+  | 'logBytes'
+  | 'failureOffset'
+  | 'sizeBytes'
+  | 'attempts'
+  | 'maxAttempts';
+
+export interface NewRow {
+  readonly offset: number;
+  readonly batchOffset: number;
+  readonly origin: number;
+  readonly id: Uint8Array | undefined;
+  readonly timeMs: number;
+  readonly logBytes: number;
+  readonly sizeBytes: number;
+  readonly maxAttempts: number;
+}
+
+/**
+ * The unfinished and failed jobs of a partition, without their data.
+ *
+ * Invariants:
+ * 1. A waiting, delayed or failed row is in the heap of its state, unless it is held.
+ * 2. Once ids are indexed, every waiting, active or delayed row with an id is in `#unfinishedIds`, and `#failedIds` has at most
+ *    one row for each id.
+ */
+export class JobTable {
+  readonly rows: JobRows = new JobRows();
+  readonly waiting: RowHeap = new RowHeap(this.rows);
+  readonly delayed: RowHeap = new RowHeap(this.rows);
+  readonly failed: RowHeap = new RowHeap(this.rows);
+  readonly #heaps = [undefined, undefined, this.waiting, undefined, this.delayed, this.failed];
+  readonly #counts = [0, 0, 0, 0, 0, 0];
+  readonly #unfinishedIds = new RowIndex();
+  readonly #failedIds = new RowIndex();
+  readonly #movedOrigins = new RowIndex();
+  readonly #seed: number;
+  #indexesIds = false;
+  #size = 0;
+  #bytes = 0;
+
+  constructor(hashSeed: number) {
+    this.#seed = hashSeed;
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** The row with the lowest offset. */
+  get oldest(): number | undefined {
+    return this.rows.from(0).next().value ?? undefined;
+  }
+
+  count(state: RowState): number {
+    return this.#counts[state] ?? 0;
+  }
+
+  get(row: number, column: Column): number {
+    return this.rows.page(row)[column][slotOf(row)] ?? 0;
+  }
+
+  set(row: number, column: 'attempts' | 'failureOffset', value: number): void {
+    this.rows.page(row)[column][slotOf(row)] = value;
+  }
+
+  offsetOf(row: number): number {
+    return this.rows.page(row).offset[slotOf(row)] ?? 0;
+  }
+
+  batchOffsetOf(row: number): number {
+    const page = this.rows.page(row);
+    return (page.offset[slotOf(row)] ?? 0) - (page.offsetDelta[slotOf(row)] ?? 0);
+  }
+
+  idOf(row: number): Uint8Array {
+    return this.rows.page(row).idAt(slotOf(row));
+  }
+
+  has(row: number, flag: number): boolean {
+    return ((this.rows.page(row).flags[slotOf(row)] ?? 0) & flag) !== 0;
+  }
+
+  mark(row: number, flag: number): void {
+    const { flags } = this.rows.page(row);
+    flags[slotOf(row)] = (flags[slotOf(row)] ?? 0) | flag;
+  }
+
+  /** Adds an uncommitted row. */
+  add(job: NewRow): number {
+    const row = this.rows.append(job.offset, job.id, rowStates.uncommitted);
+    const page = this.rows.page(row);
+    const slot = slotOf(row);
+    page.offsetDelta[slot] = job.offset - job.batchOffset;
+    page.origin[slot] = job.origin;
+    page.timeMs[slot] = job.timeMs;
+    page.logBytes[slot] = job.logBytes;
+    page.sizeBytes[slot] = job.sizeBytes;
+    page.maxAttempts[slot] = job.maxAttempts;
+    this.#counts[rowStates.uncommitted] = this.count(rowStates.uncommitted) + 1;
+    this.#size++;
+    this.#bytes += job.sizeBytes;
+    if (job.origin !== job.offset) this.#movedOrigins.add(hashNumber(job.origin, this.#seed), row);
+    return row;
+  }
+
+  /** Changes the state of a row, and clears its flags except for a suspect that becomes active. */
+  setState(row: number, state: RowState, timeMs?: number): void {
+    const page = this.rows.page(row);
+    const slot = slotOf(row);
+    const before = page.state[slot] as RowState;
+    this.#heaps[before]?.remove(row);
+    this.#counts[before] = this.count(before) - 1;
+    this.#counts[state] = this.count(state) + 1;
+    page.state[slot] = state;
+    page.flags[slot] = state === rowStates.active ? (page.flags[slot] ?? 0) & rowFlags.suspect : 0;
+    if (timeMs !== undefined) page.timeMs[slot] = timeMs;
+    this.#heaps[state]?.add(row, page.timeMs[slot] ?? 0);
+    if (this.#indexesIds) this.#reindex(row, this.#indexFor(before), this.#indexFor(state));
+  }
+
+  remove(row: number): void {
+    this.setState(row, rowStates.gone);
+    this.#size--;
+    this.#bytes -= this.get(row, 'sizeBytes');
+    const origin = this.get(row, 'origin');
+    if (origin !== this.offsetOf(row)) this.#movedOrigins.remove(hashNumber(origin, this.#seed), row);
+    this.rows.remove(row);
+  }
+
+  /** Keeps workers, timers and other requests away from a row until its next change of state. */
+  hold(row: number): void {
+    this.#heaps[this.rows.stateOf(row)]?.remove(row);
+    this.mark(row, rowFlags.held);
+  }
+
+  /** Makes up to `limit` delayed jobs wait that are due. @returns their number */
+  promoteDue(nowMs: number, limit: number): number {
+    let count = 0;
+    for (; count < limit && this.delayed.firstTimeMs <= nowMs; count++) {
+      const row = this.delayed.first ?? 0;
+      const kept = this.rows.page(row).flags[slotOf(row)] ?? 0;
+      this.setState(row, rowStates.waiting);
+      this.mark(row, kept);
+    }
+    return count;
+  }
+
+  /** Indexes the ids of all rows, in steps, and those of later rows as they are added. */
+  *indexIds(): Generator<void, void> {
+    let count = 0;
+    for (const row of this.rows.from(0)) {
+      this.#reindex(row, undefined, this.#indexFor(this.rows.stateOf(row)));
+      if (++count % 1000 === 0) yield;
+    }
+    this.#indexesIds = true;
+  }
+
+  /** The waiting, active and delayed rows with an id. There are several only if a retry and an add have raced. */
+  unfinishedWith(id: Uint8Array): readonly number[] {
+    return this.#find(this.#unfinishedIds, id);
+  }
+
+  /** The row with an id that failed last. */
+  failedWith(id: Uint8Array): number | undefined {
+    return this.#find(this.#failedIds, id)[0];
+  }
+
+  /** The row of the job that was added at an offset. */
+  addedAt(origin: number): number | undefined {
+    const row = this.rows.at(origin);
+    const candidates = row === undefined ? this.#movedOrigins.find(hashNumber(origin, this.#seed)) : [row];
+    return candidates.find((each) => this.get(each, 'origin') === origin);
+  }
+
+  #find(index: RowIndex, id: Uint8Array): readonly number[] {
+    const rows = index.find(hashBytes(id, this.#seed));
+    return rows.length === 0 ? rows : rows.filter((row) => Buffer.compare(this.idOf(row), id) === 0);
+  }
+
+  #indexFor(state: RowState): RowIndex | undefined {
+    if (state === rowStates.gone || state === rowStates.uncommitted) return undefined;
+    return state === rowStates.failed ? this.#failedIds : this.#unfinishedIds;
+  }
+
+  #reindex(row: number, from: RowIndex | undefined, to: RowIndex | undefined): void {
+    if (from === to) return;
+    const id = this.idOf(row);
+    if (id.length === 0) return;
+    const hash = hashBytes(id, this.#seed);
+    from?.remove(hash, row);
+    // An id that fails again and again would make its probe sequence ever longer.
+    if (to === this.#failedIds) for (const earlier of this.#find(to, id)) to.remove(hash, earlier);
+    to?.add(hash, row);
+  }
+}

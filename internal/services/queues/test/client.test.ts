@@ -1,0 +1,107 @@
+import { connect, NonRetryableError, type Queue } from '@streambus/client';
+import { fresh, useBroker } from '@streambus-testing/broker';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+const hour = 3_600_000;
+const none = { waiting: 0, active: 0, delayed: 0, failed: 0 };
+
+describe('a queue on a broker, used through the client', () => {
+  const test = useBroker();
+  let cluster: ReturnType<typeof connect>;
+  beforeAll(() => {
+    cluster = connect(test.broker.bootstrap);
+  });
+  afterAll(() => cluster.close());
+
+  async function listed(queue: Queue, state: Parameters<Queue['jobs']>[0]) {
+    const jobs = [];
+    for await (const job of queue.jobs(state)) jobs.push(job);
+    return jobs;
+  }
+
+  it('runs jobs in order, and frees their ids', async () => {
+    const queue = cluster.queue(fresh('mails'));
+    const added = await Promise.all(['a', 'b', 'a', undefined].map((id, index) => queue.add(index, { id })));
+    expect(added.map((job) => job.added)).toEqual([true, true, false, true]);
+    expect(await queue.counts()).toEqual({ ...none, waiting: 3 });
+    const seen: unknown[] = [];
+    await using _worker = queue.work(({ data }) => seen.push(data));
+    await expect.poll(() => queue.counts()).toEqual(none);
+    expect(await queue.add(4, { id: 'a' })).toEqual({ id: 'a', added: true });
+    await expect.poll(() => seen).toEqual([0, 1, 3, 4]);
+  });
+
+  it('replaces, cancels and promotes delayed jobs', async () => {
+    const queue = cluster.queue(fresh('tips'));
+    for (const id of ['ann', 'bob']) await queue.add('old', { id, delayMs: hour });
+    await queue.add('new', { id: 'ann', delayMs: 2 * hour, replace: true });
+    expect(await listed(queue, 'delayed')).toMatchObject([{ id: 'bob' }, { id: 'ann', data: 'new' }]);
+    expect([await queue.cancel('bob'), await queue.cancel('bob')]).toEqual(['cancelled', 'not-found']);
+    const seen: unknown[] = [];
+    await using _worker = queue.work(({ data }) => seen.push(data));
+    expect(await queue.promote('ann')).toBe('promoted');
+    await queue.add('soon', { id: 'bob', delayMs: 20 });
+    await expect.poll(() => seen).toEqual(['new', 'soon']);
+  });
+
+  it('retries after a backoff, keeps the failure, and runs the job again on request', async () => {
+    const queue = cluster.queue(fresh('hooks'), { attempts: 3, backoff: { initialMs: 1 } });
+    const attempts: number[] = [];
+    let isDown = true;
+    await using _worker = queue.work({ onError() {} }, ({ attempt }) => {
+      attempts.push(attempt);
+      if (isDown) throw new RangeError(`HTTP 503 in attempt ${attempt}`);
+    });
+    await queue.add({ url: 'a' }, { id: 'hook' });
+    await expect.poll(() => queue.counts()).toEqual({ ...none, failed: 1 });
+    const error = {
+      name: 'RangeError',
+      message: 'HTTP 503 in attempt 3',
+      stack: expect.stringContaining('client.test'),
+    };
+    expect(await queue.get('hook')).toMatchObject({ state: 'failed', failedAttempts: 3, data: { url: 'a' }, error });
+    isDown = false;
+    for await (const job of queue.failed()) expect(await job.retry()).toBe('retried');
+    await expect.poll(() => queue.counts()).toEqual(none);
+    expect(attempts).toEqual([1, 2, 3, 1]);
+  });
+
+  it('lists failed jobs in pages, over several partitions', async () => {
+    const queue = cluster.queue(fresh('pages'), { partitions: 3 });
+    const ids = Array.from({ length: 250 }, (_, index) => `job-${index}`);
+    await Promise.all(ids.map((id) => queue.add(id, { id })));
+    const worker = queue.work({ concurrency: 50, onError() {} }, ({ id }) => {
+      throw new NonRetryableError(id);
+    });
+    await expect.poll(() => queue.counts()).toEqual({ ...none, failed: 250 });
+    await worker.close();
+    expect((await listed(queue, 'failed')).map(({ error }) => error?.message).sort()).toEqual(ids.toSorted());
+    await queue.add('again', { id: 'job-7' });
+    expect(await queue.retryFailed()).toBe(249);
+    expect([await queue.clear('failed'), await queue.clear('waiting')]).toEqual([1, 250]);
+  });
+
+  it('gives workers nothing while it is paused, and no more than its rate limit', async () => {
+    const queue = cluster.queue(fresh('limited'));
+    await queue.pause();
+    await queue.setRateLimit({ max: 3, perMs: hour });
+    const seen: unknown[] = [];
+    await using _first = queue.work(({ data }) => seen.push(data));
+    await using _second = queue.work(({ data }) => seen.push(data));
+    for (let index = 0; index < 5; index++) await queue.add(index);
+    expect(await queue.status()).toMatchObject({ counts: { waiting: 5 }, isPaused: true });
+    await queue.resume();
+    await expect.poll(() => queue.counts()).toEqual({ ...none, waiting: 2 });
+    expect(seen).toHaveLength(3);
+    await queue.setRateLimit(null);
+    await expect.poll(() => seen).toHaveLength(5);
+  });
+
+  it('refuses jobs while it is full', async () => {
+    const queue = cluster.queue(fresh('full'), { config: { 'streambus.queue.max.jobs': 2 } });
+    for (const id of ['a', 'b']) await queue.add(id, { id });
+    await expect(queue.add('c')).rejects.toThrow(/is full.*streambus.queue.max.jobs allows 2/);
+    await queue.cancel('a');
+    expect(await queue.add('c')).toMatchObject({ added: true });
+  });
+});
