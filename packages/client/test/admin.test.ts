@@ -1,6 +1,10 @@
 import { type Cluster, connect, ShareConsumer, text, topic } from '@streambus/client';
+import { apis } from '@streambus/kafka';
 import { type RunningBroker, startBroker } from 'streambus';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { nodePorts } from '../src/connection/node-ports.ts';
+import { createCluster } from '../src/index.ts';
+import { Interceptor } from './support/intercept.ts';
 
 let broker: RunningBroker;
 let cluster: Cluster;
@@ -157,4 +161,48 @@ it('reports a refused reassignment or election', async () => {
     kafkaError: 'INVALID_REPLICA_ASSIGNMENT',
   });
   await admin.electLeaders([partition]);
+});
+
+function connectThrough({ dial }: Interceptor) {
+  const intercepted = createCluster(broker.bootstrap, {}, { ...nodePorts(undefined), dial });
+  onTestFinished(() => intercepted.close());
+  return intercepted;
+}
+
+/** Connects a client for which a record arrives right after a lookup by time has found none. */
+function connectWithLateRecord(name: string) {
+  const interceptor: Interceptor = new Interceptor().on(apis.listOffsets, async (response) => {
+    if (response.topics[0]?.partitions[0]?.offset !== -1) return response;
+    interceptor.off(apis.listOffsets);
+    await cluster.send(name, { value: 'late' });
+    return response;
+  });
+  return connectThrough(interceptor);
+}
+
+it('finds no offset after a record that arrives during a lookup by time', async () => {
+  await cluster.admin.createTopic('looked-up', { partitions: 1 });
+  const offsets = await connectWithLateRecord('looked-up').admin.offsets('looked-up', new Date(1000));
+  expect(offsets).toMatchObject([{ offset: 0 }]);
+  expect(await cluster.admin.offsets('looked-up', 'latest')).toMatchObject([{ offset: 1 }]);
+});
+
+it('reads a record that arrives while the start is looked up by time', async () => {
+  await cluster.admin.createTopic('read-late', { partitions: 1 });
+  const records = connectWithLateRecord('read-late').read('read-late', { from: new Date(1000) });
+  const first = records[Symbol.asyncIterator]().next();
+  await expect.poll(() => cluster.admin.offsets('read-late', 'latest')).toMatchObject([{ offset: 1 }]);
+  await cluster.send('read-late', { value: 'later' });
+  expect((await first).value).toMatchObject({ offset: 0 });
+});
+
+it('deletes a group although the response is lost', async () => {
+  await cluster.admin.setGroupOffsets('retired', [{ topic: await filled('retired'), partition: 0, offset: 1 }]);
+  const interceptor: Interceptor = new Interceptor().on(apis.deleteGroups, () => {
+    interceptor.off(apis.deleteGroups);
+    return 'drop';
+  });
+  const { admin } = connectThrough(interceptor);
+  await admin.deleteGroup('retired');
+  await expect(admin.deleteGroup('retired')).rejects.toMatchObject({ kafkaError: 'GROUP_ID_NOT_FOUND' });
 });

@@ -28,6 +28,34 @@ describe('topics', () => {
     expect(await clients.admin().createTopics({ topics: [{ topic: 'repeated' }] })).toBe(true);
   });
 
+  it('createTopics does not validate an existing topic after a lost response', async () => {
+    const { name: topic } = await clients.broker.topic();
+    await clients.broker.loseAnswers('CreateTopics');
+    expect(await clients.admin().createTopics({ topics: [{ topic }], validateOnly: true })).toBe(false);
+  });
+
+  it('createPartitions succeeds after a lost response only if the topic has that many partitions', async () => {
+    const { name: topic } = await clients.broker.topic();
+    const growTo = async (count: number): Promise<boolean> => {
+      await clients.broker.loseAnswers('CreatePartitions');
+      return clients.admin().createPartitions({ topicPartitions: [{ topic, count }] });
+    };
+    expect(await growTo(3)).toBe(true);
+    await expect(growTo(2)).rejects.toMatchObject({ type: 'INVALID_PARTITIONS' });
+  });
+
+  it.each([
+    [-1, '1'],
+    [null, '1'],
+    [-2, '0'],
+    [0, '0'],
+  ])('fetchTopicOffsetsByTimestamp finds for %s the offset %s', async (timestamp, offset) => {
+    const testTopic = await clients.broker.topic();
+    await testTopic.send('a');
+    const found = await clients.admin().fetchTopicOffsetsByTimestamp(testTopic.name, timestamp as number);
+    expect(found).toEqual([{ partition: 0, offset }]);
+  });
+
   it('fetchTopicOffsets sees partitions that another client has added', async () => {
     const { name: topic } = await clients.broker.topic();
     const admin = clients.admin();

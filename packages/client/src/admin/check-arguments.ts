@@ -63,15 +63,24 @@ const topic = is(
   'a topic name or the result of topic()',
   (value) => typeof topicName(value as TopicRef) === 'string',
 );
+const isId = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0;
+const partition = is('partition', 'an integer from 0', isId);
 const partitionList = arrayOf('the list of partitions', (item, call) => {
   if (!isRecord(item)) throw invalid('a partition', call, item, 'an object');
   topic(item['topic'], call);
+  partition(item['partition'], call);
 });
-const resource = is(
+const oneResource = is(
   'the resource',
   'one of { topic }, { group } and { broker }',
   (value) => isRecord(value) && ['topic', 'group', 'broker'].filter((type) => value[type] !== undefined).length === 1,
 );
+/** An id may be a string, as it is in an environment variable. */
+const broker = is('broker', "the id of a broker, or 'all'", (value) => /^(\d+|all)$/.test(String(value)));
+const resource: Check = (value, call) => {
+  oneResource(value, call);
+  optional(broker)((value as { readonly broker?: unknown }).broker, call);
+};
 const changes = object('the argument changes');
 const topicOptions = withFields(
   'the argument options',

@@ -15,12 +15,12 @@ import {
   summarizeGroups,
 } from './groups.ts';
 import { deleteRecords, findOffsets } from './offsets.ts';
-import { deleteGroup } from './operations/groups.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { alterQuotas, listQuotas } from './operations/quotas.ts';
 import { alterReassignments, electPreferredLeaders, listReassignments } from './operations/reassignments.ts';
 import { type Errors, kafkaErrorOf, throwIfAny } from './operations/results.ts';
 import { deleteUser, listUsers, setPassword } from './operations/users.ts';
+import { deleteGroupWithRetries } from './repeated-changes.ts';
 import { topicName, withTopicNames } from './topic-name.ts';
 import { createTopic, deleteTopic, growTopic, listTopics } from './topics.ts';
 import { withRetries } from './with-retries.ts';
@@ -42,8 +42,7 @@ export function createAdmin(link: ClusterLink): Admin {
     deleteRecords: async (offsets) => deleteRecords(link, withTopicNames(offsets)),
     groups: () => summarizeGroups(link),
     group: (id) => summarizeGroup(link, id),
-    deleteGroup: (group) =>
-      withRetries(link, `delete the group ${group}`, (transport) => deleteGroup(transport, { group })),
+    deleteGroup: (group) => deleteGroupWithRetries(link, group),
     groupOffsets: (id) => groupOffsets(link, id),
     setGroupOffsets: async (id, offsets) => setGroupOffsets(link, id, withTopicNames(offsets)),
     resetGroupOffsets: (id, position, resetOptions) => resetGroupOffsets(link, id, position, resetOptions),

@@ -29,19 +29,23 @@ export async function findOffsets(
       `the position is ${String(position)}; it must be earliest, latest or a Date`,
     );
   const partitions = (await link.topic(topic)).partitions.map(({ index }) => ({ topic, partition: index }));
-  const found = new Map<string, number>();
-  const offsetOf = (partition: TopicPartition): number => found.get(partitionName(partition)) ?? -1;
-  const find = (wanted: readonly TopicPartition[], time: number): Promise<void> =>
-    retryAtLeaders(link, `find offsets of the topic ${topic}`, wanted, async (led) => {
+  const find = async (time: number): Promise<ReadonlyMap<string, number>> => {
+    const found = new Map<string, number>();
+    await retryAtLeaders(link, `find offsets of the topic ${topic}`, partitions, async (led) => {
       const { values, errors } = await listOffsets(link, led, time, { timeoutMs: link.settings.requestTimeoutMs });
-      for (const [name, offset] of values) found.set(name, offset);
+      for (const [name, offset] of values) if (offset >= 0) found.set(name, offset);
       return errors;
     });
-  await find(partitions, timestamp);
-  // If no record is that recent, reading starts at the next record to arrive.
-  const older = partitions.filter((partition) => offsetOf(partition) < 0);
-  if (position instanceof Date && older.length > 0) await find(older, logEnd);
-  return partitions.map((partition) => ({ ...partition, offset: offsetOf(partition) }));
+    return found;
+  };
+  // If no record is that recent, the result is the end. It is read first, so that no record that arrives between the
+  // two requests lies before it.
+  const ends = position instanceof Date ? await find(logEnd) : undefined;
+  const found = await find(timestamp);
+  return partitions.map((partition) => {
+    const name = partitionName(partition);
+    return { ...partition, offset: found.get(name) ?? ends?.get(name) ?? -1 };
+  });
 }
 
 export async function deleteRecords(link: ClusterLink, offsets: readonly PartitionOffset[]): Promise<void> {

@@ -5,6 +5,7 @@ import { readMetadata } from './operations/metadata.ts';
 import { type Errors, kafkaErrorOf, throwIfAny } from './operations/results.ts';
 import { createPartitions, createTopics, deleteTopics } from './operations/topics.ts';
 import type { AdminTransport, ChangeOptions } from './operations/transport.ts';
+import { confirmGrowth } from './repeated-changes.ts';
 import { withRetries } from './with-retries.ts';
 
 export interface TopicSummary {
@@ -76,9 +77,7 @@ export async function growTopic(link: ClusterLink, name: string, count: number):
     'INVALID_PARTITIONS',
     (transport, options) => createPartitions(transport, [{ name, count }], options),
   );
-  const { partitions } = await link.topic(name, { partition: count - 1, newTopicMs: link.settings.requestTimeoutMs });
-  // After a lost response, the refusal to shrink a topic looks like a repetition of the change.
-  if (ignored !== undefined && partitions.length > count) throw ignored;
+  await confirmGrowth(link, name, count, ignored);
 }
 
 /**

@@ -152,12 +152,13 @@ export class Fetcher {
   }
 
   async #locate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
+    // If no record is at or after the timestamp, reading starts at the end. The end is read first, so that a record
+    // that arrives between the two requests is not skipped.
+    const timed = partitions.filter(({ timestamp = edges.end }) => timestamp >= 0);
+    const ends = timed.length === 0 ? [] : await this.#find(broker, timed, () => edges.end);
     const found = await this.#find(broker, partitions, (partition) => partition.timestamp ?? edges.end);
-    // If no record is at or after the timestamp, reading starts at the end.
-    const late = partitions.filter((_, at) => isAbsent(found[at]));
-    const ends = late.length === 0 ? [] : await this.#find(broker, late, () => edges.end);
     for (const [at, partition] of partitions.entries()) {
-      const answer = isAbsent(found[at]) ? ends[late.indexOf(partition)] : found[at];
+      const answer = isAbsent(found[at]) ? (ends[timed.indexOf(partition)] ?? found[at]) : found[at];
       this.#handlePositionResult(partition, answer, ({ offset, leaderEpoch }) =>
         this.#core.locate(partition, offset, leaderEpoch),
       );

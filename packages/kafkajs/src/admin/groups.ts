@@ -36,7 +36,7 @@ export async function deleteGroups(link: ClusterLink, groupIds: string[]): Promi
 
 async function deleteGroup(link: ClusterLink, group: string): Promise<DeleteGroupsResult> {
   try {
-    await withRetries(link, `delete the group ${group}`, (transport) => operations.deleteGroup(transport, { group }));
+    await operations.deleteGroupWithRetries(link, group);
     return { groupId: group, errorCode: 0 };
   } catch (thrown) {
     const error = convertError(thrown);

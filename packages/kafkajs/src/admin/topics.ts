@@ -6,6 +6,7 @@ import { describeCode, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSCreateTopicError } from '../errors/errors.ts';
 import { KafkaJSAggregateError } from '../errors/state-errors.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
+import { ends, positionOf } from '../topics/position-of.ts';
 import type { Admin, ITopicConfig } from './admin-types.ts';
 import { checkConfigEntries } from './configs.ts';
 import { describeError, retryIfControllerMoved } from './item-errors.ts';
@@ -19,19 +20,23 @@ type Options<Method extends keyof Admin> = Admin[Method] extends (options: infer
   : never;
 
 /**
- * Changes topics at the controller, and returns the errors by topic.
+ * Changes topics at the controller.
  *
- * @param repeatError - the error of a change that has already been made; it is a success after a lost response
+ * @param repeatError - the error of a change that has already been made; undefined for a request that only validates
+ * @returns the errors by topic; `repeated` has those that are a success because an earlier response was lost
  */
 function changeTopics(
   link: ClusterLink,
   what: string,
-  repeatError: ErrorName,
+  repeatError: ErrorName | undefined,
   change: (transport: operations.AdminTransport) => Promise<operations.Errors<string>>,
-): Promise<operations.Errors<string>> {
+): Promise<Record<'refused' | 'repeated', operations.Errors<string>>> {
   return withRetries(link, what, async (transport, mayBeApplied) => {
     const errors = retryIfControllerMoved(await change(transport));
-    return new Map([...errors].filter(([, error]) => !mayBeApplied || kafkaErrorOf(error) !== repeatError));
+    const { refused, repeated } = Object.groupBy(errors, ([, error]) =>
+      mayBeApplied && repeatError !== undefined && kafkaErrorOf(error) === repeatError ? 'repeated' : 'refused',
+    );
+    return { refused: new Map(refused), repeated: new Map(repeated) };
   });
 }
 
@@ -40,10 +45,10 @@ export async function createTopics(link: ClusterLink, options: Options<'createTo
   const names = checkArray(topics, 'topics').map(({ topic }) => topic);
   checkTopics(names);
   const wanted = topics.map(toNewTopic);
-  const refused = await changeTopics(
+  const { refused } = await changeTopics(
     link,
     `create the topics ${names.join(', ')}`,
-    'TOPIC_ALREADY_EXISTS',
+    validateOnly ? undefined : 'TOPIC_ALREADY_EXISTS',
     async (transport) => (await operations.createTopics(transport, wanted, { timeoutMs, validateOnly })).errors,
   );
   const reasons = [...refused.values()];
@@ -71,7 +76,7 @@ export async function deleteTopics(link: ClusterLink, options: Options<'deleteTo
   const { topics, timeout: timeoutMs = defaultTimeoutMs } = options;
   const names = [...new Set(checkArray(topics, 'topics'))];
   checkTopics(names);
-  const refused = await changeTopics(
+  const { refused } = await changeTopics(
     link,
     `delete the topics ${names.join(', ')}`,
     'UNKNOWN_TOPIC_OR_PARTITION',
@@ -89,12 +94,14 @@ export async function createPartitions(link: ClusterLink, options: Options<'crea
     count,
     assignments: assignments?.length ? assignments : undefined,
   }));
-  throwIfAny(
-    await changeTopics(link, 'create partitions', 'INVALID_PARTITIONS', (transport) =>
-      operations.createPartitions(transport, wanted, { timeoutMs, validateOnly }),
-    ),
+  const repeatError = validateOnly ? undefined : 'INVALID_PARTITIONS';
+  const { refused, repeated } = await changeTopics(link, 'create partitions', repeatError, (transport) =>
+    operations.createPartitions(transport, wanted, { timeoutMs, validateOnly }),
   );
+  throwIfAny(refused);
   await link.refresh();
+  for (const { name, count } of wanted)
+    if (repeated.has(name)) await operations.confirmGrowth(link, name, count, repeated.get(name));
   return true;
 }
 
@@ -131,7 +138,7 @@ export async function fetchTopicOffsetsByTimestamp(
   timestamp?: number,
 ): ReturnType<Admin['fetchTopicOffsetsByTimestamp']> {
   checkString(topic, 'topic');
-  const position = timestamp === undefined ? 'latest' : new Date(Number(timestamp));
+  const position = positionOf(timestamp ?? ends.end);
   await refreshTopic(link, topic);
   const offsets = await findOffsets(link, topic, position);
   return offsets.map(({ partition, offset }) => ({ partition, offset: String(offset) }));

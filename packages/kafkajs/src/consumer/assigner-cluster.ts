@@ -3,11 +3,9 @@ import { converting } from '../errors/convert-error.ts';
 import { KafkaJSNotImplemented } from '../errors/state-errors.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
 import { partitionMetadataOf } from '../topics/partition-metadata.ts';
+import { ends, positionOf } from '../topics/position-of.ts';
 import type { Cluster } from '../types/cluster.ts';
 import type { PartitionMetadata } from '../types/topics.ts';
-
-/** The special ListOffsets timestamps for the earliest and the latest offset. */
-const ends = { beginning: -2, end: -1 } as const;
 
 /**
  * Builds the `cluster` object that partition assigners receive. Assigners are created before the consumer connects,
@@ -55,9 +53,8 @@ export function assignerCluster(find: () => ClusterLink | undefined, connect: ()
         const link = await connect();
         return Promise.all(
           topics.map(async ({ topic, partitions, fromTimestamp, fromBeginning }) => {
-            const edge = fromBeginning === true ? 'earliest' : 'latest';
-            const position = fromTimestamp === undefined ? edge : new Date(fromTimestamp);
-            const offsets = await findOffsets(link, topic, position);
+            const edge = fromBeginning === true ? ends.beginning : ends.end;
+            const offsets = await findOffsets(link, topic, positionOf(fromTimestamp ?? edge));
             return {
               topic,
               partitions: offsets

@@ -136,7 +136,7 @@ function addList(app: ConsoleApp): void {
       })),
       total: matching.length,
       next,
-      unavailable: brokerIds.filter((id) => errors.has(id)),
+      unavailable: [...errors.keys()].sort((one, other) => one - other),
       isRestricted: matching.length === 0 && !(await hasClusterRight(cluster, 'describe')),
     };
   });

@@ -19,6 +19,17 @@ it('names the brokers whose groups are missing from the consumers of a topic', a
   ]);
 });
 
+it('names a stopped broker whose groups have no other coordinator', async () => {
+  const partitions = [{ partitionIndex: 0, leaderId: -1, replicaNodes: [2] }];
+  const call = async (_: unknown, api: unknown) =>
+    api === apis.metadata
+      ? { errorCode: 0, brokers: [{ nodeId: 1 }], topics: [{ errorCode: 0, name: '__consumer_offsets', partitions }] }
+      : { errorCode: 0, topics: [], results: [], lags: [], groups: [] };
+  const cluster = { call } as unknown as ClusterClient;
+  const topic = { name: 'orders', partitions: 1 } as TopicSummary;
+  expect(await readFigures(cluster, [topic], 0)).toMatchObject([{ consumers: [], unavailable: [2] }]);
+});
+
 it('adds up the lags that several brokers report for a share group', async () => {
   const call = async ({ broker }: { readonly broker: number }) => ({
     lags: [

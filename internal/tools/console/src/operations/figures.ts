@@ -1,5 +1,5 @@
 import { describeLags, describeTopicSizes } from '@streambus/broker-api';
-import { describeConfigs, readMetadata } from '@streambus/client/admin';
+import { describeConfigs, findCoordinators, readMetadata } from '@streambus/client/admin';
 import type { ResponseOf } from '@streambus/kafka';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import type { TopicFigures, TopicSummary } from '../schemas/topics.ts';
@@ -22,12 +22,14 @@ export async function readFigures(
 ): Promise<readonly TopicFigures[]> {
   if (topics.length === 0) return [];
   const names = topics.map(({ name }) => name);
-  const brokerIds = [...(await readMetadata(cluster, [])).brokers.keys()];
-  const [sizes, settings, { lags, unavailable }] = await Promise.all([
+  const stopped = new Map<number, Error>();
+  const brokerIds = await findCoordinators(cluster, stopped);
+  const [sizes, settings, { lags, unavailable: silent }] = await Promise.all([
     readSizes(cluster, brokerIds, names, nowMs - rateOverMs),
     readRetention(cluster, names),
     readLags(cluster, brokerIds, { topics: names }),
   ]);
+  const unavailable = [...new Set([...silent, ...stopped.keys()])].sort((one, other) => one - other);
   const lagsOf = Map.groupBy(lags, ({ topic }) => topic);
   return topics.map((topic) => {
     const { name } = topic;

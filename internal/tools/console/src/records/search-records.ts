@@ -135,11 +135,13 @@ async function findRanges(
   from: Search['from'],
 ): Promise<readonly [starts: Offsets, ends: Offsets, positions: PositionOf]> {
   const times = typeof from === 'object' && 'timeMs' in from ? from.timeMs : undefined;
-  const [starts, ends, byTime] = await Promise.all([
+  const [starts, ends] = await Promise.all([
     findOffsets(cluster, partitions, logStart),
     findOffsets(cluster, partitions, logEnd, { committed: true }),
-    times === undefined ? new Map<string, number>() : findOffsets(cluster, partitions, times, { committed: true }),
   ]);
+  // The ends are read first, so that no record that arrives after this lookup lies before them.
+  const byTime: Offsets =
+    times === undefined ? new Map() : await findOffsets(cluster, partitions, times, { committed: true });
   // A partition whose lookup by time failed is shown as unavailable, not as one without newer records.
   const readable = new Map([...ends].filter(([name]) => times === undefined || byTime.has(name)));
   return [

@@ -152,6 +152,26 @@ it('counts a relative time from the next record, if compaction has removed the r
   expect(await resolveTarget(transport, [range], target)).toMatchObject([{ to: 0 }]);
 });
 
+it.each([
+  [500, 0],
+  [-500, -1],
+])('moves by %i ms in no other direction if timestamps are out of order', async (ms, offset) => {
+  const records = encodeRecordBatch([{ value: 'a' }], { timestamp: 3000, baseOffset: 6 });
+  const transport = transportOf((_, api) =>
+    api === apis.fetch
+      ? { errorCode: 0, responses: [{ partitions: [{ errorCode: 0, records }] }] }
+      : orders({ partitionIndex: 0, errorCode: 0, offset }),
+  );
+  const range = { ...led(0, 1), start: 0, end: 10, from: 6 };
+  expect(await resolveTarget(transport, [range], { kind: 'byTime', ms, nowMs: 9000 })).toMatchObject([{ to: 6 }]);
+});
+
+it('reports a fetch over quota as a retriable error', async () => {
+  const transport = transportOf(() => ({ errorCode: 0, throttleTimeMs: 200, responses: [] }));
+  const resolving = resolveTarget(transport, [{ ...led(0, 1), start: 0, end: 10 }], { kind: 'last', records: 2 });
+  await expect(resolving).rejects.toMatchObject({ kafkaError: 'THROTTLING_QUOTA_EXCEEDED', retriable: true });
+});
+
 it('reads the offsets of several groups from a broker that takes one group per request', async () => {
   const transport = transportOf((_, __, { groupId }) => {
     const errorCode = groupId === 'secret' ? errorCodes.GROUP_AUTHORIZATION_FAILED : 0;

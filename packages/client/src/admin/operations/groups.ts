@@ -57,7 +57,10 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
  * Returns all brokers. No broker lists the groups in a partition of the offsets topic that has no leader, so the
  * replicas of such a partition get an error. Only a user that may describe that topic can know this.
  */
-async function findCoordinators(transport: AdminTransport, errors: Map<number, Error>): Promise<readonly number[]> {
+export async function findCoordinators(
+  transport: AdminTransport,
+  errors: Map<number, Error>,
+): Promise<readonly number[]> {
   const { brokers, partitions } = await readMetadata(transport, [offsetsTopicName]);
   const unavailable = (what: string, why: string) => protocolError(what, errorCodes.COORDINATOR_NOT_AVAILABLE, why);
   // A starting or stopping broker may return an empty broker list, which must not be mistaken for "no groups".

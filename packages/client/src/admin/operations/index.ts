@@ -10,12 +10,13 @@ export { type OfferedVersions, offeredVersions } from '../../connection/versions
 export { ClientError } from '../../errors/client-error.ts';
 export type { TopicPartition } from '../../records/topic-partition.ts';
 export { byTopic } from '../../transactions/by-topic.ts';
+export { confirmGrowth, deleteGroupWithRetries } from '../repeated-changes.ts';
 export { withRetries } from '../with-retries.ts';
 export * from './acls.ts';
 export * from './configs.ts';
 export * from './describe-groups.ts';
 export * from './group-offsets.ts';
-export { deleteGroup, type GroupRef, type ListedGroup, listGroups } from './groups.ts';
+export { deleteGroup, findCoordinators, type GroupRef, type ListedGroup, listGroups } from './groups.ts';
 export * from './jobs.ts';
 export * from './metadata.ts';
 export * from './offsets.ts';

@@ -10,7 +10,9 @@ import {
   CommittedFilter,
   createCompression,
   decodeRecords,
+  errorCodes,
 } from '@streambus/kafka';
+import { protocolError } from '../../errors/protocol-error.ts';
 import { type LedPartition, partitionName } from './partitions.ts';
 import { requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
@@ -152,8 +154,12 @@ async function fetchBatches(
   const { topic, partition, leader: broker } = source;
   const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: maxBytes }] }];
   const request = { maxWaitMs: 0, minBytes: 0, maxBytes, isolationLevel: committed ? 1 : 0, topics };
-  const { responses } = await transport.call({ broker }, apis.fetch, request, { maxVersion: lastVersionWithNames });
-  const entry = responses[0]?.partitions[0];
-  requireSuccess(entry, `cannot read ${partitionName(source)}`);
+  const response = await transport.call({ broker }, apis.fetch, request, { maxVersion: lastVersionWithNames });
+  const what = `cannot read ${partitionName(source)}`;
+  const entry = response.responses[0]?.partitions[0];
+  // A broker returns no partitions to a client that exceeds its quota.
+  if (entry === undefined && response.throttleTimeMs > 0)
+    throw protocolError(what, errorCodes.THROTTLING_QUOTA_EXCEEDED);
+  requireSuccess(entry, what);
   return { bytes: entry.records ?? new Uint8Array(), abortedTransactions: entry.abortedTransactions ?? [] };
 }

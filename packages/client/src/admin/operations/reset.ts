@@ -166,7 +166,9 @@ async function lookUp(
         const timestamp = offset < range.end ? await timestampAt(transport, range, offset) : undefined;
         return Math.min(timestamp ?? target.nowMs, target.nowMs);
       });
-      return atTime((range) => timeOf(range) + target.ms);
+      const foundIn = await atTime((range) => timeOf(range) + target.ms);
+      // Timestamps need not be in offset order, so the lookup alone could move a group in the opposite direction.
+      return (range) => (target.ms > 0 ? Math.max : Math.min)(foundIn(range), requirePosition(range));
     }
   }
 }
