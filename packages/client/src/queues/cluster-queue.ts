@@ -138,7 +138,14 @@ export class ClusterQueue implements Queue {
       value: text === null ? null : Buffer.from(text),
       sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
     };
-    await this.#call('store a schedule of', (transport) => upsertSchedule(transport, schedule));
+    try {
+      await this.#call('store a schedule of', (transport) => upsertSchedule(transport, schedule));
+    } catch (cause) {
+      // Only the broker parses cron expressions and time zones.
+      if (!(cause instanceof ClientError) || cause.kafkaError !== 'INVALID_REQUEST') throw cause;
+      const message = `the schedule ${name} of ${this.name} is not valid: ${cause.kafkaMessage ?? cause.message}`;
+      throw new ClientError('CLIENT_INVALID', message, { cause });
+    }
   }
 
   async unschedule(name: string): Promise<boolean> {

@@ -36,7 +36,8 @@ export class JobSender {
     try {
       sent = await this.#send(record);
     } catch (thrown) {
-      if (!isMissing(thrown) || thrown.outcome !== 'rejected') throw thrown;
+      // Whatever an earlier attempt has written was deleted with the queue.
+      if (!isMissing(thrown)) throw thrown;
       this.#dependencies.onMissing();
       sent = await this.#send(record);
     }

@@ -20,6 +20,18 @@ export class AcknowledgementQueue {
     return this.#added.size === 0 && this.#again.size === 0;
   }
 
+  get partitions(): readonly SharedPartition[] {
+    return [...this.#added.keys(), ...this.#again.keys()];
+  }
+
+  /** Whether there are acknowledgements, and nothing waits for the response to any of them. */
+  get hasOnlyAcceptances(): boolean {
+    if (this.#added.size === 0 || this.#again.size > 0) return false;
+    for (const group of this.#added.values())
+      if (group.some(({ type, delivery }) => type !== acknowledgeTypes.accept || delivery?.isSuspect)) return false;
+    return true;
+  }
+
   add(partition: SharedPartition, acknowledgement: PendingAcknowledgement): void {
     const group = this.#added.get(partition);
     if (group === undefined) this.#added.set(partition, [acknowledgement]);

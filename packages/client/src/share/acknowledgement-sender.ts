@@ -1,4 +1,4 @@
-import { apis, errorCodes, type ShareAcknowledgeResponse } from '@streambus/kafka';
+import { apis, errorCodes, type ShareFetchResponse } from '@streambus/kafka';
 import { Backoff, type Clock, type Random, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import {
@@ -30,7 +30,20 @@ export interface AcknowledgementSenderOptions {
 
 const retryBounds = { minMs: 50, maxMs: 2000 };
 
-type Groups = ReadonlyMap<SharedPartition, AcknowledgementGroup>;
+/** How long acceptances wait for the open fetch to return, so that the next one can carry them. */
+const lingerMs = 5;
+
+export type Groups = ReadonlyMap<SharedPartition, AcknowledgementGroup>;
+
+/** The results of acknowledgements, in the form of a ShareAcknowledge response. */
+type Results = readonly {
+  readonly topicId: string;
+  readonly partitions: readonly {
+    readonly partitionIndex: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+  }[];
+}[];
 
 /** Sends the acknowledgements of a share session, one request at a time. */
 export class AcknowledgementSender {
@@ -40,6 +53,7 @@ export class AcknowledgementSender {
   #sending: Promise<void> | undefined;
   /** Set during the backoff after a failed request. */
   #retryTimer: Timer | undefined;
+  #lingerTimer: Timer | undefined;
 
   constructor(options: AcknowledgementSenderOptions) {
     this.#options = options;
@@ -60,9 +74,52 @@ export class AcknowledgementSender {
     if (!this.#queue.isEmpty) this.sendEvenIfEmpty();
   }
 
+  /** Like {@link send}, but acceptances wait a moment for {@link takeForFetch}. */
+  sendSoon(): void {
+    if (!this.#queue.hasOnlyAcceptances) this.send();
+    else
+      this.#lingerTimer ??= this.#options.clock.setTimer(lingerMs, () => {
+        this.#lingerTimer = undefined;
+        this.send();
+      });
+  }
+
+  /**
+   * Removes the acceptances that a fetch can carry. A broker handles a connection's requests in turn, so in a request of
+   * their own they would hold up the next fetch for a disk write. Call {@link confirm} or {@link abandon} with them.
+   */
+  takeForFetch(fetched: ReadonlySet<SharedPartition>): Groups | undefined {
+    if (this.#sending !== undefined || !this.#queue.hasOnlyAcceptances) return undefined;
+    // Naming another partition would add it to the broker's session.
+    if (this.#queue.partitions.some((partition) => !fetched.has(partition))) return undefined;
+    this.#stopLingering();
+    return this.#queue.take();
+  }
+
+  /** Handles the response of a fetch that has carried acknowledgements. */
+  confirm(groups: Groups, { responses }: ShareFetchResponse): void {
+    const results = responses.map(({ topicId, partitions }) => ({
+      topicId,
+      partitions: partitions.map(({ partitionIndex, acknowledgeErrorCode, acknowledgeErrorMessage }) => ({
+        partitionIndex,
+        errorCode: acknowledgeErrorCode,
+        errorMessage: acknowledgeErrorMessage,
+      })),
+    }));
+    this.#handleResults(results, groups);
+  }
+
+  /** Fails acknowledgements whose request has failed. */
+  abandon(groups: Groups, cause: unknown): void {
+    const message = `${this.#options.connection.address} has not confirmed the acknowledgement`;
+    const error = new ShareError('SHARE_UNCONFIRMED', message, { cause });
+    for (const group of groups.values()) settleAll(group, error);
+  }
+
   /** Like {@link send}. A StreamBus broker ends the wait of a fetch when this request arrives behind it. */
   sendEvenIfEmpty(): void {
     if (this.#sending !== undefined || this.#retryTimer !== undefined) return;
+    this.#stopLingering();
     this.#sending = this.#request(this.#options.epoch.next(), this.#queue.take()).finally(() => {
       this.#sending = undefined;
       this.send();
@@ -80,7 +137,13 @@ export class AcknowledgementSender {
   /** Fails the sender permanently. */
   fail(error: ShareError): void {
     this.#retryTimer?.cancel();
+    this.#stopLingering();
     for (const { onAcknowledged } of this.#queue.clear()) onAcknowledged?.(error);
+  }
+
+  #stopLingering(): void {
+    this.#lingerTimer?.cancel();
+    this.#lingerTimer = undefined;
   }
 
   async #request(shareSessionEpoch: number, groups: Groups): Promise<void> {
@@ -97,19 +160,17 @@ export class AcknowledgementSender {
         })),
       });
       if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
-      this.#handleResponse(response, groups);
+      this.#handleResults(response.responses, groups);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      const message = `${connection.address} has not confirmed the acknowledgement`;
-      const error = new ShareError('SHARE_UNCONFIRMED', message, { cause: thrown });
-      for (const group of groups.values()) settleAll(group, error);
+      this.abandon(groups, thrown);
       onFailure(thrown);
     }
   }
 
-  #handleResponse(response: ShareAcknowledgeResponse, groups: Groups): void {
+  #handleResults(results: Results, groups: Groups): void {
     const left = new Map(groups);
-    for (const { topicId, partitions } of response.responses) {
+    for (const { topicId, partitions } of results) {
       for (const { partitionIndex, errorCode, errorMessage } of partitions) {
         const [from, group] = find(left, topicId, partitionIndex);
         if (from === undefined || group === undefined) continue;

@@ -21,9 +21,9 @@ import {
 import { LeaderLink } from './leader-link.ts';
 import { type Assignment, Membership } from './membership.ts';
 import type { Demand, RecordStore } from './record-store.ts';
+import type { RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import { ShareLink } from './share-link.ts';
-import type { RecordTaker } from './share-session.ts';
 
 export interface GroupReaderOptions {
   readonly cluster: ClusterLink;

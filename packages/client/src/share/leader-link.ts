@@ -1,9 +1,10 @@
 import type { Compression } from '@streambus/kafka';
 import { Backoff, delay, type SocketAddress, toError } from '@streambus/runtime';
 import type { SharedPartition } from './delivery.ts';
+import type { RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
-import { type RecordTaker, ShareSession } from './share-session.ts';
+import { ShareSession } from './share-session.ts';
 
 export interface LeaderLinkOptions {
   readonly groupId: string;

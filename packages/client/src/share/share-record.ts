@@ -21,7 +21,7 @@ export interface ShareRecord {
   readonly value: Bytes | null;
   readonly headers: readonly ShareRecordHeader[];
   /**
-   * 1 for the first delivery. After the last one that the group allows (`share.delivery.count.limit`), a record is
+   * The number of this attempt, from 1. Apache Kafka counts every delivery as one. After the last one that the group allows (`share.delivery.count.limit`), a record is
    * archived.
    */
   readonly deliveryCount: number;
@@ -45,7 +45,7 @@ export interface ShareRecord {
   /** Gives the record back, to be delivered again at once. @throws ShareError as {@link accept} */
   release(): Promise<void>;
   /**
-   * Releases the record for redelivery after a delay. StreamBus brokers delay it for up to a day. Apache Kafka cannot,
+   * Releases the record for redelivery after a delay. StreamBus brokers delay it for up to a year. Apache Kafka cannot,
    * so this consumer holds the record and resolves when the delay is over. Counts as a delivery.
    *
    * @throws ShareError as {@link accept}; RangeError for an invalid delay

@@ -2,40 +2,19 @@ import { apis, type Compression, type ShareFetchResponse } from '@streambus/kafk
 import { Backoff, type Clock, delay, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import { corruptBatchError } from '../errors/corrupt-batch.ts';
-import { AcknowledgementSender } from './acknowledgement-sender.ts';
-import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions } from './acknowledgements.ts';
+import { AcknowledgementSender, type Groups } from './acknowledgement-sender.ts';
+import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions, toBatches } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
 import { byTopic } from './by-topic.ts';
 import { type Acknowledger, Delivery, type OnAcknowledged, type SharedPartition } from './delivery.ts';
-import type { GroupLimits } from './group-settings.ts';
 import { HeldRecords } from './held-records.ts';
 import { KnownRecords } from './known-records.ts';
 import { PrefetchGate } from './prefetch-gate.ts';
 import type { Demand } from './record-store.ts';
+import type { RecordTaker } from './record-taker.ts';
 import { SessionEpoch } from './session-epoch.ts';
 import { isMovedLeader, partitionError, sessionError } from './session-errors.ts';
 import { ShareError, toShareError } from './share-error.ts';
-
-/** The consumer to which a {@link ShareSession} gives its records. */
-export interface RecordTaker {
-  /** Reserves records to request from the broker at this address; undefined while none are wanted. */
-  reserve(address: string): Demand | undefined;
-  /** The longest redelivery delay that the brokers support; 0 if they support none. */
-  readonly maxReleaseDelayMs: number;
-  /** Called with the group's current limits, by brokers that count only failed attempts. */
-  onLimits(limits: GroupLimits): void;
-  /** Called when the request for reserved records has its response. */
-  unreserve(count: number): void;
-  onDeliveries(deliveries: readonly Delivery[]): void;
-  /** Called when records have lost their locks. */
-  onLost(deliveries: readonly Delivery[], error: ShareError): void;
-  /** Called when the broker did not confirm an acknowledgement. */
-  onUnacknowledged(delivery: Delivery, error: ShareError): void;
-  /** Called when records were deleted before the group processed them. */
-  onRemoved(from: SharedPartition, count: number): void;
-  /** Called when a partition cannot be read, possibly because its leader changed. */
-  onFailure(error: ShareError): void;
-}
 
 export interface ShareSessionOptions {
   readonly groupId: string;
@@ -120,6 +99,11 @@ export class ShareSession implements Acknowledger {
     return this.#failure;
   }
 
+  /** Fetches carry acceptances only for a queue: elsewhere, a handler may wait for the confirmation. */
+  get #isQueue(): boolean {
+    return this.#options.maxAttempts !== undefined;
+  }
+
   get prefetchDeliveryLimit(): number {
     return this.#prefetch.deliveryLimit;
   }
@@ -147,7 +131,9 @@ export class ShareSession implements Acknowledger {
       if (this.#options.connection.isClosed || this.#stop.signal.aborted) return;
       // Fetch first: responses keep the order of requests, and an acknowledgement waits for a disk write.
       this.fetch();
-      if (this.#epoch.isOpen) this.#sender.send();
+      if (!this.#epoch.isOpen) return;
+      if (this.#isQueue && this.#isFetching) this.#sender.sendSoon();
+      else this.#sender.send();
     });
   }
 
@@ -179,8 +165,7 @@ export class ShareSession implements Acknowledger {
 
   /** Makes a StreamBus broker respond to the open fetch now. */
   hurry(): void {
-    const { taker, maxAttempts } = this.#options;
-    const isSupported = this.prefetchDeliveryLimit > 0 || taker.maxReleaseDelayMs > 0 || maxAttempts !== undefined;
+    const isSupported = this.prefetchDeliveryLimit > 0 || this.#options.taker.maxReleaseDelayMs > 0 || this.#isQueue;
     if (isSupported && this.#isFetching) this.#sender.sendEvenIfEmpty();
   }
 
@@ -256,7 +241,7 @@ export class ShareSession implements Acknowledger {
     this.#isFetching = true;
     try {
       const sentAtMs = clock.monotonicMs();
-      const response = await this.#request(demand);
+      const response = await this.#exchange(demand);
       const isHealthy = await this.#handleFetchResponse(response, sentAtMs);
       if (isHealthy) this.#backoff.reset();
       else await delay(clock, this.#backoff.next(), this.#stop.signal).catch(() => {});
@@ -270,7 +255,22 @@ export class ShareSession implements Acknowledger {
     }
   }
 
-  #request({ count, isScarce }: Demand): Promise<ShareFetchResponse> {
+  /** Sends a fetch, with the acknowledgements that it can carry. */
+  async #exchange(demand: Demand): Promise<ShareFetchResponse> {
+    const { groupId, connection } = this.#options;
+    const carried = this.#isQueue && this.#epoch.isOpen ? this.#sender.takeForFetch(this.#partitions) : undefined;
+    try {
+      const response = await this.#request(demand, carried);
+      if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
+      if (carried !== undefined) this.#sender.confirm(carried, response);
+      return response;
+    } catch (thrown) {
+      if (carried !== undefined) this.#sender.abandon(carried, thrown);
+      throw thrown;
+    }
+  }
+
+  #request({ count, isScarce }: Demand, carried: Groups | undefined): Promise<ShareFetchResponse> {
     const { groupId, memberId, connection } = this.#options;
     const isIdle = this.#held.size === 0 && this.#sender.isIdle;
     // Renewals of locks queue behind the fetch as well.
@@ -278,7 +278,7 @@ export class ShareSession implements Acknowledger {
     this.#known.beginFetch();
     const before = this.#fetched;
     this.#fetched = this.#partitions;
-    const added = [...this.#fetched].filter((partition) => !before.has(partition));
+    const named = [...this.#fetched].filter((partition) => !before.has(partition) || carried?.has(partition));
     const forgotten = [...before].filter((partition) => !this.#fetched.has(partition));
     return connection.call(apis.shareFetch, {
       groupId,
@@ -293,15 +293,16 @@ export class ShareSession implements Acknowledger {
       wantsExtensions: true,
       reportsAttempts: true,
       maxAttempts: this.#options.maxAttempts ?? 0,
-      topics: byTopic(added, ({ partition }) => ({ partitionIndex: partition, acknowledgementBatches: [] })),
+      topics: byTopic(named, (from) => ({
+        partitionIndex: from.partition,
+        acknowledgementBatches: toBatches(carried?.get(from) ?? []),
+      })),
       forgottenTopicsData: byTopic(forgotten, ({ partition }) => partition),
     });
   }
 
   /** @returns whether all partitions could be read */
   async #handleFetchResponse(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
-    const { groupId, connection } = this.#options;
-    if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
     this.#held.lockMs = response.acquisitionLockTimeoutMs;
     const { attemptLimit, maxReleaseDelayMs } = response;
     // A broker that counts only failed attempts charges nothing for a prefetched record.
