@@ -198,6 +198,16 @@ importers:
         specifier: workspace:*
         version: link:../../testing/libraries/harness
 
+  examples/jobs:
+    dependencies:
+      '@streambus/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+    devDependencies:
+      streambus:
+        specifier: workspace:*
+        version: link:../../apps/broker
+
   examples/replicated-kv:
     dependencies:
       '@streambus/raft-node':

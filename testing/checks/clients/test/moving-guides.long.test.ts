@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { startLineProcess } from '@streambus-testing/harness';
 import { type RunningBroker, startBroker } from 'streambus';
 import { expect, it } from 'vitest';
-import { createTopic } from '../src/wire-calls.ts';
 
 /** Programs find their packages from here. */
 const here = import.meta.dirname;
@@ -47,7 +46,12 @@ it('the application of docs/from-platformatic-kafka.md runs with both clients', 
 it('the application of docs/from-bullmq.md runs with the client', async () => {
   const [, program = ''] = await programsOf('from-bullmq.md');
   await using broker = await startBroker();
-  await createTopic(broker.kafkaAddress.port, 'mails', 1, { configs: { 'streambus.delay.enable': 'true' } });
   expect(program).toContain('600_000');
   await expectLine(program.replace('600_000', '500'), broker, 'mail to ann@example.com');
+});
+
+it('the first program of docs/queues.md runs', async () => {
+  const [program = ''] = await programsOf('queues.md');
+  await using broker = await startBroker();
+  await expectLine(program, broker, 'mail to ann@example.com');
 });

@@ -1,0 +1,39 @@
+/**
+ * A worker of a job queue as a process of its own, to be stopped and killed. It prints `started` when it can be stopped,
+ * and `EVENT JOB ATTEMPT TIME` when a handler has `began`, `threw` or `succeeded`.
+ *
+ * node job-worker.ts BOOTSTRAP QUEUE
+ */
+import { writeSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+import { connect } from '@streambus/client';
+import { type JobPlan, queueOptions } from './job-plan.ts';
+
+/** Synchronous, so that SIGKILL loses no line. */
+function print(line: string): void {
+  for (;;) {
+    try {
+      writeSync(1, `${line}\n`);
+      return;
+    } catch (thrown) {
+      if ((thrown as NodeJS.ErrnoException).code !== 'EAGAIN') throw thrown;
+    }
+  }
+}
+
+const [bootstrap = '', name = ''] = process.argv.slice(2);
+const cluster = connect(bootstrap);
+// A close that a broker's outage cuts short is part of the test.
+process.once('SIGTERM', () => void cluster.close({ timeoutMs: 10_000 }).catch(() => {}));
+print('started');
+
+void cluster
+  .queue<JobPlan>(name, queueOptions)
+  .work({ concurrency: 10, onError() {} }, async ({ id, data, attempt }) => {
+    const report = (event: string): void => print(`${event} ${id} ${attempt} ${Date.now()}`);
+    report('began');
+    if (data.isPoison) process.kill(process.pid, 'SIGKILL');
+    if (data.workMs > 0) await setTimeout(data.workMs);
+    report(attempt <= data.failures ? 'threw' : 'succeeded');
+    if (attempt <= data.failures) throw new Error(`attempt ${attempt} of ${id}`);
+  });

@@ -1,0 +1,179 @@
+/**
+ * Jobs on three brokers, while workers are deployed and killed, and brokers are restarted and killed. At full size:
+ * TEST_JOBS=100000 TEST_SECONDS=600 TEST_WORKERS=5
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ClientError, connect, type Queue } from '@streambus/client';
+import { type RunningCluster, startCluster } from 'streambus';
+import { expect, it, vi } from 'vitest';
+import { runScript, type ScriptProcess } from '../src/index.ts';
+import { type JobPlan, queueOptions } from '../src/job-plan.ts';
+import { createSeededRandom, type SeededRandom, seedOfThisRun } from '../src/seeded-random.ts';
+import { eventsByJob, type SentJob, violationsOf } from './support/job-history.ts';
+
+const jobCount = Number(process.env['TEST_JOBS'] ?? 1000);
+const durationMs = Number(process.env['TEST_SECONDS'] ?? 5) * 1000;
+const workerCount = Number(process.env['TEST_WORKERS'] ?? 2);
+const partitions = Number(process.env['TEST_PARTITIONS'] ?? 1);
+const name = 'jobs';
+const jobsPerPoison = 20_000;
+const tickMs = 50;
+
+vi.setConfig({ testTimeout: 300_000 + 2 * durationMs });
+
+/** Worker processes, each of which is replaced when it ends. */
+class Workers implements AsyncDisposable {
+  readonly all: ScriptProcess[] = [];
+  readonly running: ScriptProcess[] = [];
+  /** What the workers printed that ended with an error of their own. */
+  readonly errors: string[] = [];
+  readonly #bootstrap: string;
+  #isStopped = false;
+
+  constructor(bootstrap: string) {
+    this.#bootstrap = bootstrap;
+    for (let index = 0; index < workerCount; index++) this.#start(index);
+  }
+
+  /** Sends a signal to a worker that has started, and waits for its end. */
+  async signal(index: number, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    const worker = this.running[index];
+    await worker?.until('its start', (lines) => lines.length > 0);
+    await worker?.kill(signal);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(this.running.map((worker) => worker.kill('SIGKILL')));
+  }
+
+  #start(index: number): void {
+    const worker = runScript(new URL('../src/job-worker.ts', import.meta.url), [this.#bootstrap, name]);
+    this.all.push(worker);
+    this.running[index] = worker;
+    void worker.ended.then((code) => {
+      if (code !== null && code !== 0) this.errors.push(worker.stderr);
+      if (!this.#isStopped) this.#start(index);
+    });
+  }
+}
+
+/** Adds jobs at an even rate, and cancels some of them. */
+class Load {
+  readonly jobs = new Map<string, SentJob>();
+  /** Grows when a broker fault begins and when it ends, so it is odd during one. */
+  faultEpoch = 0;
+  readonly #queue: Queue<JobPlan>;
+  readonly #random: SeededRandom;
+
+  constructor(queue: Queue<JobPlan>, random: SeededRandom) {
+    this.#queue = queue;
+    this.#random = random;
+  }
+
+  /** @param progress - the share of the jobs that may have been added by now */
+  async run(progress: () => number): Promise<void> {
+    const sent: Promise<void>[] = [];
+    while (sent.length < jobCount) {
+      while (sent.length < Math.min(progress(), 1) * jobCount) sent.push(this.#send(sent.length));
+      await sleep(tickMs);
+    }
+    await Promise.all(sent);
+  }
+
+  async #send(index: number): Promise<void> {
+    const random = this.#random;
+    const id = `job-${index}`;
+    const isPoison = index % jobsPerPoison === Math.min(jobCount, jobsPerPoison) >>> 1;
+    const failures = random.below(10) === 0 ? random.between(1, queueOptions.attempts) : 0;
+    const plan = { workMs: random.below(200) === 0 ? 500 : random.below(10), failures, isPoison };
+    const delayMs = random.below(4) === 0 ? random.below(3000) : 0;
+    const cancelAfterMs = !isPoison && random.below(10) === 0 ? random.below(delayMs + 300) : undefined;
+    const job: SentJob = { plan, dueMs: Date.now() + delayMs };
+    this.jobs.set(id, job);
+    await this.#queue.add(plan, { id, delayMs });
+    if (cancelAfterMs === undefined) return;
+    await sleep(cancelAfterMs);
+    const epoch = this.faultEpoch;
+    const result = await this.#queue.cancel(id).catch((thrown: unknown) => {
+      if (thrown instanceof ClientError && thrown.retriable) return 'unknown';
+      throw thrown;
+    });
+    if (result === 'cancelled') job.cancelledMs = Date.now();
+    else if (result !== 'active') job.mayBeCancelled = epoch % 2 === 1 || epoch !== this.faultEpoch;
+  }
+}
+
+/** The faults of one round. */
+function faultsOf(cluster: RunningCluster, workers: Workers, load: Load, random: SeededRandom) {
+  const ofBrokers = (fault: () => Promise<void>) => async (): Promise<void> => {
+    load.faultEpoch++;
+    await fault();
+    load.faultEpoch++;
+  };
+  return {
+    deployment: async () => {
+      for (let index = 0; index < workerCount; index++) await workers.signal(index, 'SIGTERM');
+    },
+    'killed broker': ofBrokers(async () => {
+      const id = random.between(1, 3);
+      await cluster.moveLeader(name, 0, id);
+      await cluster.kill(id);
+      await cluster.restart(id);
+    }),
+    'killed worker': () => workers.signal(random.below(workerCount), 'SIGKILL'),
+    'rolling restart': ofBrokers(async () => {
+      for (const id of [1, 2, 3]) {
+        await cluster.stop(id);
+        await cluster.restart(id);
+      }
+    }),
+  };
+}
+
+it('loses no job, fails no innocent one, and runs none early or after its cancellation', async () => {
+  const seed = seedOfThisRun();
+  const random = createSeededRandom(seed);
+  await using cluster = await startCluster({ brokers: 3 });
+  await using client = connect(cluster.bootstrap, { timeoutMs: 120_000 });
+  const queue = client.queue<JobPlan>(name, { partitions, replicationFactor: 3 });
+  await queue.counts();
+  await using workers = new Workers(cluster.bootstrap);
+  await Promise.all(workers.running.map((worker) => worker.until('its start', (lines) => lines.length > 0)));
+
+  const load = new Load(queue, random);
+  const round = Object.values(faultsOf(cluster, workers, load, random));
+  const beganMs = Date.now();
+  let faults = 0;
+  const elapsed = (): number => (Date.now() - beganMs) / durationMs;
+  const injectFaults = async (): Promise<void> => {
+    for (; faults < round.length || elapsed() < 1; faults++) {
+      await sleep(random.below(Math.min(durationMs / 10, 4000)));
+      await round[faults % round.length]?.();
+    }
+  };
+  // Even a short run has jobs left for each kind of fault.
+  await Promise.all([load.run(() => Math.min(elapsed(), (faults + 1) / round.length)), injectFaults()]);
+  await expect.poll(() => queue.counts(), { interval: 200 }).toMatchObject({ waiting: 0, active: 0, delayed: 0 });
+  const failed = new Set<string>();
+  for await (const { id } of queue.failed()) failed.add(id);
+  await workers[Symbol.asyncDispose]();
+
+  const events = eventsByJob(workers.all.flatMap(({ lines }) => lines));
+  const violations = [...load.jobs].flatMap(([id, job]) =>
+    violationsOf(job, events.get(id) ?? [], failed.has(id)).map(
+      (what) => `${id} ${what}: ${JSON.stringify([job, events.get(id)])}`,
+    ),
+  );
+  const jobs = [...load.jobs.values()];
+  const cancelled = jobs.filter(({ cancelledMs }) => cancelledMs !== undefined).length;
+  const repeated = [...events.values()].filter(
+    (all) => all.filter(({ kind }) => kind === 'succeeded').length > 1,
+  ).length;
+  console.info(
+    `TEST_SEED=${seed}: ${jobs.length} jobs, ${faults} faults, ${workers.all.length} worker processes, ${failed.size} failed, ${cancelled} cancelled, ${repeated} succeeded more than once, ${violations.length} violations`,
+  );
+  expect(violations.slice(0, 10)).toEqual([]);
+  expect(workers.errors).toEqual([]);
+  expect(Math.min(failed.size, cancelled)).toBeGreaterThan(0);
+});

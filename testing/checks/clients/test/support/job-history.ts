@@ -1,0 +1,52 @@
+import { type JobPlan, queueOptions } from '../../src/job-plan.ts';
+
+/** What a test has done with a job. */
+export interface SentJob {
+  readonly plan: JobPlan;
+  readonly dueMs: number;
+  /** When `cancel` returned `cancelled`. */
+  cancelledMs?: number;
+  /** A cancel overlapped a broker fault, so it may have succeeded without saying so. */
+  mayBeCancelled?: boolean;
+}
+
+interface HandlerEvent {
+  readonly kind: string;
+  readonly attempt: number;
+  readonly atMs: number;
+}
+
+/** Collects the lines of `job-worker.ts` by job. */
+export function eventsByJob(lines: Iterable<string>): ReadonlyMap<string, readonly HandlerEvent[]> {
+  const events = new Map<string, HandlerEvent[]>();
+  for (const line of lines) {
+    const [kind = '', id, attempt, atMs] = line.split(' ');
+    if (id !== undefined)
+      events.set(id, [...(events.get(id) ?? []), { kind, attempt: Number(attempt), atMs: Number(atMs) }]);
+  }
+  return events;
+}
+
+/** Describes each violation of the guarantees for one job, after its queue has become empty. */
+export function violationsOf(job: SentJob, events: readonly HandlerEvent[], isListedAsFailed: boolean): string[] {
+  const ofKind = (wanted: string): HandlerEvent[] => events.filter(({ kind }) => kind === wanted);
+  const [began, threw, succeeded] = [ofKind('began'), ofKind('threw'), ofKind('succeeded')];
+  const died = began.length - threw.length - succeeded.length;
+  const { cancelledMs = Number.POSITIVE_INFINITY, mayBeCancelled = false } = job;
+  const isCancelled = Number.isFinite(cancelledMs);
+  // An attempt that died has no backoff.
+  const skipsBackoff = ({ attempt, atMs }: HandlerEvent): boolean =>
+    attempt > 1 &&
+    died === 0 &&
+    !threw.some((one) => one.attempt === attempt - 1 && one.atMs + queueOptions.backoff.initialMs <= atMs);
+  const checks: readonly (readonly [isViolated: boolean, what: string])[] = [
+    [
+      succeeded.length === 0 && !isListedAsFailed && !isCancelled && !mayBeCancelled,
+      'has neither succeeded nor is it listed as failed',
+    ],
+    [isListedAsFailed && threw.length + died < queueOptions.attempts, 'has failed with attempts left'],
+    [began.some((event) => event.atMs < job.dueMs || skipsBackoff(event)), 'ran early'],
+    [isCancelled && (isListedAsFailed || began.some(({ atMs }) => atMs > cancelledMs)), 'ran after it was cancelled'],
+  ];
+  return checks.filter(([isViolated]) => isViolated).map(([, what]) => what);
+}
