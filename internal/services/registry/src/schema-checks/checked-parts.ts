@@ -1,5 +1,5 @@
 import type { ConfigValues } from '@streambus/metadata';
-import type { RecordPart } from './check-messages.ts';
+import type { RecordPart } from '../schemas/check-messages.ts';
 
 export const parts: readonly RecordPart[] = ['key', 'value'];
 

@@ -2,8 +2,15 @@ import type { ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { RefusedBatch } from '@streambus/replication';
 import { type Clock, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { SchemaError, type SchemaId } from '@streambus/schemas';
+import type {
+  CheckRequest,
+  KnownSchema,
+  Misfit,
+  RecordPart,
+  RegisteredSchema,
+  UsedSchema,
+} from '../schemas/check-messages.ts';
 import { SchemaThreads } from '../schemas/schema-threads.ts';
-import type { CheckRequest, KnownSchema, Misfit, RecordPart, RegisteredSchema, UsedSchema } from './check-messages.ts';
 import { isChecked, isTrue, parts } from './checked-parts.ts';
 
 export interface SchemaChecksDependencies {

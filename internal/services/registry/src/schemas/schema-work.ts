@@ -13,7 +13,7 @@ import {
   type SchemaType,
   type VersionProblem,
 } from '@streambus/schemas';
-import type { CheckRequest, CheckResult } from '../schema-checks/check-messages.ts';
+import type { CheckRequest, CheckResult } from './check-messages.ts';
 
 /** A schema with the texts of all of its references. */
 export interface SchemaSource {
@@ -83,5 +83,5 @@ export const schemaWork: SchemaWork = {
   encode: (source, id, json, message) =>
     encodeFramed(parse(source), id, parseRecord(json), message === undefined ? {} : { message }),
   example: (source) => formatRecord(parse(source).createExample()),
-  checkBatch: async (batch, request) => (await import('../schema-checks/record-checker.ts')).checkBatch(batch, request),
+  checkBatch: async (batch, request) => (await import('./record-checker.ts')).checkBatch(batch, request),
 };
