@@ -268,8 +268,15 @@ describe('a replica that was moved away and back while its broker was down', () 
     begin([1, 2]);
     // The second time before it has got anything.
     for (let starts = 0; starts < 2; starts++) {
-      const { ends, lost, close } = await open(disk, machine);
-      expect([ends(), lost]).toEqual([[from], []]);
+      const { ends, lost, close, partitions } = await open(disk, machine);
+      // Outdated files go only after the controller knows.
+      expect(lost).toMatchObject(from === 0 && starts === 0 ? [{ lacks: 'everything' }] : []);
+      for (const replica of lost) {
+        expect([ends(), await names(disk)]).toEqual([[], ['0']]);
+        partitions.failures.markLossReported(replica);
+        await clock.until(partitions.allSettled());
+      }
+      expect(ends()).toEqual([from]);
       await close();
     }
   });
@@ -287,7 +294,10 @@ it('a replica of a compacted topic is copied from the start when its data folder
     endpoints,
     supportedFeatures,
   });
-  const { ends, lost, close } = await open(disk, machine);
-  expect([ends(), lost]).toEqual([[0], []]);
+  const { ends, lost, close, partitions } = await open(disk, machine);
+  expect([ends(), lost.length]).toEqual([[], 1]);
+  for (const replica of lost) partitions.failures.markLossReported(replica);
+  await clock.until(partitions.allSettled());
+  expect(ends()).toEqual([0]);
   await close();
 });

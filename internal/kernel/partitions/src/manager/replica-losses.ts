@@ -76,7 +76,9 @@ export class ReplicaLosses {
       const fields = { topic: topic.name, partition, why: error.message };
       logger.info(fields, 'copying a replica of a compacted topic from the start');
       const damage = { file: undefined, position: 0 };
-      replica.loss = { lacks: 'everything', error, isReported: true, isOutdated: true, damage };
+      replica.loss = { lacks: 'everything', error, isReported: false, isOutdated: true, damage };
+      // The replica may have joined the ISR just before a crash. The controller must know before its records go.
+      this.#dependencies.onLoss?.({ name: topic.name, topicId: topic.topicId, partition, lacks: 'everything' });
     }
   }
 

@@ -54,7 +54,8 @@ export function roleOf(topic: Topic, index: number, state: MetadataState, nodeId
     const isEmpty = partition.lostReplicas?.some(
       ({ brokerId, lacks }) => brokerId === nodeId && lacks === 'everything',
     );
-    const mayBeOutdated = isBeingAdded || isEmpty === true;
+    // An eligible replica has been in sync, and may be the only one that has the records.
+    const mayBeOutdated = (isBeingAdded && !partition.eligibleReplicas.includes(nodeId)) || isEmpty === true;
     return {
       kind: 'follower',
       leader,
