@@ -185,7 +185,7 @@ export class Fetcher {
     for (const [at, partition] of partitions.entries())
       this.#handlePositionResult(partition, beginnings[at], (beginning) =>
         this.#handlePositionResult(partition, ends[at], (end) =>
-          this.#core.limit(partition, beginning.offset, end.offset),
+          this.#core.limit(partition, beginning.offset, end.offset, this.#link.ports.clock.monotonicMs()),
         ),
       );
   }

@@ -120,9 +120,19 @@ it('tells of records that were deleted before it continues behind them', () => {
   core.answerFetch(fetch(0), new Map([[first, outOfRange]]), 1);
   expect(core.plan(1).positions).toEqual([{ broker: 1, step: 'range', partitions: [first] }]);
   first.isBusy = false;
-  core.limit(first, 50, 100);
+  core.limit(first, 50, 100, 1);
   expect(core.take()).toMatchObject({ missing: { reason: 'deleted', from: 5, to: 50 }, nextOffset: 50 });
   expect([first.offset, second.offset]).toEqual([50, 5]);
+});
+
+it('does not take the end of a deposed leader as a truncation, unless no newer leader appears', () => {
+  const { core, first } = start();
+  core.plan(0);
+  first.offsetEpoch = first.leaderEpoch + 1;
+  core.limit(first, 0, 3, 1);
+  expect([core.take(), first.offset]).toEqual([undefined, 5]);
+  core.limit(first, 0, 3, 30_001);
+  expect(core.take()).toMatchObject({ missing: { reason: 'replaced', from: 3, to: 5 } });
 });
 
 it('reads from the replica that the leader names, and from the leader again when that fails', () => {

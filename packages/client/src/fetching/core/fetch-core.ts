@@ -63,6 +63,8 @@ const maxWaitMs = 500;
 const pollMs = 100;
 /** How long to read from a follower before asking the leader for the preferred replica again. */
 const closestMs = 300_000;
+/** How long a position from an unknown leader epoch waits for the metadata to show that leader. */
+const newerLeaderWaitMs = 30_000;
 
 /** A topic counts as deleted when no broker knows it after this many attempts, which take about five seconds. */
 const deletedFailures = 8;
@@ -237,10 +239,20 @@ export class FetchCore {
   }
 
   /** Handles an out-of-range fetch offset, given that the log spans `beginning` to `end`. */
-  limit(partition: PartitionFetch, beginning: number, end: number): void {
-    partition.succeed();
-    partition.step = 'fetch';
+  limit(partition: PartitionFetch, beginning: number, end: number, nowMs: number): void {
     const { offset } = partition;
+    partition.step = 'fetch';
+    // A position from a later epoch, such as another member's commit, is beyond the log of a deposed leader. The wait is
+    // limited, because offsets that were copied from another cluster can have any epoch.
+    const isDeposed = partition.leaderEpoch >= 0 && partition.leaderEpoch < partition.offsetEpoch;
+    if (offset > end && isDeposed) {
+      partition.doubtsLeaderSinceMs ??= nowMs;
+      if (nowMs - partition.doubtsLeaderSinceMs < newerLeaderWaitMs) {
+        this.#awaitLeader(partition, nowMs);
+        return;
+      }
+    }
+    partition.succeed();
     if (offset < beginning) this.#skip(partition, { reason: 'deleted', from: offset, to: beginning }, beginning, -1);
     else if (offset > end) this.#skip(partition, { reason: 'replaced', from: end, to: offset }, end, -1);
   }
@@ -286,6 +298,7 @@ export class FetchCore {
   #checkLeaderEpoch(partition: PartitionFetch, epoch: number): void {
     if (epoch === partition.leaderEpoch) return;
     partition.leaderEpoch = epoch;
+    partition.doubtsLeaderSinceMs = undefined;
     partition.closest = undefined;
     // Records that were read in the latest leader epoch need no validation.
     if (partition.step === 'fetch' && partition.offsetEpoch >= 0 && partition.offsetEpoch < epoch)

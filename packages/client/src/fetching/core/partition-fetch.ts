@@ -68,6 +68,8 @@ export class PartitionFetch implements TopicPartition {
   offsetEpoch = -1;
   /** The leader epoch in which the position was validated. */
   leaderEpoch = -1;
+  /** Since when the position is beyond the log of a leader with an older epoch. */
+  doubtsLeaderSinceMs: number | undefined;
   /** Whether a request for this partition is in flight. */
   isBusy = false;
   isPaused = false;
