@@ -95,3 +95,19 @@ it('removes old records from all replicas', async () => {
   await cluster.applyRetention(365 * 24 * 3_600_000);
   expect(await topic.records()).toEqual([]);
 });
+
+it('advances the time of all brokers, also of one that starts later', async () => {
+  const later = await cluster.topic({ partitions: 3, settings: { 'streambus.delay.enable': 'true' } });
+  const dayMs = 24 * 3_600_000;
+  await cluster.stop(2);
+  await cluster.advanceTime(10 * dayMs);
+  await cluster.restart(2);
+  for (const partition of [0, 1, 2]) {
+    await cluster.moveLeader(later.name, partition, partition + 1);
+    await later.send({ value: 'due', partition, headers: { 'streambus.delay-ms': String(2 * dayMs) } });
+  }
+  await cluster.advanceTime(dayMs);
+  expect(await later.records()).toEqual([]);
+  await cluster.advanceTime(dayMs);
+  expect(await later.records()).toHaveLength(3);
+});

@@ -2,7 +2,7 @@ import type { Quorum } from '@streambus/cluster';
 import type { BrokerServices } from '@streambus/handlers';
 import type { MetricsSources } from '@streambus/monitoring';
 import type { Handler, KafkaServer } from '@streambus/server';
-import type { ServiceDefinition } from '@streambus/service';
+import type { ServiceDefinition, ServiceHost } from '@streambus/service';
 
 /** Lets tests inspect a starting broker's components, to compare brokers or inject faults. Must not throw. */
 export interface BrokerObserver {
@@ -12,6 +12,8 @@ export interface BrokerObserver {
   onQuorum?(quorum: Quorum): void;
   /** Called when the broker can handle requests. */
   onServices?(services: BrokerServices, sources: MetricsSources): void;
+  /** Called when the services have started. */
+  onHost?(host: Pick<ServiceHost, 'catchUp'>): void;
   /** Returns the handlers that serve clients instead of the broker's own. */
   replaceHandlers?(handlers: readonly Handler[], server: KafkaServer): readonly Handler[];
 }

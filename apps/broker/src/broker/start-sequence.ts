@@ -51,6 +51,7 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
   kernel.replication.servedBy(followerServer);
   startController(foundation, quorum);
   await host.start(closers);
+  observer.onHost?.(host);
   leaveOnShutdown(foundation, member);
   closers.add(() => host.prepareStop());
 

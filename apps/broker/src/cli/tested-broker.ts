@@ -24,6 +24,8 @@ async function run(): Promise<number> {
     resume: () => agent.resume(),
     disconnect: () => agent.disconnect(),
     applyRetention: (afterMs: number) => agent.applyRetention(afterMs),
+    advanceTime: (durationMs: number) => agent.advanceTime(durationMs),
+    catchUp: (timeMs: number) => agent.catchUp(timeMs),
     exchange: (request: Uint8Array) => agent.exchange(request),
   });
   const agent = new LocalAgent({ clock: nodeClock, take: async (id) => (await call('take', id)) === true });

@@ -43,6 +43,12 @@ export interface ServiceDefinition<Service extends object = object> {
   metrics?(service: Service | undefined): readonly MetricFamily[];
   /** The state in words, for `/health/ready`. A service never makes a broker unready. */
   health?(service: Service): string;
+  /**
+   * Starts the work that is due, after a test has advanced the time. It is called until it returns true.
+   *
+   * @returns whether everything that was due by `timeMs` is done
+   */
+  catchUp?(service: Service, timeMs: number): boolean;
   /** The first step of a shutdown, before partitions move to other leaders. */
   prepareStop?(service: Service): Promise<void>;
 }

@@ -63,6 +63,12 @@ export class ServiceHost implements HandlerExtensions {
     return offset;
   }
 
+  /** @returns whether all services have done the work that was due by `timeMs` */
+  catchUp(timeMs: number): boolean {
+    const results = this.#services.map(({ definition, running }) => running && definition.catchUp?.(running, timeMs));
+    return !results.includes(false);
+  }
+
   async prepareStop(): Promise<void> {
     await Promise.all(this.#services.map(({ definition, running }) => running && definition.prepareStop?.(running)));
   }

@@ -47,6 +47,7 @@ export const delays: ServiceDefinition<DelayService> = {
     if (!handle.context.store.state.topics.has(delaysTopicName)) return true;
     return (await handle.load()).requeueDelivered(partition, fromOffset);
   },
+  catchUp: ({ queues }, timeMs) => queues.catchUp(timeMs),
   metrics: (service) => [
     declareMetric({
       type: 'gauge',

@@ -55,9 +55,9 @@ export class QueueService {
       for (const queue of this.#queues.values()) queue.end();
     });
     context.onStop(context.store.subscribe((delta) => this.#followMetadata(delta), { isFromNow: true }));
-    context.onStop(every(context, tickMs, 'maintain the queues', () => this.#tick()));
+    context.onStop(every(context, tickMs, 'maintain the queues', () => this.tick()));
     for (const { name, configs } of context.store.state.topics.values()) if (isQueue(configs)) this.#names.add(name);
-    this.#tick();
+    this.tick();
   }
 
   /** Validates a producer's batch. It is appended as it is; the response waits until its ids are decided. */
@@ -181,7 +181,7 @@ export class QueueService {
   }
 
   /** Queues are loaded without a request too, because retention and metrics need them. */
-  #tick(): void {
+  tick(): void {
     const { leading, store } = this.#context;
     for (const [partition, queue] of this.#queues) {
       if (leading(partition.topic, partition.partition) === partition) continue;

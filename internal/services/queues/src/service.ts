@@ -1,4 +1,5 @@
 import { isQueue } from '@streambus/metadata';
+import { advancedClock } from '@streambus/runtime';
 import type { ServiceContext, ServiceDefinition } from '@streambus/service';
 import { manageQueueApi } from './manage-queue.ts';
 import { queueMetrics } from './metrics.ts';
@@ -7,7 +8,7 @@ import type { QueueService } from './queue-service.ts';
 /** The simulator calls this before a run, in which nothing may take real time. */
 export async function loadQueueService(): Promise<(context: ServiceContext) => QueueService> {
   const { QueueService } = await import('./queue-service.ts');
-  return (context) => new QueueService(context);
+  return (context) => new QueueService({ ...context, clock: advancedClock(context.clock) });
 }
 
 /** Keeps the state of jobs, and hands them to workers. */
@@ -32,6 +33,10 @@ export const queues: ServiceDefinition<QueueService> = {
     const configs = context.store.state.topics.get(partition.topic)?.configs;
     if (configs === undefined || !isQueue(configs)) return Number.POSITIVE_INFINITY;
     return running?.neededOffset(partition) ?? 0;
+  },
+  catchUp(service) {
+    service.tick();
+    return true;
   },
   metrics: (service) => queueMetrics(service?.figures() ?? []),
 };

@@ -118,7 +118,12 @@ class InProcessBroker extends BrokerControls implements TestBroker {
 
   constructor(dependencies: InProcessDependencies) {
     const { broker, agent, ledger } = dependencies;
-    const brokers = { agents: [agent], agentOf: () => agent, isClosed: false };
+    const brokers = {
+      agents: [agent],
+      agentOf: () => agent,
+      advanceTime: (durationMs: number) => agent.advanceTime(durationMs),
+      isClosed: false,
+    };
     super({ brokers, ledger, clock: nodeClock, random: nodeRandom });
     this.#brokers = brokers;
     this.#dependencies = dependencies;

@@ -1,5 +1,6 @@
 import { encodeTransactionMarker, type RecordProcessor, type TransactionMarker } from '@streambus/kafka';
 import { LogError } from '@streambus/log';
+import { advancedTimeMs } from '@streambus/runtime';
 import type { PartitionSettings } from '../settings/partition-settings.ts';
 import type { AppendOptions, InspectOptions } from './append-options.ts';
 import type { AppendRefusalCode, AppendResult } from './append-result.ts';
@@ -70,7 +71,7 @@ export class Appender {
 
   inspect(records: Uint8Array, options?: InspectOptions): InspectedBatch | Promise<InspectedBatch> {
     const { clock, processor } = this.#parts;
-    return checkBatch(records, this.#settingsFor(options), processor, clock.wallTimeMs());
+    return checkBatch(records, this.#settingsFor(options), processor, advancedTimeMs(clock));
   }
 
   #settingsFor({ isUnsequenced = false, anyTimestamp = false }: InspectOptions = {}): InspectionSettings {
@@ -134,7 +135,7 @@ export class Appender {
     if (unavailable !== undefined) return unavailable;
     const batch =
       given instanceof Uint8Array
-        ? checkAtOnce(given, this.#settingsFor(options), processor, clock.wallTimeMs())
+        ? checkAtOnce(given, this.#settingsFor(options), processor, advancedTimeMs(clock))
         : given;
     if (batch.kind === 'refused') return batch;
     if (batch.producerId >= 0) {
@@ -186,7 +187,7 @@ export class Appender {
     const { bytes } = batch;
     const firstOffset = log.endOffset;
     const endOffset = firstOffset + batch.recordCount;
-    const logAppendTimeMs = this.#settings.timestampType === 'LogAppendTime' ? clock.wallTimeMs() : -1;
+    const logAppendTimeMs = this.#settings.timestampType === 'LogAppendTime' ? advancedTimeMs(clock) : -1;
     const maxTimestampMs = logAppendTimeMs === -1 ? batch.maxTimestampMs : logAppendTimeMs;
     stampBatch(bytes, { firstOffset, leaderEpoch, logAppendTimeMs, maxTimestampMs });
     try {

@@ -20,4 +20,25 @@ export interface Clock {
    * to form batches.
    */
   nextTurn(callback: () => void): void;
+  /** How far a test has moved {@link advancedTimeMs} ahead of the wall clock. */
+  readonly advancedMs?: number;
+}
+
+/**
+ * The Unix time at which records are appended and become due. It is the wall time unless a test has advanced it;
+ * sessions, locks and retention do not follow it.
+ */
+export function advancedTimeMs(clock: Clock): number {
+  return clock.wallTimeMs() + (clock.advancedMs ?? 0);
+}
+
+/** A clock whose wall time is {@link advancedTimeMs}. */
+export function advancedClock(clock: Clock): Clock {
+  if (clock.advancedMs === undefined) return clock;
+  return {
+    wallTimeMs: () => advancedTimeMs(clock),
+    monotonicMs: () => clock.monotonicMs(),
+    setTimer: (delayMs, callback) => clock.setTimer(delayMs, callback),
+    nextTurn: (callback) => clock.nextTurn(callback),
+  };
 }

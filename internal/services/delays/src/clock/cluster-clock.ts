@@ -42,6 +42,11 @@ export class ClusterClock implements Clock {
   }
 
   wallTimeMs(): number {
+    // Brokers compare their real clocks, because a test cannot advance all of them at the same instant.
+    return this.#agreedTimeMs() + (this.#dependencies.clock.advancedMs ?? 0);
+  }
+
+  #agreedTimeMs(): number {
     const { clock } = this.#dependencies;
     const ownMs = clock.wallTimeMs();
     if (this.#offsetMs === undefined) return ownMs;

@@ -267,6 +267,14 @@ export class DelayQueue {
     }
   }
 
+  /** Sets the timers again after the time was advanced. @returns whether all that was due by `timeMs` is delivered */
+  catchUp(timeMs: number): boolean {
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+    this.#schedule();
+    const isTaken = this.schedules.catchUp(timeMs) && !this.#taking && !this.#waiting.mayHaveDue(timeMs);
+    return isTaken && [...this.#outboxes.values()].every(({ isIdle }) => isIdle);
+  }
+
   /** Stops the queue. Resolves when no write is in progress. */
   async end(): Promise<void> {
     this.#ending.abort();

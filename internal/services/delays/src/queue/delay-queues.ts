@@ -105,6 +105,13 @@ export class DelayQueues {
     return led?.isLoaded === true ? led.queue : undefined;
   }
 
+  /** @returns whether all records that were due by `timeMs` are delivered */
+  catchUp(timeMs: number): boolean {
+    return !Array.from(this.#led.keys(), (partition) => this.queueIn(partition)?.catchUp(timeMs) === true).includes(
+      false,
+    );
+  }
+
   /** Topics were deleted: removes their records. */
   forgetDeleted(): void {
     for (const { queue, isLoaded } of this.#led.values()) if (isLoaded) void queue?.forgetDeleted();

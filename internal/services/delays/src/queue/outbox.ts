@@ -97,6 +97,10 @@ export class Outbox {
     });
   }
 
+  get isIdle(): boolean {
+    return this.#running === undefined;
+  }
+
   /** Resolves when nothing is being delivered. */
   async idle(): Promise<void> {
     await this.#running;

@@ -48,6 +48,11 @@ export class WaitingRecords {
     return this.#arrived === undefined && this.#laterMs - leadMs <= this.#dependencies.clock.wallTimeMs();
   }
 
+  /** Whether a record may be due by this time. That is unknown during {@link advance}. */
+  mayHaveDue(timeMs: number): boolean {
+    return this.#arrived !== undefined || this.nextMs <= timeMs;
+  }
+
   add(record: DueRecord): void {
     this.#arrived?.push(record);
     this.#place(record);

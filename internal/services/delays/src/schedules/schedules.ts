@@ -92,6 +92,8 @@ export class Schedules {
   /** Changes of schedules and their records are stored one after the other. */
   readonly #changes = new SerialQueue();
   #timer: Timer | undefined;
+  /** Whether a test has advanced the time, and the runs in between are being sent. They do not count as missed. */
+  #isCatchingUp = false;
 
   constructor(dependencies: SchedulesDependencies) {
     this.#dependencies = dependencies;
@@ -105,6 +107,13 @@ export class Schedules {
 
   list(): readonly NamedSchedule[] {
     return Array.from(this.#running, ([name, { schedule }]) => ({ name, schedule }));
+  }
+
+  /** Sets the timer again after the time was advanced. @returns whether all runs up to `timeMs` are stored */
+  catchUp(timeMs: number): boolean {
+    this.#isCatchingUp = this.list().some(({ schedule }) => !schedule.isPaused && schedule.nextMs <= timeMs);
+    this.#arm();
+    return !this.#isCatchingUp;
   }
 
   /** Adds a schedule for its owner. */
@@ -240,7 +249,7 @@ export class Schedules {
     const nowMs = clock.wallTimeMs();
     const due: number[] = [];
     const most = Math.min(maxTimesAtOnce, Math.max(1, Math.floor(maxBytesAtOnce / schedule.batch.length)));
-    const fromMs = schedule.sendsMissed ? 0 : nowMs - missedAfterMs;
+    const fromMs = schedule.sendsMissed || this.#isCatchingUp ? 0 : nowMs - missedAfterMs;
     let nextMs = schedule.nextMs < fromMs ? times.next(fromMs) : schedule.nextMs;
     while (nextMs !== undefined && nextMs <= nowMs && due.length < most) {
       due.push(nextMs);

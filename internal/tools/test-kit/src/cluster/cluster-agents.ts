@@ -18,6 +18,7 @@ export class ClusterAgents implements TestedBrokers {
   readonly ledger: FaultLedger = new FaultLedger(() => Array.from(this.#entries.values(), forFaults));
   isClosed = false;
   readonly #entries = new Map<number, Entry>();
+  #advancedMs = 0;
 
   get agents(): readonly BrokerAgent[] {
     return [...this.#entries.values()].flatMap((entry) => (isResponsive(entry) ? [entry.agent] : []));
@@ -26,6 +27,16 @@ export class ClusterAgents implements TestedBrokers {
   agentOf(id: number): BrokerAgent | undefined {
     const entry = this.#entries.get(id);
     return entry !== undefined && isResponsive(entry) ? entry.agent : undefined;
+  }
+
+  async advanceTime(durationMs: number): Promise<void> {
+    this.#advancedMs += durationMs;
+    const calls = Array.from(this.#entries.values(), ({ agent, isPaused }) => {
+      // The call fails only if the process ends, and its successor starts with the advanced time.
+      const call = agent.advanceTime(durationMs).catch(() => {});
+      return isPaused ? undefined : call;
+    });
+    await Promise.all(calls);
   }
 
   /** Lets the broker of a new process start. */
@@ -38,6 +49,7 @@ export class ClusterAgents implements TestedBrokers {
     });
     // If the process exits at once, the caller that waits for its readiness reports that.
     for (const rule of this.ledger.rules) agent.addFault(rule).catch(() => {});
+    agent.advanceTime(this.#advancedMs).catch(() => {});
     agent.begin().catch(() => {});
   }
 

@@ -23,6 +23,8 @@ export interface TestedBrokers {
   readonly agents: readonly BrokerAgent[];
   /** Returns a broker that runs. */
   agentOf(id: number): BrokerAgent | undefined;
+  /** Advances the time of all brokers, also of those that are paused or start later. */
+  advanceTime(durationMs: number): Promise<void>;
   /** Whether the test has closed the brokers permanently. */
   readonly isClosed: boolean;
 }

@@ -7,6 +7,7 @@ import { canName } from '../faults/request-names.ts';
 import { checkValues, refuseProblems } from '../options/start-options.ts';
 import { type FaultApiName, faultApiNames } from './api-names.ts';
 import { BrokerCalls, type TestedBrokers } from './broker-calls.ts';
+import { drainQueue } from './drain-queue.ts';
 import { expireSessions } from './expire-session.ts';
 import { moveLeader } from './move-leader.ts';
 import { checkGroup, durationRule, nameRule } from './option-rules.ts';
@@ -38,6 +39,12 @@ export interface ExpireOptions {
   readonly timeoutMs?: number;
 }
 
+/** Options of {@link TestControls.drain}. */
+export interface DrainOptions {
+  /** The longest time to wait, in milliseconds. Default 4,000, which ends before the timeout of most test runners. */
+  readonly timeoutMs?: number;
+}
+
 /**
  * The controls that a test has over its brokers. Faults affect all of them, and end when they close.
  *
@@ -66,6 +73,15 @@ export interface TestControls {
   expireSession(groupId: string, options?: ExpireOptions): Promise<void>;
   /** Removes the records that retention would remove after this time. Later records are not affected. */
   applyRetention(afterMs: number): Promise<void>;
+  /**
+   * Advances the time of delayed jobs and records, job backoffs, rate limits and schedules. Resolves when everything
+   * that became due is ready for workers and consumers. Sessions, locks and retention follow the real clock.
+   */
+  advanceTime(durationMs: number): Promise<void>;
+  /** The brokers' time as Unix time in milliseconds: `Date.now()` plus all calls of {@link advanceTime}. */
+  now(): number;
+  /** Waits until the workers of a queue have left no waiting or active job. Delayed and failed jobs stay. */
+  drain(queue: string | { readonly name: string }, options?: DrainOptions): Promise<void>;
 }
 
 export interface BrokerControlsDependencies {
@@ -77,6 +93,9 @@ export interface BrokerControlsDependencies {
 
 const errorNames = errorTable.flatMap(({ name }) => (name === 'NONE' ? [] : [name]));
 const defaultTimeoutMs = 5_000;
+const maxTimeMs = Date.UTC(10_000);
+const drainTimeoutMs = 4_000;
+const catchUpTimeoutMs = 30_000;
 
 const topicRules = {
   prefix: nameRule,
@@ -109,6 +128,7 @@ const failRules = {
 export class BrokerControls implements TestControls {
   readonly #dependencies: BrokerControlsDependencies;
   readonly #calls: BrokerCalls;
+  #advancedMs = 0;
 
   constructor(dependencies: BrokerControlsDependencies) {
     this.#dependencies = dependencies;
@@ -154,6 +174,38 @@ export class BrokerControls implements TestControls {
   async applyRetention(afterMs: number): Promise<void> {
     requireDuration('applyRetention', { afterMs });
     await Promise.all(this.#dependencies.brokers.agents.map((agent) => agent.applyRetention(afterMs)));
+  }
+
+  async advanceTime(durationMs: number): Promise<void> {
+    requireDuration('advanceTime', { durationMs });
+    const { brokers } = this.#dependencies;
+    // Timestamps are integers.
+    const wholeMs = Math.ceil(durationMs);
+    if (this.now() + wholeMs > maxTimeMs)
+      refuse(`durationMs of advanceTime is ${durationMs}; the time must stay before the year 10000`);
+    this.#advancedMs += wholeMs;
+    await brokers.advanceTime(wholeMs);
+    const timeMs = this.now();
+    await this.#calls.until(
+      catchUpTimeoutMs,
+      async () => {
+        // A broker may end while it responds.
+        const results = await Promise.all(brokers.agents.map((agent) => agent.catchUp(timeMs).catch(() => false)));
+        return results.every(Boolean) || undefined;
+      },
+      () => 'delayed records or runs of schedules are still being delivered',
+    );
+  }
+
+  now(): number {
+    return this.#dependencies.clock.wallTimeMs() + this.#advancedMs;
+  }
+
+  async drain(queue: string | { readonly name: string }, options: DrainOptions = {}): Promise<void> {
+    const name = typeof queue === 'string' ? queue : queue?.name;
+    if (!nameRule.isAllowed(name)) refuse(`drain was given ${JSON.stringify(queue)}; allowed: a queue or its name`);
+    refuseProblems(checkValues('drain', options, { timeoutMs: durationRule }));
+    await drainQueue(this.#calls, name, options.timeoutMs ?? drainTimeoutMs);
   }
 
   /** Makes another broker the leader of a partition. */

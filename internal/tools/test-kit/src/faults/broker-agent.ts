@@ -27,13 +27,22 @@ export interface BrokerAgent {
   disconnect(): Promise<void>;
   /** Removes the records that retention would remove after this time. */
   applyRetention(afterMs: number): Promise<void>;
+  /** Moves the time ahead at which records are appended and become due. */
+  advanceTime(durationMs: number): Promise<void>;
+  /** Starts the work that is due. @returns whether everything that was due by `timeMs` is done */
+  catchUp(timeMs: number): Promise<boolean>;
   /** Handles a request (without its length prefix) in process, bypassing all faults. */
   exchange(request: Uint8Array): Promise<Uint8Array>;
+}
+
+interface CatchingUp {
+  catchUp(timeMs: number): boolean;
 }
 
 /** The hooks through which a starting broker gives its parts to the agent. */
 export interface AgentObserver {
   onServices(services: BrokerServices): void;
+  onHost(host: CatchingUp): void;
   replaceHandlers(handlers: readonly Handler[], server: KafkaServer): readonly Handler[];
 }
 
@@ -45,11 +54,12 @@ export interface LocalAgentDependencies {
 
 /** The agent of a broker in this process, which is started with its `clock` and `observer`. */
 export class LocalAgent implements BrokerAgent {
-  readonly clock: Clock;
+  readonly clock: Clock & { advancedMs: number };
   readonly observer: AgentObserver;
   readonly #faults: RequestFaults;
   #aheadMs = 0;
   #services: BrokerServices | undefined;
+  #host: CatchingUp | undefined;
   #server: KafkaServer | undefined;
   #router: RequestRouter | undefined;
 
@@ -59,6 +69,7 @@ export class LocalAgent implements BrokerAgent {
       monotonicMs: () => clock.monotonicMs(),
       setTimer: (delayMs, callback) => clock.setTimer(delayMs, callback),
       nextTurn: (callback) => clock.nextTurn(callback),
+      advancedMs: 0,
     };
     this.#faults = new RequestFaults({
       clock,
@@ -69,6 +80,9 @@ export class LocalAgent implements BrokerAgent {
     this.observer = {
       onServices: (services) => {
         this.#services = services;
+      },
+      onHost: (host) => {
+        this.#host = host;
       },
       replaceHandlers: (handlers, server) => this.#replace(handlers, server),
     };
@@ -109,6 +123,14 @@ export class LocalAgent implements BrokerAgent {
     } finally {
       this.#aheadMs -= afterMs;
     }
+  }
+
+  async advanceTime(durationMs: number): Promise<void> {
+    this.clock.advancedMs += durationMs;
+  }
+
+  async catchUp(timeMs: number): Promise<boolean> {
+    return this.#host?.catchUp(timeMs) ?? false;
   }
 
   async exchange(request: Uint8Array): Promise<Uint8Array> {

@@ -22,6 +22,8 @@ export function connectAgent(channel: ProcessChannel, take: (id: number) => bool
     resume: () => invoke('resume'),
     disconnect: () => invoke('disconnect'),
     applyRetention: (afterMs) => invoke('applyRetention', afterMs),
+    advanceTime: (durationMs) => invoke('advanceTime', durationMs),
+    catchUp: async (timeMs) => (await call('catchUp', timeMs)) === true,
     exchange: async (request) => (await call('exchange', request)) as Uint8Array,
   };
 }

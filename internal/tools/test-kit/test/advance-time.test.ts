@@ -1,0 +1,87 @@
+import { connect } from '@streambus/client';
+import { startBroker } from 'streambus/testing';
+import { expect, it, onTestFinished } from 'vitest';
+
+const hourMs = 3_600_000;
+const dayMs = 24 * hourMs;
+
+async function start() {
+  const broker = await startBroker();
+  const cluster = connect(broker.bootstrap);
+  onTestFinished(() => cluster.close().finally(() => broker.close()));
+  return { broker, cluster };
+}
+
+it('runs delayed jobs when their time has come, counted from the advanced time', async () => {
+  const { broker, cluster } = await start();
+  const mails = cluster.queue<string>('mails');
+  const done: string[] = [];
+  mails.work((job) => done.push(job.data));
+  await mails.add('first', { delayMs: 3 * dayMs });
+  await broker.advanceTime(2 * dayMs);
+  await mails.add('second', { delayMs: 2 * dayMs });
+  await mails.add('third', { runAt: broker.now() + 3 * dayMs });
+  for (const expected of [[], ['first'], ['first', 'second'], ['first', 'second', 'third']]) {
+    await broker.drain(mails);
+    expect(done).toEqual(expected);
+    await broker.advanceTime(dayMs);
+  }
+});
+
+it('ends backoffs, and leaves an active job with its worker', async () => {
+  const { broker, cluster } = await start();
+  const hooks = cluster.queue('hooks', { backoff: { initialMs: hourMs } });
+  const attempts: number[] = [];
+  const response = Promise.withResolvers<void>();
+  hooks.work({ concurrency: 2, onError() {} }, ({ attempt }) => {
+    attempts.push(attempt);
+    if (attempt === 1) throw new Error('HTTP 503');
+    return response.promise;
+  });
+  await hooks.add({});
+  await broker.drain('hooks');
+  expect(await hooks.counts()).toMatchObject({ delayed: 1 });
+  await broker.advanceTime(hourMs);
+  await expect.poll(() => attempts).toEqual([1, 2]);
+  await broker.advanceTime(30 * dayMs);
+  await expect(broker.drain('hooks', { timeoutMs: 0 })).rejects.toThrow('still has 0 waiting and 1 active jobs');
+  response.resolve();
+  await broker.drain('hooks');
+  expect(attempts).toEqual([1, 2]);
+});
+
+it('adds every run of a schedule, also of one that skips missed runs', async () => {
+  const { broker, cluster } = await start();
+  const reports = cluster.queue('reports');
+  // Half past the hour, so that no run is near either end.
+  await broker.advanceTime(1.5 * hourMs - (broker.now() % hourMs));
+  await reports.schedule('hourly', { cron: '0 * * * *', skipMissed: true });
+  await broker.advanceTime(10 * dayMs);
+  expect(await reports.counts()).toMatchObject({ waiting: 240 });
+});
+
+it('delivers delayed records, and lets retention remove nothing', async () => {
+  const { broker } = await start();
+  const topic = await broker.topic({ settings: { 'streambus.delay.enable': 'true' } });
+  const values = async () => (await topic.records()).map(({ value }) => value);
+  await topic.send('now');
+  await topic.send({ value: 'later', headers: { 'streambus.delay-ms': String(30 * dayMs) } });
+  await broker.advanceTime(29 * dayMs);
+  await broker.applyRetention(0);
+  expect(await values()).toEqual(['now']);
+  await broker.advanceTime(dayMs);
+  expect(await values()).toEqual(['now', 'later']);
+});
+
+it('says why it cannot advance or drain', async () => {
+  const { broker, cluster } = await start();
+  await expect(broker.advanceTime(-1)).rejects.toThrow('durationMs of advanceTime is -1');
+  await expect(broker.advanceTime(1e300)).rejects.toThrow('before the year 10000');
+  await expect(broker.drain('')).rejects.toThrow('allowed: a queue or its name');
+  await expect(broker.drain('typo', { timeoutMs: 0 })).rejects.toThrow('the queue typo does not exist');
+  await expect(broker.drain(await broker.topic())).rejects.toThrow('is not a queue');
+  const mails = cluster.queue('mails');
+  await mails.add({});
+  await mails.pause();
+  await expect(broker.drain(mails, { timeoutMs: 0 })).rejects.toThrow('is paused and still has 1 waiting');
+});
