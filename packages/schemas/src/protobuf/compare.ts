@@ -1,7 +1,8 @@
+import type { DescFile, DescMessage } from '@bufbuild/protobuf';
 import { fieldPath, type Incompatibility, type Roles } from '../base/incompatibility.ts';
 import { deeper, maxComparisons, refuseComparison } from '../base/limits.ts';
 import { PairResults } from '../base/pair-results.ts';
-import { canBePacked, type Field, type FieldType, isMessage, type Message, type ProtoFile, scalars } from './model.ts';
+import { canBePacked, type Field, type FieldType, isMessage, type Message, messageOf, scalars, Wire } from './model.ts';
 
 /** Checks whether messages written with one .proto file can be read with another. */
 export class ProtoComparison {
@@ -16,10 +17,10 @@ export class ProtoComparison {
     this.#maxSteps = maxSteps;
   }
 
-  compareFiles(reader: ProtoFile, writer: ProtoFile): void {
+  compareFiles(reader: DescFile, writer: DescFile): void {
     const roles = this.#roles;
-    if (reader.package !== writer.package) {
-      const [own, other] = [reader.package, writer.package].map((name) => (name === '' ? 'none' : name));
+    if (reader.proto.package !== writer.proto.package) {
+      const [own, other] = [reader.proto.package, writer.proto.package].map((name) => (name === '' ? 'none' : name));
       this.#report('PACKAGE_CHANGED', '', `the package is ${own} in ${roles.reader} and ${other} in ${roles.writer}`);
       return;
     }
@@ -27,16 +28,18 @@ export class ProtoComparison {
   }
 
   /** A record can use any message of the file, so no message may be removed. */
-  #compareMessages(readers: readonly Message[], writers: readonly Message[], depth: number): void {
+  #compareMessages(readers: readonly DescMessage[], writers: readonly DescMessage[], depth: number): void {
     const byName = new Map(readers.map((message) => [message.name, message]));
     for (const writer of writers) {
+      // The entry of a map is compared with its field.
+      if (writer.proto.options?.mapEntry) continue;
       const reader = byName.get(writer.name);
       if (reader === undefined) {
-        this.#report('MESSAGE_REMOVED', writer.fullName, `${this.#roles.reader} does not have the message`);
+        this.#report('MESSAGE_REMOVED', writer.typeName, `${this.#roles.reader} does not have the message`);
         continue;
       }
-      this.#canRead(reader, writer, writer.fullName, depth);
-      this.#compareMessages(reader.messages, writer.messages, deeper(depth));
+      this.#canRead(messageOf(reader), messageOf(writer), writer.typeName, depth);
+      this.#compareMessages(reader.nestedMessages, writer.nestedMessages, deeper(depth));
     }
   }
 
@@ -44,11 +47,12 @@ export class ProtoComparison {
     if (++this.#steps > this.#maxSteps) refuseComparison(this.#maxSteps);
     return this.#results.ask(reader, writer, () => {
       const start = this.problems.length;
-      const written = new Map(writer.fields.map((field) => [field.number, field]));
-      const known = new Set(reader.fields.map(({ number }) => number));
-      for (const field of reader.fields) this.#compareField(field, written.get(field.number), path, deeper(depth));
-      for (const field of writer.fields) if (!known.has(field.number)) this.#compareRemoved(field, reader, path);
-      this.#compareOneofs(reader, writer, written, path);
+      for (const field of reader.fields) {
+        const written = writer.layout.byNumber.get(field.number);
+        this.#compareField(asMap(field), written && asMap(written), path, deeper(depth));
+      }
+      this.#compareRemoved(reader, writer, path);
+      this.#compareOneofs(reader, writer, path);
       return this.problems.length === start;
     });
   }
@@ -67,6 +71,12 @@ export class ProtoComparison {
     }
     if ((reader.keyType === undefined) !== (writer.keyType === undefined)) {
       this.#report('FIELD_KIND_CHANGED', path, `the field ${reader.number} is a map on one side only`);
+      return;
+    }
+    const isDelimited = reader.wireType === Wire.startGroup;
+    if (isMessage(reader.type) && isMessage(writer.type) && isDelimited !== (writer.wireType === Wire.startGroup)) {
+      const side = isDelimited ? roles.reader : roles.writer;
+      this.#report('FIELD_KIND_CHANGED', path, `the field ${reader.number} is a group or DELIMITED in ${side} only`);
       return;
     }
     if (reader.keyType !== undefined && writer.keyType !== undefined)
@@ -94,17 +104,27 @@ export class ProtoComparison {
     else if (encodingOf(reader) !== encodingOf(writer)) this.#report('FIELD_SCALAR_KIND_CHANGED', path, difference);
   }
 
-  #compareRemoved(field: Field, reader: Message, parent: string): void {
+  #compareRemoved(reader: Message, writer: Message, parent: string): void {
     const roles = this.#roles;
-    const path = fieldPath(parent, field.name);
-    if (field.label === 'required')
-      this.#report(
-        'REQUIRED_FIELD_REMOVED',
-        path,
-        `${roles.reader} does not have the field, which ${roles.writer} requires`,
-      );
-    if (field.oneof !== undefined && reader.fields.some(({ oneof }) => oneof === field.oneof)) {
-      this.#report('ONEOF_FIELD_REMOVED', path, `the oneof ${field.oneof} of ${roles.reader} does not have the field`);
+    const { byNumber } = reader.layout;
+    // Removing a whole oneof is compatible. One that was renamed is recognized by its remaining fields.
+    const renamed = writer.fields.filter(({ number }) => byNumber.get(number)?.oneof !== undefined);
+    const remaining = [...reader.fields, ...renamed];
+    const oneofs = new Set(remaining.map(({ oneof }) => oneof));
+    for (const field of writer.fields.filter(({ number }) => !byNumber.has(number))) {
+      const path = fieldPath(parent, field.name);
+      if (field.label === 'required')
+        this.#report(
+          'REQUIRED_FIELD_REMOVED',
+          path,
+          `${roles.reader} does not have the field, which ${roles.writer} requires`,
+        );
+      if (field.oneof !== undefined && oneofs.has(field.oneof))
+        this.#report(
+          'ONEOF_FIELD_REMOVED',
+          path,
+          `the oneof ${field.oneof} of ${roles.reader} does not have the field`,
+        );
     }
   }
 
@@ -112,20 +132,15 @@ export class ProtoComparison {
    * The fields of a oneof are mutually exclusive. If they were not in the writer's schema, a record may set several
    * of them, and the reader would keep only one.
    */
-  #compareOneofs(reader: Message, writer: Message, written: ReadonlyMap<number, Field>, path: string): void {
-    const existing = new Set(writer.fields.map(({ oneof }) => oneof));
-    const moved = new Map<string, Field[]>();
-    for (const field of reader.fields) {
-      const before = written.get(field.number);
-      if (field.oneof === undefined || before === undefined || before.oneof !== undefined) continue;
-      moved.set(field.oneof, [...(moved.get(field.oneof) ?? []), field]);
-    }
-    for (const [oneof, fields] of moved) {
-      if (fields.length < 2 && !existing.has(oneof)) continue;
-      const code = existing.has(oneof) ? 'FIELD_MOVED_TO_EXISTING_ONEOF' : 'MULTIPLE_FIELDS_MOVED_TO_ONEOF';
-      const names = fields.map(({ name }) => name).join(', ');
+  #compareOneofs(reader: Message, writer: Message, path: string): void {
+    for (const [oneof, members] of Map.groupBy(reader.fields, (field) => field.oneof)) {
+      if (oneof === undefined) continue;
+      const before = members.flatMap(({ number }) => writer.layout.byNumber.get(number) ?? []);
+      if (new Set(before.map((field) => field.oneof ?? field)).size < 2) continue;
+      const isMultiple = before.filter((field) => field.oneof === undefined).length > 1;
+      const names = before.flatMap((field) => (field.oneof === oneof ? [] : field.name)).join(', ');
       this.#report(
-        code,
+        isMultiple ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF',
         fieldPath(path, oneof),
         `${names} can be set beside other fields of this oneof in ${this.#roles.writer}`,
       );
@@ -144,4 +159,12 @@ function describe(type: FieldType): string {
 /** Types with the same wire encoding are compatible. */
 function encodingOf(type: FieldType): string {
   return typeof type === 'string' ? scalars[type] : 'varint';
+}
+
+/** Confluent's tools write a map as a repeated field whose message has `option map_entry = true`. */
+function asMap(field: Field): Field {
+  const { type, label } = field;
+  if (label !== 'repeated' || !isMessage(type) || !type.isMapEntry) return field;
+  const [key, value] = [1, 2].map((number) => type.layout.byNumber.get(number)?.type);
+  return typeof key === 'string' && value !== undefined ? { ...field, label: '', keyType: key, type: value } : field;
 }

@@ -1,31 +1,42 @@
+import type { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { isObject, show } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
+import { type Place, withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
-import { ByteWriter, createRecordWriter } from '../binary/byte-writer.ts';
-import { numbersOf } from './enums.ts';
-import { type Field, isImplicit, isMessage, isPacked, type Message } from './model.ts';
-import { wireTypeOf, writeScalar } from './scalars.ts';
-import { toMessage } from './well-known-values.ts';
+import type { Scalar } from './descriptors.ts';
+import { library } from './library.ts';
+import { type Field, isMessage, type Message, Wire } from './model.ts';
+import { acceptsNull, toMessage } from './well-known-values.ts';
 
-/** Creates a function that encodes records as the given message type. */
-export function createMessageEncoder(message: Message): (value: unknown) => Uint8Array {
-  return createRecordWriter((value, output) => writeMessage(message, value, output));
+interface Output {
+  readonly writer: BinaryWriter;
+  readonly place: Place;
+  depth: number;
 }
 
-function writeMessage(message: Message, given: unknown, output: ByteWriter): void {
+/** @throws SchemaError INVALID_DATA */
+export function encodeMessage(value: unknown, message: Message): Uint8Array {
+  const output: Output = { writer: new (library().BinaryWriter)(), place: [], depth: 0 };
+  withPlace(output.place, () => writeMessage(message, value, output));
+  return output.writer.finish();
+}
+
+function writeMessage(message: Message, given: unknown, output: Output): void {
   const value = toMessage(message, given);
   if (!isObject(value) || (value as unknown) instanceof Uint8Array)
     refuseData(`${show(value)} is not a valid ${message.fullName}`);
   const record = value as Readonly<Record<string, unknown>>;
+  const { fields, byName } = message.layout;
   enterRecord(output);
-  const oneofs = new Map<string, string>();
-  for (const field of message.fields) {
+  let oneofs: Map<string, string> | undefined;
+  for (const field of fields) {
     const part = Object.hasOwn(record, field.name) ? record[field.name] : undefined;
-    if (part === undefined || part === null) {
+    if (part === undefined || (part === null && !isNullAValue(field, record, fields))) {
       if (field.label === 'required') refuseData(`the field ${field.name} is missing`);
       continue;
     }
     if (field.oneof !== undefined) {
+      oneofs ??= new Map();
       const other = oneofs.get(field.oneof);
       if (other !== undefined) refuseData(`${other} and ${field.name} exclude each other`);
       oneofs.set(field.oneof, field.name);
@@ -35,36 +46,40 @@ function writeMessage(message: Message, given: unknown, output: ByteWriter): voi
     output.place.pop();
   }
   output.depth--;
-  const names = new Set(message.fields.map(({ name }) => name));
-  const unknown = Object.keys(record).find((name) => record[name] !== undefined && !names.has(name));
+  const unknown = Object.keys(record).find((name) => record[name] !== undefined && !byName.has(name));
   if (unknown !== undefined) refuseData(`${message.fullName} has no field ${show(unknown)}`);
 }
 
-function writeField(field: Field, value: unknown, output: ByteWriter): void {
-  if (field.keyType !== undefined) {
-    writeMap(field, value, output);
-    return;
-  }
-  if (field.label !== 'repeated') {
-    if (!isImplicit(field) || !isDefault(field, value)) writeTagged(field, value, output);
-    return;
-  }
+/** Null means that a field is absent, except for a `google.protobuf.Value` that no other field of its oneof excludes. */
+function isNullAValue(field: Field, record: Readonly<Record<string, unknown>>, fields: readonly Field[]): boolean {
+  if (field.label === 'repeated' || field.entry !== undefined || !acceptsNull(field.type)) return false;
+  if (field.oneof === undefined) return true;
+  const given = fields.filter(({ oneof, name }) => oneof === field.oneof && Object.hasOwn(record, name));
+  const chosen = given.find(({ name }) => record[name] !== null && record[name] !== undefined);
+  return (chosen ?? given.find(({ type, name }) => acceptsNull(type) && record[name] === null)) === field;
+}
+
+function writeField(field: Field, value: unknown, output: Output): void {
+  if (field.entry !== undefined) writeMap(field, field.entry, value, output);
+  else if (field.label === 'repeated') writeList(field, value, output);
+  else if (field.label !== 'implicit' || !isDefault(field, value)) writeTagged(field, value, output);
+}
+
+function writeList(field: Field, value: unknown, output: Output): void {
   if (!Array.isArray(value)) refuseData(`${show(value)} is not an array`);
   if (value.length === 0) return;
-  const isBlock = isPacked(field);
-  const target = isBlock ? createInner(output) : output;
+  if (field.isPacked) output.writer.tag(field.number, Wire.length).fork();
   for (const [index, item] of value.entries()) {
     output.place.push(index);
-    if (isBlock) writeValue(field, item, target);
+    if (field.isPacked) writeValue(field, item, output);
     else writeTagged(field, item, output);
     output.place.pop();
   }
-  if (isBlock) writeInner(field.number, target, output);
+  if (field.isPacked) output.writer.join();
 }
 
 function isDefault({ type }: Field, value: unknown): boolean {
-  if (typeof type === 'object')
-    return type.kind === 'enum' && (value === 0 || numbersOf(type).get(value as string) === 0);
+  if (typeof type === 'object') return type.kind === 'enum' && (value === 0 || type.numbers.get(value as string) === 0);
   return (
     Object.is(value, 0) ||
     value === 0n ||
@@ -74,68 +89,92 @@ function isDefault({ type }: Field, value: unknown): boolean {
   );
 }
 
-function writeMap(field: Field, value: unknown, output: ByteWriter): void {
+function writeMap({ number }: Field, entry: Message, value: unknown, output: Output): void {
   if (!isObject(value) || (value as unknown) instanceof Uint8Array) refuseData(`${show(value)} is not an object`);
+  const [keyField, valueField] = entry.fields as [Field, Field];
   for (const [key, item] of Object.entries(value)) {
     output.place.push(key);
-    const entry = createInner(output);
-    const keyType = field.keyType as 'string';
-    entry.varint(8 + wireTypeOf(keyType));
-    writeScalar(keyType, parseKey(keyType, key), entry);
-    entry.varint(16 + wireTypeOf(field.type));
-    writeValue(field, item, entry);
-    writeInner(field.number, entry, output);
+    output.writer.tag(number, Wire.length).fork();
+    writeTagged(keyField, parseKey(keyField.type as Scalar, key), output);
+    writeTagged(valueField, item, output);
+    output.writer.join();
     output.place.pop();
   }
 }
 
 /** Converts a JavaScript object key, which is always a string, to the map's key type. */
-function parseKey(type: string, key: string): unknown {
+function parseKey(type: Scalar, key: string): unknown {
   if (type === 'string') return key;
   if (type === 'bool')
     return key === 'true' || (key === 'false' ? false : refuseData(`the key ${show(key)} is neither true nor false`));
   return /^-?\d+$/.test(key) ? BigInt(key) : refuseData(`the key ${show(key)} is not an integer`);
 }
 
-function writeTagged(field: Field, value: unknown, output: ByteWriter): void {
-  output.varint(8 * field.number + (field.isGroup ? 3 : wireTypeOf(field.type)));
+function writeTagged(field: Field, value: unknown, output: Output): void {
+  output.writer.tag(field.number, field.wireType);
   writeValue(field, value, output);
-  if (field.isGroup) output.varint(8 * field.number + 4);
 }
 
-function writeValue({ type, isGroup }: Field, value: unknown, output: ByteWriter): void {
-  if (typeof type === 'string') {
-    writeScalar(type, value, output);
-    return;
-  }
-  if (!isMessage(type)) {
-    const number = typeof value === 'string' ? numbersOf(type).get(value) : value;
-    if (number === undefined) refuseData(`${show(value)} is not a value of ${type.fullName}`);
-    writeScalar('int32', number, output);
-    return;
-  }
-  if (isGroup) {
+function writeValue({ type, wireType, number }: Field, value: unknown, output: Output): void {
+  const { writer } = output;
+  if (typeof type === 'string') writeScalar(type, value, writer);
+  else if (!isMessage(type)) {
+    const known = typeof value === 'string' ? type.numbers.get(value) : value;
+    if (known === undefined) refuseData(`${show(value)} is not a value of ${type.fullName}`);
+    writeScalar('int32', known, writer);
+  } else if (wireType === Wire.startGroup) {
     writeMessage(type, value, output);
-    return;
+    writer.tag(number, Wire.endGroup);
+  } else {
+    writer.fork();
+    writeMessage(type, value, output);
+    writer.join();
   }
-  const inner = createInner(output);
-  writeMessage(type, value, inner);
-  output.varint(inner.length);
-  output.raw(inner.finish());
 }
 
-/**
- * Creates a writer for length-delimited content. It shares the path, so errors give the location in the whole
- * record.
- */
-function createInner(output: ByteWriter): ByteWriter {
-  const inner = new ByteWriter(output.place);
-  inner.depth = output.depth;
-  return inner;
+function writeScalar(type: Scalar, value: unknown, writer: BinaryWriter): void {
+  const refuse = (expected: string): never => refuseData(`${show(value)} is ${expected}`);
+  switch (type) {
+    case 'string':
+      if (typeof value === 'string' && !value.isWellFormed()) refuseData('the string has a lone surrogate');
+      writer.string(typeof value === 'string' ? value : refuse('not a string'));
+      return;
+    case 'bytes':
+      writer.bytes(value instanceof Uint8Array ? value : refuse('not a Uint8Array'));
+      return;
+    case 'bool':
+      writer.bool(typeof value === 'boolean' ? value : refuse('neither true nor false'));
+      return;
+    case 'double':
+      writer.double(typeof value === 'number' ? value : refuse('not a number'));
+      return;
+    case 'float':
+      writer.float(typeof value === 'number' ? Math.fround(value) : refuse('not a number'));
+      return;
+    default:
+      writer[type](checkInteger(type, value) as number);
+  }
 }
 
-function writeInner(number: number, inner: ByteWriter, output: ByteWriter): void {
-  output.varint(8 * number + 2);
-  output.varint(inner.length);
-  output.raw(inner.finish());
+const integerRanges = {
+  int32: [-(2 ** 31), 2 ** 31 - 1],
+  uint32: [0, 2 ** 32 - 1],
+  int64: [-(2n ** 63n), 2n ** 63n - 1n],
+  uint64: [0, 2n ** 64n - 1n],
+} as const;
+
+/** @returns a number for 32-bit types */
+function checkInteger(type: Scalar, value: unknown): number | bigint {
+  if (typeof value !== 'bigint' && !Number.isInteger(value)) return refuseData(`${show(value)} is not an integer`);
+  if (typeof value === 'number' && !Number.isSafeInteger(value))
+    return refuseData(`${value} may have been rounded; use a bigint beyond ${Number.MAX_SAFE_INTEGER}`);
+  const integer = value as number | bigint;
+  const isSmall = type.endsWith('32');
+  const isUnsigned = type.startsWith('uint') || type.startsWith('fixed');
+  const [least, most] = isUnsigned
+    ? integerRanges[isSmall ? 'uint32' : 'uint64']
+    : integerRanges[isSmall ? 'int32' : 'int64'];
+  if (integer < least || integer > most)
+    refuseData(`${integer} does not fit into ${type}: it must be from ${least} to ${most}`);
+  return isSmall ? Number(integer) : integer;
 }

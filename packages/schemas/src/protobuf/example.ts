@@ -1,7 +1,11 @@
 import { ExampleBudget } from '../base/example-budget.ts';
-import { isObject, setOwn } from '../base/json.ts';
-import { decodeMessage } from './decode.ts';
+import { setOwn } from '../base/json.ts';
+import { defaultOf } from './decode.ts';
 import { type Field, isMessage, type Message } from './model.ts';
+import { isConverted } from './well-known-values.ts';
+
+/** Deeper messages are left out, so that the example stays within the nesting limit of records. */
+const maxExampleDepth = 100;
 
 /** Creates a value with all fields of a message except recursive ones. @throws SchemaError if it is too large */
 export function createMessageExample(message: Message): unknown {
@@ -10,14 +14,13 @@ export function createMessageExample(message: Message): unknown {
 
 function createMessage(message: Message, budget: ExampleBudget, open: Set<Message>): unknown {
   budget.spend();
-  const wellKnown = message.fullName.startsWith('google.protobuf.') ? emptyOf(message) : undefined;
-  if (wellKnown !== undefined && !isObject(wellKnown)) return wellKnown;
+  if (isConverted(message)) return defaultOf(message);
   open.add(message);
   const value: Record<string, unknown> = {};
   const oneofs = new Set<string>();
   for (const field of message.fields) {
     const { type, oneof } = field;
-    const isRepeating = isMessage(type) && open.has(type);
+    const isRepeating = isMessage(type) && (open.has(type) || open.size >= maxExampleDepth);
     if (isRepeating || (oneof !== undefined && oneofs.has(oneof))) continue;
     if (oneof !== undefined) oneofs.add(oneof);
     setOwn(value, field.name, createField(field, budget, open));
@@ -34,12 +37,5 @@ function createField({ type, label, keyType }: Field, budget: ExampleBudget, ope
 }
 
 function createSingle(type: Exclude<Field['type'], Message>): unknown {
-  if (typeof type === 'object') return type.values[0]?.name;
-  if (type === 'string') return '';
-  if (type === 'bytes') return new Uint8Array();
-  return type === 'bool' ? false : 0;
-}
-
-function emptyOf(message: Message): unknown {
-  return decodeMessage(new Uint8Array(), message);
+  return typeof type === 'object' ? type.numbers.keys().next().value : defaultOf(type);
 }

@@ -1,73 +1,290 @@
-import { pushAll } from '../base/push-all.ts';
-import type { Field, Message, ProtoEnum, ProtoFile } from './model.ts';
+import type {
+  DescriptorProto,
+  EnumDescriptorProto,
+  FieldDescriptorProto,
+  FileDescriptorProto,
+  ServiceDescriptorProto,
+} from '@bufbuild/protobuf/wkt';
+import { deeper } from '../base/limits.ts';
+import { refuseSchema } from '../base/schema-error.ts';
+import {
+  allMessages,
+  defaultJsonName,
+  Edition,
+  editionOf,
+  has,
+  Label,
+  maxFieldNumber,
+  maxInt32,
+  qualify,
+  scalarOf,
+  Type,
+  Visibility,
+} from './descriptors.ts';
+import { formatOptions, type OptionsForm } from './format-options.ts';
+import { formatDefault, quote } from './literals.ts';
+import type { Options } from './options.ts';
 
-export interface ProtoForm {
-  /** Sorts fields by number, and other unordered elements by their text. */
+export interface ProtoForm extends Omit<OptionsForm, 'isHidden'> {
+  /** Sorts fields by number, and imports and reserved names by their text. */
   readonly sorted?: boolean;
-  /** Writes fully qualified type names, such as `.acme.Order`. */
-  readonly fullNames?: boolean;
 }
 
-/** Formats a file in a canonical form, regardless of how its source was written. */
-export function formatProto(file: ProtoFile, options: ProtoForm = {}): string {
-  const { sorted: isSorted = false } = options;
-  const lines = [file.syntax.startsWith('proto') ? `syntax = "${file.syntax}";` : `edition = "${file.syntax}";`];
-  if (file.package !== '') lines.push(`package ${file.package};`);
-  const imports = file.imports.map(({ path, kind }) => `import ${kind === '' ? '' : `${kind} `}"${path}";`);
-  pushAll(lines, order(imports, isSorted));
-  pushAll(lines, order(file.others, isSorted));
-  for (const message of file.messages) pushAll(lines, formatMessage(message, options));
-  for (const one of file.enums) pushAll(lines, formatEnum(one, isSorted));
-  return `${lines.join('\n')}\n`;
+/** Formats a descriptor as a .proto file. @throws SchemaError if no file has this descriptor */
+export function formatProto(file: FileDescriptorProto, form: ProtoForm = {}): string {
+  return new Formatter(file, form).formatFile();
 }
 
-function order(texts: readonly string[], isSorted: boolean): readonly string[] {
-  return isSorted ? [...texts].sort() : texts;
+/** Descriptors come from clients, so their names must not be able to add statements to the text. */
+function checkName(name: string, pattern = /^[A-Za-z_]\w*$/): string {
+  return pattern.test(name) ? name : refuseSchema('', `${JSON.stringify(name.slice(0, 100))} is not a valid name`);
 }
 
-const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+const dottedName = /^[\w.]+$/;
 
-function formatMessage(message: Message, form: ProtoForm): string[] {
-  return [`message ${message.name} {`, ...indent(formatBody(message, form)), '}'];
-}
+/** The nested messages of a file or a message. Maps and groups define some of them. */
+class Nested {
+  readonly name: string;
+  readonly #messages: readonly DescriptorProto[];
+  readonly #indexes = new Map<string, number>();
+  readonly #inline = new Set<DescriptorProto>();
+  #next = 0;
 
-function formatBody(message: Message, form: ProtoForm): string[] {
-  const { sorted: isSorted = false } = form;
-  const fields = isSorted ? [...message.fields].sort((one, other) => one.number - other.number) : message.fields;
-  const lines = [...order(message.others, isSorted)];
-  const oneofs = Map.groupBy(fields, ({ oneof }) => oneof);
-  for (const field of fields) {
-    if (field.oneof === undefined) pushAll(lines, formatField(field, message, form));
-    else if (oneofs.get(field.oneof)?.[0] === field) {
-      const members = oneofs.get(field.oneof) ?? [];
-      lines.push(
-        `oneof ${field.oneof} {`,
-        ...indent(members.flatMap((member) => formatField(member, message, form))),
-        '}',
-      );
+  constructor(name: string, messages: readonly DescriptorProto[], fields: readonly FieldDescriptorProto[]) {
+    this.name = name;
+    this.#messages = messages;
+    for (const [index, message] of messages.entries())
+      this.#indexes.set(message.name, index).set(`.${qualify(name, message.name)}`, index);
+    for (const field of fields) {
+      const message = this.definedBy(field);
+      if (message !== undefined) this.#inline.add(message);
     }
   }
-  const groups = new Set(fields.filter(({ isGroup }) => isGroup).map(({ typeName }) => typeName));
-  for (const inner of message.messages) if (!groups.has(inner.name)) pushAll(lines, formatMessage(inner, form));
-  for (const inner of message.enums) pushAll(lines, formatEnum(inner, isSorted));
-  return lines;
-}
 
-function formatField(field: Field, message: Message, form: ProtoForm): string[] {
-  const label = field.label === '' ? '' : `${field.label} `;
-  const options = field.options === '' ? '' : ` ${field.options}`;
-  if (field.isGroup) {
-    const group = message.messages.find(({ name }) => name === field.typeName) as Message;
-    return [`${label}group ${field.typeName} = ${field.number}${options} {`, ...indent(formatBody(group, form)), '}'];
+  definedBy({ type, label, typeName }: FieldDescriptorProto): DescriptorProto | undefined {
+    const message = this.#messages[this.#indexes.get(typeName) ?? -1];
+    const isMap = label === Label.repeated && message?.options?.mapEntry && message.field.length === 2;
+    return isMap || type === Type.group ? message : undefined;
   }
-  const type = form.fullNames && typeof field.type === 'object' ? `.${field.type.fullName}` : field.typeName;
-  const written = field.keyType === undefined ? type : `map<${field.keyType}, ${type}>`;
-  return [`${label}${written} ${field.name} = ${field.number}${options};`];
+
+  /** Takes the messages that are declared before the one that a field defines. */
+  takeBefore(field: FieldDescriptorProto): DescriptorProto[] {
+    return this.definedBy(field) === undefined ? [] : this.take(this.#indexes.get(field.typeName));
+  }
+
+  take(end: number = this.#messages.length): DescriptorProto[] {
+    const taken = this.#messages.slice(this.#next, end);
+    this.#next = Math.max(this.#next, end);
+    return taken.filter((message) => !this.#inline.has(message));
+  }
 }
 
-function formatEnum({ name, values, others }: ProtoEnum, isSorted: boolean): string[] {
-  const lines = values.map(
-    ({ name: value, number, options }) => `${value} = ${number}${options === '' ? '' : ` ${options}`};`,
-  );
-  return [`enum ${name} {`, ...indent([...order(others, isSorted), ...lines]), '}'];
+class Formatter {
+  readonly #file: FileDescriptorProto;
+  readonly #form: ProtoForm & OptionsForm;
+  readonly #edition: number;
+  readonly #lines: string[] = [];
+  #depth = 0;
+  #nesting = 0;
+
+  constructor(file: FileDescriptorProto, form: ProtoForm) {
+    this.#file = file;
+    this.#edition = editionOf(file);
+    const inner = new Set(file.package.split('.').slice(1));
+    for (const [message] of allMessages(file)) inner.add(message.name);
+    const isHidden = (name: string): boolean => inner.has(name.split('.')[0] as string);
+    this.#form = { ...form, isHidden };
+  }
+
+  formatFile(): string {
+    const file = this.#file;
+    const syntax = Object.entries(Edition).find(([, number]) => number === this.#edition)?.[0];
+    if (syntax === undefined || !/^(?:proto[23]|editions|)$/.test(file.syntax))
+      refuseSchema('', 'the syntax or edition is unknown; it must be one of proto2, proto3, 2023, 2024');
+    this.#add(`${this.#edition > Edition.proto3 ? 'edition' : 'syntax'} = "${syntax}";`);
+    if (file.package !== '') this.#add(`package ${checkName(file.package, dottedName)};`);
+    this.#formatImports();
+    this.#formatOptions(file.options);
+    for (const service of file.service) this.#formatService(service);
+    const nested = new Nested(file.package, file.messageType, file.extension);
+    this.#formatExtensions(file.extension, nested);
+    this.#formatMessages(nested.take(), nested);
+    for (const one of file.enumType) this.#formatEnum(one);
+    return `${this.#lines.join('\n')}\n`;
+  }
+
+  #add(line: string): void {
+    this.#lines.push(`${'  '.repeat(this.#depth)}${line}`);
+  }
+
+  #block(head: string, formatBody: () => void): void {
+    this.#add(`${head} {`);
+    this.#depth++;
+    formatBody();
+    this.#depth--;
+    this.#add('}');
+  }
+
+  #order(texts: readonly string[]): readonly string[] {
+    return this.#form.sorted ? texts.toSorted() : texts;
+  }
+
+  #formatImports(): void {
+    const { dependency, publicDependency, weakDependency, optionDependency } = this.#file;
+    const kinds = new Map<number, string>();
+    for (const index of weakDependency) kinds.set(index, 'weak ');
+    for (const index of publicDependency) kinds.set(index, 'public ');
+    const format = (kind: string, path: string): string => `import ${kind}"${checkName(path, /^[^"\n]*$/)}";`;
+    for (const line of this.#order(dependency.map((path, index) => format(kinds.get(index) ?? '', path))))
+      this.#add(line);
+    for (const path of this.#order(optionDependency)) this.#add(format('option ', path));
+  }
+
+  #formatOptions(options: Options | undefined): void {
+    for (const option of formatOptions(options, this.#form)) this.#add(`option ${option};`);
+  }
+
+  #optionList(options: Options | undefined, first: readonly string[] = []): string {
+    const list = [...first, ...formatOptions(options, this.#form)];
+    return list.length === 0 ? '' : ` [${list.join(', ')}]`;
+  }
+
+  #formatService({ name, options, method: methods }: ServiceDescriptorProto): void {
+    const format = (type: string, isStream: boolean): string =>
+      `(${isStream ? 'stream ' : ''}${checkName(type, dottedName)})`;
+    this.#block(`service ${checkName(name)}`, () => {
+      this.#formatOptions(options);
+      for (const method of methods) {
+        const input = format(method.inputType, method.clientStreaming);
+        const head = `rpc ${checkName(method.name)} ${input} returns ${format(method.outputType, method.serverStreaming)}`;
+        const list = formatOptions(method.options, this.#form).map((option) => `option ${option};`);
+        this.#add(list.length === 0 ? `${head};` : `${head} { ${list.join(' ')} }`);
+      }
+    });
+  }
+
+  #formatMessages(messages: readonly DescriptorProto[], outer: Nested): void {
+    for (const message of messages)
+      this.#block(`${visibilityOf(message)}message ${checkName(message.name)}`, () => this.#formatBody(message, outer));
+  }
+
+  /**
+   * Keeps maps in their place among the nested messages, because most serializers count their entries in message
+   * indexes. The canonical form does not, so that it does not matter whether a registry has kept that order.
+   */
+  #formatMessagesBefore(fields: readonly FieldDescriptorProto[], nested: Nested): void {
+    if (!this.#form.canonical) for (const field of fields) this.#formatMessages(nested.takeBefore(field), nested);
+  }
+
+  #formatBody(message: DescriptorProto, outer: Nested): void {
+    this.#nesting = deeper(this.#nesting);
+    const nested = new Nested(qualify(outer.name, message.name), message.nestedType, [
+      ...message.field,
+      ...message.extension,
+    ]);
+    const formatRange = ({ start, end }: Range): string =>
+      rangeOf(
+        start,
+        end - 1,
+        end === maxFieldNumber + 1 || (end === maxInt32 && message.options?.messageSetWireFormat === true),
+      );
+    this.#formatOptions(message.options);
+    this.#formatReserved(this.#orderRanges(message.reservedRange).map(formatRange), message.reservedName);
+    for (const range of this.#orderRanges(message.extensionRange))
+      this.#add(`extensions ${formatRange(range)}${this.#optionList(range.options)};`);
+    this.#formatFields(message, nested);
+    this.#formatExtensions(message.extension, nested);
+    this.#formatMessages(nested.take(), nested);
+    for (const inner of message.enumType) this.#formatEnum(inner);
+    this.#nesting--;
+  }
+
+  #orderRanges<T extends Range>(ranges: readonly T[]): readonly T[] {
+    return this.#form.sorted ? ranges.toSorted((one, other) => one.start - other.start) : ranges;
+  }
+
+  #formatReserved(ranges: readonly string[], names: readonly string[]): void {
+    const format = (name: string): string =>
+      this.#edition > Edition.proto3 ? checkName(name) : `"${checkName(name, /^[^"\n]*$/)}"`;
+    if (ranges.length > 0) this.#add(`reserved ${ranges.join(', ')};`);
+    if (names.length > 0) this.#add(`reserved ${this.#order(names).map(format).join(', ')};`);
+  }
+
+  #formatFields(message: DescriptorProto, nested: Nested): void {
+    const fields = this.#form.sorted
+      ? message.field.toSorted((one, other) => one.number - other.number)
+      : message.field;
+    const oneofOf = (field: FieldDescriptorProto) =>
+      has(field, 'oneofIndex') && !field.proto3Optional ? message.oneofDecl[field.oneofIndex] : undefined;
+    for (const [oneof, members] of Map.groupBy(fields, (field) => oneofOf(field) ?? field)) {
+      this.#formatMessagesBefore(members, nested);
+      if (oneof.$typeName === 'google.protobuf.FieldDescriptorProto') this.#formatField(oneof, nested);
+      else {
+        this.#block(`oneof ${checkName(oneof.name)}`, () => {
+          this.#formatOptions(oneof.options);
+          for (const member of members) this.#formatField(member, nested, '');
+        });
+      }
+    }
+  }
+
+  #formatExtensions(fields: readonly FieldDescriptorProto[], nested: Nested): void {
+    for (const field of fields) {
+      this.#formatMessagesBefore([field], nested);
+      this.#block(`extend ${checkName(field.extendee, dottedName)}`, () => this.#formatField(field, nested));
+    }
+  }
+
+  #formatField(field: FieldDescriptorProto, nested: Nested, label: string = this.#labelOf(field)): void {
+    const { name, jsonName } = field;
+    const hasJsonName = has(field, 'jsonName') && jsonName !== defaultJsonName(name) && !has(field, 'extendee');
+    const tail = `= ${field.number}${this.#optionList(field.options, [
+      ...(has(field, 'defaultValue') ? [`default = ${formatDefault(field)}`] : []),
+      ...(hasJsonName ? [`json_name = ${quote(jsonName)}`] : []),
+    ])}`;
+    const inline = nested.definedBy(field);
+    if (inline === undefined) this.#add(`${label}${typeOf(field)} ${checkName(name)} ${tail};`);
+    else if (field.type === Type.group)
+      this.#block(`${label}group ${checkName(inline.name)} ${tail}`, () => this.#formatBody(inline, nested));
+    else {
+      const types = inline.field.toSorted((one, other) => one.number - other.number).map(typeOf);
+      this.#add(`map<${types.join(', ')}> ${checkName(name)} ${tail};`);
+    }
+  }
+
+  #labelOf({ label, proto3Optional }: FieldDescriptorProto): string {
+    if (label === Label.repeated) return 'repeated ';
+    if (label === Label.required) return 'required ';
+    return this.#edition === Edition.proto2 || proto3Optional ? 'optional ' : '';
+  }
+
+  #formatEnum(one: EnumDescriptorProto): void {
+    this.#block(`${visibilityOf(one)}enum ${checkName(one.name)}`, () => {
+      this.#formatOptions(one.options);
+      const ranges = this.#orderRanges(one.reservedRange).map(({ start, end }) =>
+        rangeOf(start, end, end === maxInt32),
+      );
+      this.#formatReserved(ranges, one.reservedName);
+      for (const { name, number, options } of one.value)
+        this.#add(`${checkName(name)} = ${number}${this.#optionList(options)};`);
+    });
+  }
+}
+
+interface Range {
+  readonly start: number;
+  readonly end: number;
+}
+
+function rangeOf(first: number, last: number, isMax: boolean): string {
+  return first === last ? String(first) : `${first} to ${isMax ? 'max' : last}`;
+}
+
+function typeOf(field: FieldDescriptorProto): string {
+  return scalarOf(field) ?? checkName(field.typeName, dottedName);
+}
+
+function visibilityOf({ visibility }: DescriptorProto | EnumDescriptorProto): string {
+  if (visibility === Visibility.local) return 'local ';
+  return visibility === Visibility.export ? 'export ' : '';
 }

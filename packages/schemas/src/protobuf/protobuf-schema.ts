@@ -1,16 +1,18 @@
+import type { DescMessage } from '@bufbuild/protobuf';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
-import type { DecodeOptions, Schema, SchemaReference } from '../base/schema.ts';
+import type { DecodeOptions, ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { ProtoComparison } from './compare.ts';
+import { type CompiledFile, compile, formatSource, serialize } from './compile.ts';
 import { decodeMessage } from './decode.ts';
-import { createMessageEncoder } from './encode.ts';
+import { encodeMessage } from './encode.ts';
 import { createMessageExample } from './example.ts';
 import { formatProto } from './format.ts';
-import { allTypes, link } from './link.ts';
-import { isMessage, type Message, type ProtoFile } from './model.ts';
-import { readFile } from './read-file.ts';
-import { serializeFile } from './serialize.ts';
+import { findByIndexes, indexesOf } from './message-indexes.ts';
+import { messageOf } from './model.ts';
+import { reducedFormsOf } from './reduced-forms.ts';
 import { formatMessageTypes } from './types.ts';
+import { validateMessage } from './validate.ts';
 
 /** Selects the message type of a record. */
 export interface MessageOptions {
@@ -21,34 +23,46 @@ export interface MessageOptions {
 /** A Protobuf schema: the text of a .proto file, or a `FileDescriptorProto` in base64. */
 export class ProtobufSchema implements Schema {
   readonly type = 'PROTOBUF';
-  private readonly file: ProtoFile;
-  private readonly encoders = new Map<Message, (value: unknown) => Uint8Array>();
+  readonly #compiled: CompiledFile;
 
   /** @throws SchemaError */
-  constructor(text: string, references: readonly SchemaReference[] = []) {
-    this.file = readFile(text);
-    link(this.file, references, readFile);
+  constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
+    this.#compiled = compile(text, references, lenient);
   }
 
   get typeName(): string {
-    return this.file.messages[0]?.fullName ?? '';
+    return this.#compiled.file.messages[0]?.typeName ?? '';
   }
 
   get text(): string {
-    return formatProto(this.file);
+    return formatSource(this.#compiled.source);
   }
 
   get normalized(): string {
-    return formatProto(this.file, { sorted: true, fullNames: true });
+    const { proto, registry } = this.#compiled;
+    return formatProto(proto, { registry, canonical: true, sorted: true });
   }
 
   get identity(): string {
-    return formatProto(this.file, { fullNames: true });
+    const { proto, registry } = this.#compiled;
+    return formatProto(proto, { registry, canonical: true });
   }
 
-  /** The `FileDescriptorProto` in base64, without the descriptors of imports. */
+  /**
+   * `identity` and `normalized` of the forms in which a registry may have stored this schema after dropping parts of
+   * it: the options of oneofs, and for a descriptor also services, extensions, reserved ranges and most other options.
+   */
+  get reducedForms(): readonly Pick<Schema, 'identity' | 'normalized'>[] {
+    const { proto, registry, isFromDescriptor } = this.#compiled;
+    return reducedFormsOf(proto, isFromDescriptor).map((reduced) => ({
+      identity: formatProto(reduced, { registry, canonical: true }),
+      normalized: formatProto(reduced, { registry, canonical: true, sorted: true }),
+    }));
+  }
+
+  /** The whole `FileDescriptorProto` in base64, without the descriptors of imports. */
   get serialized(): string {
-    return Buffer.from(serializeFile(this.file)).toString('base64');
+    return Buffer.from(serialize(this.#compiled.proto)).toString('base64');
   }
 
   findReadProblems(writer: Schema, roles: Roles = defaultRoles, maxSteps?: number): Incompatibility[] {
@@ -56,65 +70,52 @@ export class ProtobufSchema implements Schema {
       throw new SchemaError('INVALID_SCHEMA', `the schema of the writer is ${writer.type}, not PROTOBUF`);
     }
     const comparison = new ProtoComparison(roles, maxSteps);
-    comparison.compareFiles(this.file, writer.file);
+    comparison.compareFiles(this.#compiled.file, writer.#compiled.file);
     return comparison.problems;
+  }
+
+  /** Checks a record without building its value. @throws SchemaError INVALID_DATA */
+  validate(bytes: Uint8Array, { message }: MessageOptions = {}): void {
+    validateMessage(bytes, messageOf(this.#findMessage(message)));
   }
 
   /** Protobuf's wire format is self-describing enough that decoding does not need the writer's schema. */
   decode(bytes: Uint8Array, { message }: DecodeOptions & MessageOptions = {}): unknown {
-    return decodeMessage(bytes, this.findMessage(message));
+    return decodeMessage(bytes, messageOf(this.#findMessage(message)));
   }
 
   encode(value: unknown, { message }: MessageOptions = {}): Uint8Array {
-    const found = this.findMessage(message);
-    let encode = this.encoders.get(found);
-    if (encode === undefined) {
-      encode = createMessageEncoder(found);
-      this.encoders.set(found, encode);
-    }
-    return encode(value);
+    return encodeMessage(value, messageOf(this.#findMessage(message)));
   }
 
   createExample({ message }: MessageOptions = {}): unknown {
-    return createMessageExample(this.findMessage(message));
+    return createMessageExample(messageOf(this.#findMessage(message)));
   }
 
   formatTypes(_name?: string, { message }: MessageOptions = {}): string {
-    return formatMessageTypes(this.findMessage(message));
+    return formatMessageTypes(messageOf(this.#findMessage(message)));
   }
 
   /**
    * Resolves message indexes to a full name. The first index selects a top-level message, the next a nested one,
    * etc.
+   *
+   * @param content - the encoded message. It decides if the indexes are ambiguous, because some serializers count
+   * the entries of maps as nested messages and others do not.
    */
-  messageAt(place: readonly number[]): string | undefined {
-    let messages: readonly Message[] = this.file.messages;
-    let found: Message | undefined;
-    for (const index of place) {
-      found = messages[index];
-      messages = found?.messages ?? [];
-    }
-    return found?.fullName;
+  messageAt(place: readonly number[], content?: Uint8Array): string | undefined {
+    return findByIndexes(this.#compiled.file, place, content)?.typeName;
   }
 
   /** The inverse of {@link messageAt}. @throws SchemaError INVALID_DATA if the message does not exist */
   placeOf(message?: string): readonly number[] {
-    const { fullName } = this.findMessage(message);
-    const place: number[] = [];
-    let messages: readonly Message[] = this.file.messages;
-    while (messages.length > 0) {
-      const index = messages.findIndex((each) => `${fullName}.`.startsWith(`${each.fullName}.`));
-      place.push(index);
-      if (messages[index]?.fullName === fullName) break;
-      messages = messages[index]?.messages ?? [];
-    }
-    return place;
+    return indexesOf(this.#findMessage(message));
   }
 
-  private findMessage(name: string | undefined): Message {
-    const found =
-      name === undefined ? this.file.messages[0] : allTypes(this.file).find((type) => type.fullName === name);
-    if (found !== undefined && isMessage(found)) return found;
+  #findMessage(name: string | undefined): DescMessage {
+    const { file, registry } = this.#compiled;
+    const found = name === undefined ? file.messages[0] : registry.getMessage(name);
+    if (found?.file === file) return found;
     return refuseData(name === undefined ? 'the schema has no message' : `the schema has no message ${name}`);
   }
 }

@@ -1,4 +1,5 @@
-import { refuseSchema } from '../base/schema-error.ts';
+import { refuseSchema, SchemaError } from '../base/schema-error.ts';
+import type { Report } from './descriptors.ts';
 
 /** An identifier, a number, a string literal or a punctuation character. */
 const token =
@@ -10,11 +11,14 @@ export class Tokens {
   readonly #tokens: string[] = [];
   readonly #offsets: number[] = [];
   readonly #text: string;
+  readonly #report: Report;
   #at = 0;
+  #isReported = false;
 
   /** @throws SchemaError INVALID_SCHEMA */
-  constructor(text: string) {
+  constructor(text: string, report: Report) {
     this.#text = text;
+    this.#report = report;
     for (let at = skipSpace(text, 0); at < text.length; at = skipSpace(text, at)) {
       token.lastIndex = at;
       const found = token.exec(text)?.[0];
@@ -30,6 +34,11 @@ export class Tokens {
   /** The next token, or an empty string at the end of the file. */
   get next(): string {
     return this.#tokens[this.#at] ?? '';
+  }
+
+  /** The token that is `distance` after the next one. */
+  peek(distance: number): string {
+    return this.#tokens[this.#at + distance] ?? '';
   }
 
   take(): string {
@@ -68,32 +77,75 @@ export class Tokens {
     const number = Number(this.next);
     if (this.next === '' || !Number.isInteger(number))
       this.refuse(`${what} is expected, not ${this.next === '' ? 'the end' : this.next}`);
+    if (!/^(?:0[0-7]*|[1-9]\d*|0[xX].+)$/.test(this.next)) this.report(`${what} is expected, not ${this.next}`);
     // Octal numbers begin with 0.
     return sign * (/^0[0-7]+$/.test(this.take()) ? Number.parseInt(this.#tokens[this.#at - 1] as string, 8) : number);
   }
 
-  string(): string {
-    if (!/^["']/.test(this.next)) this.refuse(`a quoted string is expected, not ${this.next}`);
-    return this.take().slice(1, -1);
+  get isString(): boolean {
+    return /^["']/.test(this.next);
   }
 
-  /** Reads up to and including the closing token, and returns the text without comments. */
-  rest(end: ';' | '}' | ']'): string {
-    const taken: string[] = [];
+  /** Reads adjacent string literals as one string, with escape sequences as they are written. */
+  string(): string {
+    if (!this.isString) this.refuse(`a quoted string is expected, not ${this.next}`);
+    let text = '';
+    while (this.isString) text += this.take().slice(1, -1);
+    return text;
+  }
+
+  /** Reads the value of an option, and returns its text without comments. */
+  value(): string {
+    if (this.next === '{') return this.#rest('}');
+    const taken = [this.take()];
+    const [first = ''] = taken;
+    if (first === '-') taken.push(this.take());
+    else if (/^["']/.test(first)) while (this.isString) taken.push(this.take());
+    if (!/^(?:[\w"']|\.\d)/.test(taken.at(-1) ?? '')) this.refuse(`a value is expected, not ${first}`, this.#at - 1);
+    return joinTokens(taken);
+  }
+
+  /** Parses a statement that records do not depend on. If it is malformed, it is reported and skipped up to `end`. */
+  skipIfMalformed(end: ';' | '}' | ']', parse: () => void): void {
+    const start = this.#at;
+    try {
+      parse();
+    } catch (error) {
+      if (!(error instanceof SchemaError) || error.code !== 'INVALID_SCHEMA') throw error;
+      this.#isReported = true;
+      this.#report('', error.message);
+      this.#at = start;
+      this.#rest(end);
+    }
+  }
+
+  #rest(end: string): string {
+    const start = this.#at;
     let depth = 0;
     for (;;) {
       const next = this.take();
-      taken.push(next);
       if ('{[('.includes(next)) depth++;
       else if ('}])'.includes(next)) depth--;
-      if (depth === 0 && next === end) return joinTokens(taken);
+      if (depth === 0 && next === end) return joinTokens(this.#tokens.slice(start, this.#at));
     }
+  }
+
+  /** Reports a problem that a stored schema may have. */
+  report(problem: string): void {
+    const place = this.#placeOf(this.#at);
+    this.#isReported = true;
+    this.#report(place, problem);
   }
 
   /** @throws SchemaError INVALID_SCHEMA with the line */
   refuse(problem: string, at: number = this.#at): never {
-    const lines = this.#text.slice(0, this.#offsets[at] ?? this.#text.length).split('\n');
-    return refuseSchema(`line ${lines.length}`, problem);
+    return refuseSchema(this.#placeOf(at), problem);
+  }
+
+  /** Counting lines takes linear time, so it is done only for the first problem. */
+  #placeOf(at: number): string {
+    if (this.#isReported) return '';
+    return `line ${this.#text.slice(0, this.#offsets[at] ?? this.#text.length).split('\n').length}`;
   }
 }
 
@@ -116,7 +168,7 @@ function joinTokens(tokens: readonly string[]): string {
   let text = '';
   for (const [index, next] of tokens.entries()) {
     const previous = tokens[index - 1] ?? '';
-    const isTight = previous === '' || '(.[<-'.includes(previous) || '.,;)]>'.includes(next) || next === ':';
+    const isTight = previous === '' || '(.[<-/'.includes(previous) || '.,;)]>/'.includes(next) || next === ':';
     text += isTight ? next : ` ${next}`;
   }
   return text;

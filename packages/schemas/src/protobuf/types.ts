@@ -1,5 +1,7 @@
 import { bodyOf, listOf, literal, mapOf, TypeWriter, unionOf } from '../types/type-writer.ts';
-import { type Field, isImplicit, isMessage, type Message, type Scalar } from './model.ts';
+import type { Scalar } from './descriptors.ts';
+import { type Field, isMessage, type Message } from './model.ts';
+import { isConverted } from './well-known-values.ts';
 
 const scalarTypes: Readonly<Partial<Record<Scalar, string>>> = {
   bool: 'boolean',
@@ -24,13 +26,11 @@ function typeOf(type: Field['type'], writer: TypeWriter): string {
   if (typeof type === 'string') return scalarTypes[type] ?? (type.endsWith('64') ? 'number | bigint' : 'number');
   if (!isMessage(type)) {
     // Values that the schema does not define are decoded as numbers.
-    const names = type.values.map(({ name }) => literal(name));
+    const names = [...type.numbers.keys()].map(literal);
     return writer.declare(type, type.name, 'type', () => ` = ${unionOf([...names, 'number'])};`);
   }
-  const known = Object.hasOwn(wellKnown, type.fullName) ? wellKnown[type.fullName] : undefined;
-  if (known !== undefined) return known;
-  const [value] = type.fields;
-  if (/^google\.protobuf\.\w+Value$/.test(type.fullName) && value !== undefined) return typeOf(value.type, writer);
+  // The other converted types are wrappers.
+  if (isConverted(type)) return wellKnown[type.fullName] ?? typeOf((type.fields[0] as Field).type, writer);
   return writer.declare(type, type.name, 'interface', () =>
     bodyOf(type.fields.map((field) => describe(field, writer))),
   );
@@ -41,5 +41,5 @@ function describe(field: Field, writer: TypeWriter): { name: string; type: strin
   const type = typeOf(field.type, writer);
   if (keyType !== undefined) return { name, type: mapOf(type), isOptional: false };
   if (label === 'repeated') return { name, type: listOf(type), isOptional: false };
-  return { name, type, isOptional: !isImplicit(field) && label !== 'required' };
+  return { name, type, isOptional: label === '' };
 }

@@ -1,6 +1,6 @@
 import { isObject, type Json, setOwn } from '../base/json.ts';
 import { formatTimestamp, parseTimestamp } from '../base/times.ts';
-import type { Message } from './model.ts';
+import { type FieldType, isMessage, type Message } from './model.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -53,20 +53,47 @@ function kindOf(value: Json): string {
 }
 
 const wrappers = ['Double', 'Float', 'Int64', 'UInt64', 'Int32', 'UInt32', 'Bool', 'String', 'Bytes'];
+
+/** The conversions, by the name and the fields of their type. A schema may give one of these names to another type. */
 const conversions: ReadonlyMap<string, Conversion> = new Map([
-  ['google.protobuf.Timestamp', timestamp],
-  ['google.protobuf.Struct', struct],
-  ['google.protobuf.ListValue', list],
-  ['google.protobuf.Value', anyValue],
-  ...wrappers.map((name): [string, Conversion] => [`google.protobuf.${name}Value`, wrapper]),
+  ['Timestamp: implicit int64 seconds, implicit int32 nanos', timestamp],
+  ['Struct: map Value fields', struct],
+  ['ListValue: repeated Value values', list],
+  [
+    'Value: NullValue null_value, double number_value, string string_value, bool bool_value, Struct struct_value, ListValue list_value',
+    anyValue,
+  ],
+  ...wrappers.map((name): [string, Conversion] => [`${name}Value: implicit ${name.toLowerCase()} value`, wrapper]),
 ]);
 
-export function fromMessage({ fullName }: Message, fields: Fields): unknown {
-  const conversion = conversions.get(fullName);
+const known = new WeakMap<Message, Conversion | undefined>();
+
+function conversionOf(message: Message): Conversion | undefined {
+  if (!message.fullName.startsWith('google.protobuf.')) return undefined;
+  if (!known.has(message)) {
+    const fields = message.fields.map(({ entry, label, type, name }) =>
+      `${entry ? 'map' : label} ${typeof type === 'string' ? type : type.name} ${name}`.trim(),
+    );
+    known.set(message, conversions.get(`${message.fullName.slice('google.protobuf.'.length)}: ${fields.join(', ')}`));
+  }
+  return known.get(message);
+}
+
+/** Whether values of a message type are not objects with its fields. */
+export function isConverted(message: Message): boolean {
+  return conversionOf(message) !== undefined;
+}
+
+export function acceptsNull(type: FieldType): boolean {
+  return isMessage(type) && conversionOf(type) === anyValue;
+}
+
+export function fromMessage(message: Message, fields: Fields): unknown {
+  const conversion = conversionOf(message);
   return conversion === undefined ? fields : conversion.from(fields);
 }
 
-export function toMessage({ fullName }: Message, value: unknown): unknown {
-  const conversion = conversions.get(fullName);
+export function toMessage(message: Message, value: unknown): unknown {
+  const conversion = conversionOf(message);
   return conversion === undefined ? value : conversion.to(value);
 }

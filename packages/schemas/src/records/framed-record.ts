@@ -9,6 +9,8 @@ export interface FramedRecord {
   readonly typeName: string;
   /** @throws SchemaError INVALID_DATA if the content does not match the schema */
   decode(): unknown;
+  /** Checks the content without building its value. @throws SchemaError INVALID_DATA as `decode` does */
+  validate(): void;
 }
 
 /**
@@ -17,11 +19,20 @@ export interface FramedRecord {
  * @throws SchemaError INVALID_DATA if it names a Protobuf message that the schema does not have
  */
 export function openFrame(schema: Schema, { content, place }: SchemaFrame): FramedRecord {
-  if (!(schema instanceof ProtobufSchema)) return { typeName: schema.typeName, decode: () => schema.decode(content) };
+  if (!(schema instanceof ProtobufSchema))
+    return {
+      typeName: schema.typeName,
+      decode: () => schema.decode(content),
+      validate: () => schema.validate(content),
+    };
   const { numbers, end } = readPlace(place ?? content);
-  const typeName = schema.messageAt(numbers) ?? refuseData(`there is no message at ${numbers.join('.')}`);
-  const message = place === undefined ? content.subarray(end) : content;
-  return { typeName, decode: () => schema.decode(message, { message: typeName }) };
+  const bytes = place === undefined ? content.subarray(end) : content;
+  const message = schema.messageAt(numbers, bytes) ?? refuseData(`there is no message at ${numbers.join('.')}`);
+  return {
+    typeName: message,
+    decode: () => schema.decode(bytes, { message }),
+    validate: () => schema.validate(bytes, { message }),
+  };
 }
 
 /**

@@ -132,8 +132,9 @@ describe('Protobuf schemas', () => {
 
   it('have the same text however they are written, which is that schema again', () => {
     const schema = new ProtobufSchema(`syntax="proto2";package a.b; // Orders
-      option (my.option) = { a: 1 b: "x;y" }; import public "google/protobuf/descriptor.proto";
+      option (mine) = { id: "x;y" n: 1 }; import public "google/protobuf/descriptor.proto";
       extend google.protobuf.FieldOptions { optional string owner = 50000; }
+      extend google.protobuf.FileOptions { optional Order mine = 50000; }
       service Orders { rpc Place (Order) returns (stream Order) { option deprecated = true; } }
       message Order { reserved 5, 7 to 9; required string id=1[deprecated=true,(owner)="x"]; oneof o { int32 n = 2; }
       optional group G = 3 { optional Inner i = 1; } message Inner {} extensions 100 to max; enum E { A = -1; B = 0x10; } }`);
@@ -145,6 +146,9 @@ describe('Protobuf schemas', () => {
   it('are parsed in linear time and bounded depth', () => {
     expect(problemOf(() => new ProtobufSchema(`syntax = "proto3"; ${'message A {'.repeat(50_000)}`))).toContain(
       'SCHEMA_TOO_COMPLEX',
+    );
+    expect(problemOf(() => new ProtobufSchema(`message ${'A'.repeat(1025)} { optional int32 a = 1; }`))).toContain(
+      'more than 1024 characters',
     );
     const fields = Array.from(
       { length: 20_000 },

@@ -21,6 +21,8 @@ import { findSubject, type Services, scopeOf, targetSubject } from './services.t
 interface Registration {
   readonly subject: string;
   readonly given: GivenSchema;
+  /** The schema as it was sent. Its canonical text may lack what makes it invalid. */
+  readonly sent: SchemaContent;
   readonly isNormalized: boolean;
   /** Allowed only in mode IMPORT, or if the schema already has this id. */
   readonly id: number | undefined;
@@ -52,12 +54,27 @@ class Registrations {
     const content = readSchema(services, subject, request);
     const isNormalized = query.flag('normalize') || configInScope(services.reader.state, subject).normalize === true;
     const given = await services.catalog.read(scopeOf(services, subject), content, isNormalized);
-    return { subject, given, isNormalized, id: readNumber(body, 'id'), version: readNumber(body, 'version') };
+    return {
+      subject,
+      given,
+      sent: content,
+      isNormalized,
+      id: readNumber(body, 'id'),
+      version: readNumber(body, 'version'),
+    };
   }
 
-  /** The versions of the subject that have the schema, the latest first. */
-  find({ subject, given, isNormalized }: Registration): Promise<readonly Version[]> {
-    return this.#services.catalog.findVersions(scopeOf(this.#services, subject), subject, given, isNormalized);
+  /**
+   * The versions of the subject that have the schema, the latest first.
+   *
+   * @param mayBeIncomplete - whether a version without the schema's options will do if no other is found
+   */
+  async find({ subject, given, isNormalized }: Registration, mayBeIncomplete: boolean): Promise<readonly Version[]> {
+    const { catalog } = this.#services;
+    const scope = scopeOf(this.#services, subject);
+    const found = await catalog.findVersions(scope, subject, given, isNormalized);
+    if (!mayBeIncomplete || found.some(({ isDeleted }) => !isDeleted)) return found;
+    return [...found, ...(await catalog.findIncomplete(scope, subject, given, isNormalized))];
   }
 
   register(registration: Registration): Promise<Registered> {
@@ -79,20 +96,18 @@ class Registrations {
     const revision = state.subjects.get(subject)?.revision;
     if (isImport && id === undefined)
       refuse('NOT_PERMITTED', `subject "${subject}" is in mode IMPORT, which needs an id`);
-    const existing = (await this.find(registration)).find(
+    const isReadOnly = mode !== 'READWRITE' && !isImport;
+    const existing = (await this.find(registration, isReadOnly)).find(
       (one) =>
         !one.isDeleted &&
         (id === undefined || one.schema.id === id) &&
         (!isImport || version === undefined || one.version === version),
     );
     if (existing !== undefined) return existing;
-    if (mode !== 'READWRITE' && !isImport)
-      refuse('NOT_PERMITTED', `subject "${subject}" is in mode ${mode}, which allows no new versions`);
+    if (isReadOnly) refuse('NOT_PERMITTED', `subject "${subject}" is in mode ${mode}, which allows no new versions`);
     // Schemas are looked up leniently, because stored and imported ones may have faults that a new one must not have.
     const scope = scopeOf(this.#services, subject);
-    const strict = isImport
-      ? undefined
-      : await this.#services.catalog.read(scope, registration.given.content, false, true);
+    const strict = isImport ? undefined : await this.#services.catalog.read(scope, registration.sent, false, true);
     const plan = isImport ? await this.#planImport(registration, id as number) : await this.#planVersion(registration);
     return reader.write((): Commit<Registered | typeof outdated> => {
       const isSame = reader.state === state && state.subjects.get(subject)?.revision === revision;
@@ -206,7 +221,7 @@ export function registerRoutes(services: Services): readonly Route[] {
         const { query } = request;
         const subject = targetSubject(services, request);
         findSubject(services, subject, query.flag('deleted'));
-        const found = await registrations.find(await registrations.read(request));
+        const found = await registrations.find(await registrations.read(request), true);
         const version = found.find(({ isDeleted }) => !isDeleted) ?? (query.flag('deleted') ? found[0] : undefined);
         if (version === undefined) refuse('SCHEMA_NOT_FOUND', `subject "${subject}" does not have this schema`);
         return json(await describeVersion(services.catalog, scopeOf(services, subject), version, query.text('format')));

@@ -64,12 +64,15 @@ export class Catalog {
 
   /**
    * The versions of a subject that have the schema, the latest first. Metadata and rules count if the client sent them.
+   *
+   * @param hasOtherWords - whether `given.forms` are not those of its text, so that all versions are candidates
    */
   async findVersions(
     scope: Scope,
     subject: string,
     given: GivenSchema,
     isNormalized: boolean,
+    hasOtherWords = false,
   ): Promise<readonly Version[]> {
     const candidates = new Set<StoredSchema>();
     for (const { schema } of scope.state.context(scope.context).similar(given.content)) candidates.add(schema);
@@ -78,11 +81,31 @@ export class Catalog {
     for (const version of versions.toReversed()) {
       const { schema } = version;
       const mayBeResolved = given.content.references.length === 0 && schema.references.length > 0;
-      if (!candidates.has(schema) && !mayBeResolved) continue;
+      if (!candidates.has(schema) && !mayBeResolved && !hasOtherWords) continue;
       if (!hasExtras(schema, given.content)) continue;
       if (await this.#isSame(scope, given, schema, isNormalized)) found.push(version);
     }
-    return found;
+    // Earlier releases told more notations apart, so two versions may now be the same schema. Each keeps its id.
+    const exact = found.find(
+      ({ schema, isDeleted }) =>
+        !isDeleted && schema.text === given.content.text && extrasOf(schema) === extrasOf(found[0]?.schema ?? schema),
+    );
+    return exact === undefined ? found : [exact, ...found.filter((version) => version !== exact)];
+  }
+
+  /** Like {@link findVersions}, for versions that lack the parts of the schema that earlier releases did not store. */
+  async findIncomplete(
+    scope: Scope,
+    subject: string,
+    given: GivenSchema,
+    isNormalized: boolean,
+  ): Promise<readonly Version[]> {
+    for (const reduced of given.forms.reduced) {
+      const forms = { ...given.forms, ...reduced };
+      const found = await this.findVersions(scope, subject, { ...given, forms }, isNormalized, true);
+      if (found.length > 0) return found;
+    }
+    return [];
   }
 
   /** The schema of a context with exactly this content. */
@@ -95,8 +118,7 @@ export class Catalog {
 
   /** Whether a schema is equivalent and has the same references, metadata and rules. */
   isExactly(scope: Scope, given: GivenSchema, schema: StoredSchema): Promise<boolean> {
-    const extras = ({ metadata, ruleSet }: SchemaContent): string => stableText([metadata, ruleSet]);
-    if (extras(schema) !== extras(given.content) || !hasSameReferences(given.content, schema, false))
+    if (extrasOf(schema) !== extrasOf(given.content) || !hasSameReferences(given.content, schema, false))
       return Promise.resolve(false);
     return this.#isSame(scope, given, schema, false);
   }
@@ -150,6 +172,10 @@ async function refuseInvalid<T>(work: Promise<T>): Promise<T> {
     if (error instanceof SchemaError) refuse('INVALID_SCHEMA', `invalid schema: ${error.message}`);
     throw error;
   }
+}
+
+function extrasOf({ metadata, ruleSet }: SchemaContent): string {
+  return stableText([metadata, ruleSet]);
 }
 
 function hasExtras(schema: StoredSchema, { metadata, ruleSet }: { metadata?: Metadata; ruleSet?: RuleSet }): boolean {

@@ -65,7 +65,7 @@ function checkPart(record: KafkaRecord, part: RecordPart, index: number, progres
         return `has one schema too many: a batch may have ${maxSchemasPerBatch}`;
       used.set(place, progress.last);
     }
-    if (decodes) opened?.decode();
+    if (decodes) opened?.validate();
     return undefined;
   } catch (thrown) {
     if (!(thrown instanceof SchemaError)) throw thrown;

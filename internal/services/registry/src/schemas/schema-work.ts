@@ -35,6 +35,8 @@ export interface SchemaForms {
   readonly normalizedIdentity: string;
   /** Avro only: equal for equivalent schemas, whether types are referenced or inlined. */
   readonly resolvedIdentity: string | undefined;
+  /** Protobuf only: the identities of the incomplete forms in which the schema may have been stored. */
+  readonly reduced: readonly Pick<SchemaForms, 'identity' | 'normalizedIdentity'>[];
 }
 
 /** The expensive schema operations. They take and return plain data, so that they can run in a worker thread. */
@@ -71,6 +73,10 @@ export const schemaWork: SchemaWork = {
       identity: hash(schema.identity),
       normalizedIdentity: hash(normalized),
       resolvedIdentity: schema instanceof AvroSchema ? hash(schema.resolved) : undefined,
+      reduced: (schema instanceof ProtobufSchema ? schema.reducedForms : []).map((form) => ({
+        identity: hash(form.identity),
+        normalizedIdentity: hash(form.normalized),
+      })),
     };
   },
   check: (level, next, earlier) => checkCompatibility(level, parse(next), earlier.map(parse)),

@@ -1,7 +1,10 @@
 import type { SchemaContent } from './model.ts';
 
-/** An unclosed comment matches to the end of the text, so that the search takes linear time. */
-const comment = /\/\*[\s\S]*?(?:\*\/|$)|\/\/[^\n]*/g;
+/** Comments and strings of a .proto file. Unclosed ones match as well, so that the search takes linear time. */
+const protoNoise = /\/\*[\s\S]*?(?:\*\/|$)|\/\/[^\n]*|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?/g;
+/** The start of an option statement, which would look like a field; a field or an enum value; a type; a package. */
+const protoName =
+  /(?:^|[;{}])\s*option\b[\w.()\s]*|\b(\w+)\s*=[\s-]*\d[\w.]*\s*(?=[;[{])|\b(?:message|enum)\s+(\w+)(?<!Entry)\s*(?=\{)|\bpackage\s+([\w.]+)\s*(?=;)/g;
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_';
 const isLetter: Uint8Array = new Uint8Array(0x80);
@@ -30,9 +33,20 @@ let last = { type: '', text: '', sum: 0 };
 function computeSum(type: SchemaContent['type'], text: string): number {
   words.clear();
   let sum = 0;
-  for (const hash of hashesOf(type === 'PROTOBUF' ? text.replace(comment, ' ') : text, words))
+  for (const hash of hashesOf(type === 'PROTOBUF' ? namesOf(text) : text, words))
     if (!optional.has(hash)) sum = (sum + hash) | 0;
   return sum;
+}
+
+/**
+ * The names that a .proto file defines. Options and numbers have many notations, and the entry of
+ * a map may or may not be spelled out.
+ */
+function namesOf(text: string): string {
+  let names = 'key value';
+  for (const [, field, type, scope] of text.replace(protoNoise, ' ').matchAll(protoName))
+    names += ` ${field ?? type ?? scope ?? ''}`;
+  return names;
 }
 
 /** Adds a number for each word. A regular expression would take ten times as long as this loop. */

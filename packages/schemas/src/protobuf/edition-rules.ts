@@ -1,0 +1,159 @@
+import type { DescEnum, DescExtension, DescField, DescFile, DescMessage } from '@bufbuild/protobuf';
+import type { FeatureSet } from '@bufbuild/protobuf/wkt';
+import { refuseSchema, SchemaError } from '../base/schema-error.ts';
+import { Edition, has, Label, Presence, Type, Visibility } from './descriptors.ts';
+import { library } from './library.ts';
+import { findOptions, type Options } from './options.ts';
+import { canBePacked, type Definitions, definitionsOf, placeOf } from './rules.ts';
+
+/** Checks protoc's rules for features, and for the options that they replace. @throws SchemaError INVALID_SCHEMA */
+export function checkEditionRules(file: DescFile): void {
+  const { edition, proto } = file;
+  for (const { options, place } of findOptions(proto)) {
+    if (options.features === undefined) continue;
+    if (edition <= Edition.proto3) refuseSchema(place, 'features need an edition, not proto2 or proto3');
+    checkFeatures(options.features, edition, place);
+  }
+  if (edition <= Edition.proto3) return;
+  if (proto.options?.features?.fieldPresence === Presence.required)
+    refuseSchema('', 'LEGACY_REQUIRED cannot be the default of a file');
+  if (proto.options?.javaStringCheckUtf8) refuseSchema('', 'editions do not have the option java_string_check_utf8');
+  if (edition >= Edition[2024] && proto.options !== undefined && has(proto.options, 'javaMultipleFiles'))
+    refuseSchema('', 'edition 2024 does not have the option java_multiple_files');
+  for (const field of definitionsOf(file).fields) {
+    const problem = findReplacedOption(field, edition) ?? findFeatureProblem(field);
+    if (problem !== undefined) refuseSchema(placeOf(field), problem);
+  }
+}
+
+/** The features of later editions. The library's copy of descriptor.proto does not say when they were introduced. */
+const introduced: Readonly<Record<string, number>> = {
+  enforce_naming_style: Edition[2024],
+  default_symbol_visibility: Edition[2024],
+  enforce_proto_limits: Edition[2024] + 1,
+};
+
+function checkFeatures(features: FeatureSet, edition: number, place: string): void {
+  for (const { name, localName } of library().FeatureSetSchema.fields) {
+    const key = localName as keyof FeatureSet;
+    if (!has(features, key)) continue;
+    if (features[key] === 0) refuseSchema(place, `features.${name} must have a known value`);
+    if (edition < (introduced[name] ?? 0)) refuseSchema(place, `features.${name} needs a later edition`);
+  }
+}
+
+function findReplacedOption({ proto: { options } }: DescField | DescExtension, edition: number): string | undefined {
+  if (options === undefined) return undefined;
+  if (has(options, 'packed')) return 'editions do not have the option packed; use features.repeated_field_encoding';
+  return edition >= Edition[2024] && has(options, 'ctype') ? 'edition 2024 does not have the option ctype' : undefined;
+}
+
+function findFeatureProblem(field: DescField | DescExtension): string | undefined {
+  const { label, type, options } = field.proto;
+  const features = options?.features;
+  if (features === undefined) return undefined;
+  const isMap = field.fieldKind === 'map';
+  if (features.fieldPresence && (label === Label.repeated || field.oneof !== undefined || field.kind === 'extension'))
+    return 'repeated fields, fields of a oneof and extensions cannot set features.field_presence';
+  if (features.fieldPresence === Presence.implicit && type === Type.message)
+    return 'a message cannot have implicit presence';
+  if (features.repeatedFieldEncoding && label !== Label.repeated)
+    return 'only repeated fields can set features.repeated_field_encoding';
+  if (features.repeatedFieldEncoding === 1 && !canBePacked(field))
+    return 'only repeated numbers, enums and booleans can be packed';
+  const types: readonly (number | undefined)[] = isMap ? [field.mapKey, field.scalar] : [type];
+  if (features.utf8Validation && !types.includes(Type.string)) return 'only strings can set features.utf8_validation';
+  if (features.messageEncoding && (type !== Type.message || isMap))
+    return 'only messages can set features.message_encoding';
+  return undefined;
+}
+
+/**
+ * Checks the naming style and the visibility of types. protoc removes the features that relax these rules from the
+ * descriptors in generated code, so they apply only to text.
+ *
+ * @throws SchemaError INVALID_SCHEMA
+ */
+export function checkSourceRules(file: DescFile): void {
+  const definitions = definitionsOf(file);
+  for (const field of definitions.fields) {
+    const type = field.message ?? field.enum;
+    if (type !== undefined && type.file !== file && !isExported(type))
+      refuseSchema(placeOf(field), `${type.typeName} is local to its file; declare it with export`);
+  }
+  if (file.edition >= Edition[2024]) checkNamingStyle(file, definitions);
+}
+
+export function hasNamingStyle(file: DescFile): boolean {
+  try {
+    if (file.edition >= Edition[2024]) checkNamingStyle(file, definitionsOf(file));
+    return true;
+  } catch (error) {
+    if (!(error instanceof SchemaError)) throw error;
+    return false;
+  }
+}
+
+function checkNamingStyle(file: DescFile, definitions: Definitions): void {
+  if (file.proto.package !== '' && hasStyle([file]))
+    for (const part of file.proto.package.split('.')) checkStyle(file.proto.package, part, 'lower_snake_case');
+  const check = (element: Element, place: string, style: keyof typeof styles, ...outer: Element[]): void => {
+    if (hasStyle([element, ...outer, file])) checkStyle(place, element.name, style);
+  };
+  for (const type of [...definitions.messages, ...definitions.enums]) {
+    const outer = outerMessages(type.parent);
+    check(type, type.typeName, 'TitleCase', ...outer);
+    if (type.kind === 'enum')
+      for (const value of type.values) check(value, type.typeName, 'UPPER_SNAKE_CASE', type, ...outer);
+    else for (const oneof of type.oneofs) check(oneof, type.typeName, 'lower_snake_case', type, ...outer);
+  }
+  for (const field of definitions.fields)
+    check(
+      field,
+      placeOf(field),
+      'lower_snake_case',
+      ...(field.oneof ? [field.oneof] : []),
+      ...outerMessages(field.parent),
+    );
+  for (const service of file.services) {
+    check(service, service.typeName, 'TitleCase');
+    for (const method of service.methods) check(method, service.typeName, 'TitleCase', service);
+  }
+}
+
+interface Element {
+  readonly name: string;
+  readonly proto: { readonly options?: Options | undefined };
+}
+
+const styles = {
+  TitleCase: /^[A-Z][A-Za-z\d]*$/,
+  lower_snake_case: /^[a-z][a-z\d]*(?:_[a-z][a-z\d]*)*$/,
+  UPPER_SNAKE_CASE: /^[A-Z][A-Z\d]*(?:_[A-Z][A-Z\d]*)*$/,
+} as const;
+
+function checkStyle(place: string, name: string, style: keyof typeof styles): void {
+  if (!styles[style].test(name))
+    refuseSchema(place, `${name} must be in ${style}, or have features.enforce_naming_style = STYLE_LEGACY`);
+}
+
+/** @param scopes - an element and those around it, the innermost first */
+function hasStyle(scopes: readonly Element[]): boolean {
+  const style = scopes.map(({ proto }) => proto.options?.features?.enforceNamingStyle).find(Boolean);
+  return style !== library().FeatureSet_EnforceNamingStyle.STYLE_LEGACY;
+}
+
+function outerMessages(parent: DescMessage | undefined): DescMessage[] {
+  const messages: DescMessage[] = [];
+  for (let outer = parent; outer !== undefined; outer = outer.parent) messages.push(outer);
+  return messages;
+}
+
+function isExported({ proto, file, parent }: DescMessage | DescEnum): boolean {
+  if (proto.visibility) return proto.visibility === Visibility.export;
+  const { EXPORT_ALL, EXPORT_TOP_LEVEL } = library().FeatureSet_VisibilityFeature_DefaultSymbolVisibility;
+  const rule =
+    file.proto.options?.features?.defaultSymbolVisibility ||
+    (file.edition < Edition[2024] ? EXPORT_ALL : EXPORT_TOP_LEVEL);
+  return rule === EXPORT_ALL || (rule === EXPORT_TOP_LEVEL && parent === undefined);
+}

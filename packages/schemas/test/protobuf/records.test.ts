@@ -1,0 +1,157 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { openFrame, ProtobufSchema, SchemaError } from '../../src/index.ts';
+
+const proto3 = (text: string): ProtobufSchema => new ProtobufSchema(`syntax = "proto3"; ${text}`);
+
+function problemOf(run: () => unknown): string | undefined {
+  try {
+    run();
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof SchemaError)) throw error;
+    return `${error.code}: ${error.message}`;
+  }
+}
+
+describe('values', () => {
+  it('keep null in a Struct and in a Value', () => {
+    const schema = proto3(`import "google/protobuf/struct.proto";
+      message M { google.protobuf.Struct data = 1; google.protobuf.Value one = 2; oneof o { google.protobuf.Value a = 3; int32 b = 4; } }`);
+    const value = { data: { none: null }, one: null, a: null };
+    expect(schema.decode(schema.encode(value))).toEqual(value);
+    expect(schema.decode(schema.encode({ data: null, a: null, b: 1 }))).toEqual({ b: 1 });
+  });
+
+  it('merge the parts of a message, unless another field of its oneof comes between them', () => {
+    const schema = proto3(
+      'message M { Part part = 1; oneof o { Part a = 2; int32 b = 3; } } message Part { int32 x = 1; repeated int32 y = 2; }',
+    );
+    const join = (...values: object[]) => schema.decode(Buffer.concat(values.map((value) => schema.encode(value))));
+    expect(join({ part: { x: 1, y: [1] } }, { part: { y: [2] } })).toEqual({ part: { x: 1, y: [1, 2] } });
+    expect(join({ a: { x: 1 } }, { b: 1 }, { a: { y: [2] } })).toEqual({ a: { x: 0, y: [2] } });
+  });
+
+  it('follow the features of editions', () => {
+    const schema = new ProtobufSchema(`edition = "2023"; message M {
+      M inner = 1 [features.message_encoding = DELIMITED];
+      int32 n = 2 [features.field_presence = IMPLICIT];
+      repeated int32 list = 3 [features.repeated_field_encoding = EXPANDED];
+    }`);
+    const bytes = Uint8Array.of(11, 16, 7, 12, 24, 1, 24, 2);
+    const value = { inner: { n: 7, list: [] }, n: 0, list: [1, 2] };
+    expect(schema.decode(bytes)).toEqual(value);
+    expect(schema.encode(value)).toEqual(bytes);
+  });
+
+  it('are plain messages if a type has only the name of a well-known one', () => {
+    expect(proto3('package google.protobuf; message Timestamp { string at = 1; }').decode(new Uint8Array())).toEqual({
+      at: '',
+    });
+  });
+
+  it('are refused if defaults would make them huge, although the record is valid', () => {
+    const fields = Array.from({ length: 200 }, (_, index) => `int32 f${index} = ${index + 1};`).join(' ');
+    const schema = proto3(`message M { repeated Wide list = 1; } message Wide { ${fields} }`);
+    const record = Buffer.alloc(400_000, Uint8Array.of(10, 0));
+    expect(problemOf(() => schema.validate(record))).toBeUndefined();
+    expect(problemOf(() => schema.decode(record))).toContain('its value more than 4200000 fields');
+  });
+
+  it('have an example and types for a long chain of messages', () => {
+    const chain = Array.from({ length: 5000 }, (_, index) => `message M${index} { M${(index + 1) % 5000} next = 1; }`);
+    const schema = proto3(chain.join('\n'));
+    expect(schema.decode(schema.encode(schema.createExample()))).toHaveProperty('next.next');
+    expect(schema.formatTypes()).toContain('interface M4999');
+  });
+});
+
+describe('validation', () => {
+  const schema =
+    new ProtobufSchema(`syntax = "proto2"; import "google/protobuf/struct.proto"; import "google/protobuf/timestamp.proto";
+    message M { repeated M list = 1; optional string s = 2; repeated fixed32 f = 3; map<int32, M> m = 4; repeated group G = 5 { optional M m = 1; }
+      repeated sint64 n = 6; optional google.protobuf.Value v = 7; optional google.protobuf.Timestamp t = 8; }`);
+
+  it.each([
+    [[10, 0, 10, 3, 18, 1, 255], 'list[1].s: the string at byte 6 is not UTF-8'],
+    [[10, 2, 18, 2, 65, 65], 'list[0].s: the enclosing value ends at byte 4'],
+    [[26, 3, 0, 0, 0, 48, 1], 'f: the enclosing value ends at byte 5'],
+    [[43, 52], 'g[0]: the group 6 ends, but has not begun'],
+    [[43], 'g[0]: the record has 1 bytes'],
+    [[48, ...Array(10).fill(128), 0], 'n[0]: the number at byte 1 has more than 64 bits'],
+    [[0, 0], 'a field has the number 0'],
+    [[127], 'a field has the type 7'],
+    [Array(100_000).fill(123), 'more than 250 levels of nested records'],
+  ])('refuses broken record %#', (bytes, problem) => {
+    expect(problemOf(() => schema.validate(Uint8Array.from(bytes)))).toContain(`INVALID_DATA: ${problem}`);
+  });
+
+  it('accepts exactly the records that can be decoded', () => {
+    const inner = { s: 'é', f: [1], n: [-1, 2n ** 62n], v: { a: [null] }, t: '2027-02-28T17:30:00Z' };
+    const valid = schema.encode({ list: [inner], m: { 5: inner }, g: [{ m: inner }] });
+    let accepted = 0;
+    fc.assert(
+      fc.property(
+        fc.array(fc.tuple(fc.nat(valid.length - 1), fc.nat(255)), { minLength: 1, maxLength: 3 }),
+        (changes) => {
+          const bytes = valid.slice();
+          for (const [at, byte] of changes) bytes[at] = byte;
+          const problem = problemOf(() => schema.validate(bytes));
+          expect(problemOf(() => schema.decode(bytes))).toBe(problem);
+          if (problem === undefined) accepted++;
+        },
+      ),
+      { numRuns: 2000, seed: 1 },
+    );
+    expect(accepted).toBeGreaterThan(100);
+  });
+});
+
+describe('message indexes after a map', () => {
+  const given = proto3(
+    'message Outer { map<string, string> m = 1; message A { int32 a = 1; } message B { string b = 1; } }',
+  );
+  const schema = new ProtobufSchema(new ProtobufSchema(given.serialized).text);
+
+  it.each([
+    ['counted', 1, [8, 7], { a: 7 }],
+    ['counted', 2, [10, 1, 120], { b: 'x' }],
+    ['not counted', 0, [8, 7], { a: 7 }],
+    ['not counted', 1, [10, 1, 120], { b: 'x' }],
+    ['not counted, as the content does not tell', 1, [], { b: '' }],
+  ])('are resolved if its entry is %s: 0.%i', (_, index, bytes, value) => {
+    expect(openFrame(schema, { id: 1, content: Uint8Array.of(4, 0, 2 * index, ...bytes) }).decode()).toEqual(value);
+  });
+});
+
+describe('compatibility', () => {
+  const codesOf = (before: string, after: string): string[] => {
+    const [writer, reader] = [before, after].map(
+      (body) => new ProtobufSchema(`edition = "2023"; message M { ${body} }`),
+    );
+    return reader?.findReadProblems(writer as ProtobufSchema).map(({ code }) => code) ?? [];
+  };
+  const explicitMap =
+    'repeated AEntry a = 1; message AEntry { option map_entry = true; string key = 1; int32 value = 2; }';
+
+  it.each([
+    [
+      'oneof x { int32 a = 1; int32 b = 2; } oneof y { int32 c = 3; }',
+      'oneof x { int32 a = 1; } oneof y { int32 b = 2; int32 c = 3; }',
+      ['FIELD_MOVED_TO_EXISTING_ONEOF'],
+    ],
+    [
+      'oneof x { int32 a = 1; } int32 b = 2;',
+      'oneof y { int32 a = 1; int32 b = 2; }',
+      ['FIELD_MOVED_TO_EXISTING_ONEOF'],
+    ],
+    ['oneof x { int32 a = 1; int32 b = 2; }', 'oneof y { int32 a = 1; }', ['ONEOF_FIELD_REMOVED']],
+    ['oneof x { int32 a = 1; int32 b = 2; }', 'oneof y { int32 a = 1; int32 b = 2; }', []],
+    ['M a = 1;', 'M a = 1 [features.message_encoding = DELIMITED];', ['FIELD_KIND_CHANGED']],
+    ['', 'int32 a = 1 [features.field_presence = LEGACY_REQUIRED];', ['REQUIRED_FIELD_ADDED']],
+    [explicitMap, 'map<string, int32> a = 1;', []],
+    [explicitMap, 'map<string, string> a = 1;', ['FIELD_SCALAR_KIND_CHANGED']],
+  ])('of %s with %s', (before, after, codes) => {
+    expect(codesOf(before, after)).toEqual(codes);
+  });
+});
