@@ -5,6 +5,8 @@ import { skipMissing } from './support/skip-missing.ts';
 
 const runs = new Map<RegistryClient, Promise<void>>();
 let cluster: RunningCluster;
+/** The address of a broker that is not killed. */
+let survivor: string;
 
 // All clients lose the same broker, as three brokers and a failover take longer than they do.
 beforeAll(async () => {
@@ -14,6 +16,7 @@ beforeAll(async () => {
   // Clients with several addresses begin with the broker that will be killed; those that know one get the last.
   const ids = [leader, ...cluster.ids.filter((id) => id !== leader)];
   const urls = ids.map((id) => `http://${cluster.bootstrapOf(id)}`).join(',');
+  survivor = `http://${cluster.bootstrapOf(ids.at(-1) as number)}`;
   const killed = Promise.withResolvers<void>();
   const begun = registryClients.map(async (client, index) => {
     const command = commands[index];
@@ -77,6 +80,44 @@ it.for(registryClients)(
     } catch (thrown) {
       if (thrown instanceof MissingError) skipMissing(context, thrown);
       throw thrown;
+    }
+  },
+);
+
+const tags = { 'confluent:tags': ['PII'] };
+const people = {
+  avro: JSON.stringify({ type: 'record', name: 'Person', fields: [{ name: 'name', type: 'string', ...tags }] }),
+  json: JSON.stringify({ type: 'object', title: 'Person', properties: { name: { type: 'string', ...tags } } }),
+  protobuf: `syntax = "proto3"; import "confluent/meta.proto"; option java_package = "com.acme";
+    message Person { reserved 2; string name = 1 [(confluent.field_meta).tags = "PII"]; }`,
+};
+const mask = { name: 'mask', kind: 'TRANSFORM', mode: 'WRITE', type: 'CEL_FIELD', tags: ['PII'], expr: "'***'" };
+
+it.for(registryClients.filter(({ formats }) => formats.includes('protobuf')))(
+  '$name finds a schema without registering it, and masks a tagged field',
+  async (client, context) => {
+    const command = await client.prepare().catch((thrown: unknown) => {
+      if (thrown instanceof MissingError) skipMissing(context, thrown);
+      throw thrown;
+    });
+    await Promise.allSettled(runs.values());
+    const subject = `people-${registryClients.indexOf(client)}`;
+    await using program = new ClientProgram(command, survivor, subject);
+    for (const [format, schema] of Object.entries(people)) {
+      const registerAndWrite = async (how: string, more: object): Promise<string> => {
+        const response = await fetch(`${survivor}/subjects/${subject}-${format}-value/versions`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify({ schemaType: format.toUpperCase(), schema, ...more }),
+        });
+        const { id } = (await response.json()) as { id: number };
+        const [base64 = ''] = await program.ask(how, format, Buffer.from(schema).toString('base64'));
+        const record = Buffer.from(base64, 'base64');
+        expect(record.readInt32BE(1)).toBe(id);
+        return record.toString('latin1', 5);
+      };
+      expect(await registerAndWrite('find', {})).toContain('secret');
+      expect(await registerAndWrite('mask', { ruleSet: { domainRules: [mask] } })).toContain('***');
     }
   },
 );

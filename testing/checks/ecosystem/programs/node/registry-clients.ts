@@ -2,7 +2,7 @@
  * Serializers of Node with a schema registry: `node registry-clients.ts CLIENT URL,URL SUBJECT`.
  *
  * `write FORMAT NUMBER` registers a schema of its own, and answers with a record in base64. `read FORMAT RECORD` reads one without knowing its schema, and answers with
- * its number. The packages are in the folder that REGISTRY_PACKAGES names.
+ * its number. `find FORMAT SCHEMA` writes a person with a registered schema, given in base64, and `mask FORMAT SCHEMA` with the rules of the latest version. The packages are in the folder that REGISTRY_PACKAGES names.
  */
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
@@ -16,6 +16,7 @@ const load = createRequire(`${process.env['REGISTRY_PACKAGES']}/package.json`);
 interface RegistryClient {
   write(format: string, number: number): Promise<Uint8Array>;
   read(format: string, record: Buffer): Promise<number>;
+  writePerson?(format: string, schema: string, useLatestVersion: boolean): Promise<Uint8Array>;
 }
 
 function confluentClient(): RegistryClient {
@@ -50,7 +51,44 @@ function confluentClient(): RegistryClient {
       const read = await new Deserializer(open(), SerdeType.VALUE, {}).deserialize(`${subject}-${format}`, record);
       return read.number;
     },
+    async writePerson(format, schema, useLatestVersion) {
+      const client = open();
+      const topic = `${subject}-${format}`;
+      const rules = new serdes.RuleRegistry();
+      rules.registerExecutor(new serdes.CelFieldExecutor());
+      const options = { autoRegisterSchemas: false, useLatestVersion };
+      const Serializer = serdes[`${kindOf(format)}Serializer`];
+      if (format === 'protobuf') {
+        const { registry, message } = protobufPerson();
+        return new Serializer(client, SerdeType.VALUE, { ...options, registry }, rules).serialize(topic, message);
+      }
+      // These serializers cannot be given a schema, so applications look up its id.
+      const info = { schemaType: format.toUpperCase(), schema };
+      const chosen = useLatestVersion ? {} : { useSchemaId: await client.getId(`${topic}-value`, info, false) };
+      return new Serializer(client, SerdeType.VALUE, { ...options, ...chosen }, rules).serialize(topic, {
+        name: 'secret',
+      });
+    },
   };
+}
+
+/** A message whose file has options, a reserved number and a built-in import. */
+function protobufPerson(): { readonly registry: object; readonly message: object } {
+  const { create, createFileRegistry, createMutableRegistry, setExtension } = load('@bufbuild/protobuf');
+  const { FieldOptionsSchema, FileDescriptorProtoSchema } = load('@bufbuild/protobuf/wkt');
+  const meta = load('@confluentinc/schemaregistry/dist/confluent/meta_pb');
+  const options = create(FieldOptionsSchema);
+  setExtension(options, meta.field_meta, create(meta.MetaSchema, { tags: ['PII'] }));
+  const field = [{ name: 'name', number: 1, type: 9, label: 1, options }];
+  const file = create(FileDescriptorProtoSchema, {
+    name: 'person.proto',
+    syntax: 'proto3',
+    dependency: ['confluent/meta.proto'],
+    options: { javaPackage: 'com.acme' },
+    messageType: [{ name: 'Person', field, reservedRange: [{ start: 2, end: 3 }] }],
+  });
+  const type = createFileRegistry(file, () => meta.file_confluent_meta).getMessage('Person');
+  return { registry: createMutableRegistry(type), message: create(type, { name: 'secret' }) };
 }
 
 /** A message and its type, as applications have them from generated code. */
@@ -123,6 +161,9 @@ for await (const line of createInterface(process.stdin)) {
   try {
     if (command === 'write') {
       const record = await client?.write(format, Number(value));
+      console.log(`= ${Buffer.from(record ?? []).toString('base64')}`);
+    } else if (command === 'find' || command === 'mask') {
+      const record = await client?.writePerson?.(format, Buffer.from(value, 'base64').toString(), command === 'mask');
       console.log(`= ${Buffer.from(record ?? []).toString('base64')}`);
     } else console.log(`= ${await client?.read(format, Buffer.from(value, 'base64'))}`);
   } catch (thrown) {
