@@ -45,6 +45,8 @@ const defaultMaxDelayMs = 365 * 24 * 60 * 60 * 1000;
 /** The timeout for a queue on another broker to store records. */
 const forwardTimeoutMs = 10_000;
 
+const warnEveryMs = 10 * 60 * 1000;
+
 const lookupRetry = { minMs: 20, maxMs: 1000 };
 
 const request = { api: collectDelays, version: 0 };
@@ -92,6 +94,7 @@ export class DelayService {
   readonly #stopping = new AbortController();
   readonly #unsubscribe: () => void;
   #processor: RecordProcessor | undefined;
+  #warnedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(given: DelaysDependencies) {
     const { store, leading } = given;
@@ -136,7 +139,8 @@ export class DelayService {
     const maxDelayMs = Number(topic?.configs.get(maxDelayKey) ?? defaultMaxDelayMs);
     const partitionCount = topic?.partitions.length ?? 1;
     const maxRecordBytes = Math.min(partition.settings.maxMessageBytes, maxWaitingBytes);
-    const rules = { clock, maxDelayMs, partitionCount, maxRecordBytes };
+    const onMistake = (mistake: string): void => this.#warn(partition.topic, mistake);
+    const rules = { clock, maxDelayMs, partitionCount, maxRecordBytes, onMistake };
     const topicId = topic?.topicId ?? zeroUuid;
     const held = await holdBack(batch, { processor: this.#processorNow, topicId, ...rules });
     if (held?.kind !== 'held' || topic === undefined) return held;
@@ -220,6 +224,13 @@ export class DelayService {
     this.#unsubscribe();
     for (const collector of this.#collectors.values()) collector.end();
     await this.queues.close();
+  }
+
+  #warn(topic: string, reason: string): void {
+    const { clock, logger } = this.#dependencies;
+    if (clock.monotonicMs() - this.#warnedAtMs < warnEveryMs) return;
+    this.#warnedAtMs = clock.monotonicMs();
+    logger.warn({ topic, reason }, 'a header of a record has no effect');
   }
 
   get #processorNow(): RecordProcessor {

@@ -100,5 +100,5 @@ function loading(): DelayedRecordResponse {
 }
 
 function gone(): DelayedRecordResponse {
-  return failed('RESOURCE_NOT_FOUND', 'the record is no longer waiting');
+  return failed('RESOURCE_NOT_FOUND', 'no record with this id is waiting; it may have been delivered or deleted');
 }

@@ -54,8 +54,13 @@ async function execute(request: Request, { allows, client, context, load }: ApiC
     return { ...present, schedules: shown };
   }
   if (present.schedules.some(({ topic }) => !mayWrite(topic))) return refused('TOPIC_AUTHORIZATION_FAILED', null);
+  if (action !== 'replace' || present.schedules.length > 0) return send(action);
   // Another client may create the schedule meanwhile, on a topic for which this client has no permission.
-  return send(action === 'replace' && present.schedules.length === 0 ? 'create' : action);
+  const created = await send('create');
+  if (created.errorCode !== errorCode('INVALID_REQUEST')) return created;
+  const [other] = (await send('list')).schedules;
+  if (other === undefined) return created;
+  return mayWrite(other.topic) ? send('replace') : refused('TOPIC_AUTHORIZATION_FAILED', null);
 }
 
 function refused(error: Parameters<typeof errorCode>[0], errorMessage: string | null) {

@@ -13,12 +13,18 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
-import { delaysFromLevel, type MetadataState, type MetadataStore, metadataLevel } from '@streambus/metadata';
+import {
+  delaysFromLevel,
+  type MetadataState,
+  type MetadataStore,
+  metadataLevel,
+  queuesFromLevel,
+} from '@streambus/metadata';
 import type { Clock } from '@streambus/runtime';
 import { type DelayQueues, ledPartitions, queueOfName } from './queue/delay-queues.ts';
 import { QueueLeaders } from './queue-leaders.ts';
 import type { StoredSchedule } from './records/stored-records.ts';
-import { CronError, type CronTimes, checkTimeZone, parseCron } from './schedules/cron.ts';
+import { CronError, type CronTimes, checkSteps, checkTimeZone, isExtended, parseCron } from './schedules/cron.ts';
 import { contentOf, type NamedSchedule } from './schedules/schedules.ts';
 
 export type ScheduleRequest = RequestOf<typeof manageSchedules>;
@@ -69,6 +75,11 @@ export class ScheduleRequests {
       if (action === 'preview') return this.#preview(request);
       if (metadataLevel(store.state) < delaysFromLevel)
         return failed('UNSUPPORTED_VERSION', 'schedules need brokers of this version; the cluster is being upgraded');
+      if (metadataLevel(store.state) < queuesFromLevel && isExtended(request.cron))
+        return failed(
+          'UNSUPPORTED_VERSION',
+          `${JSON.stringify(request.cron)} needs metadata level ${queuesFromLevel}; finish the upgrade of the cluster first`,
+        );
       if (!store.state.topics.has(delaysTopicName)) await createTopic(delaysTopicName);
     }
     const partitions = store.state.topics.get(delaysTopicName)?.partitions ?? [];
@@ -138,6 +149,7 @@ export class ScheduleRequests {
     try {
       checkTimeZone(timeZone);
       parseCron(cron, timeZone);
+      checkSteps(cron);
     } catch (thrown) {
       if (thrown instanceof CronError) return failed('INVALID_REQUEST', thrown.message);
       throw thrown;

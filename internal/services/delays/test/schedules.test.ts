@@ -106,6 +106,28 @@ describe('a schedule', () => {
     await clock.until(world.close());
   });
 
+  it('stays paused and misses no run when it is replaced by the same definition', async () => {
+    const world = await createWorld(1);
+    await world.clock.advance(100);
+    await ask(world, 'create');
+    await ask(world, 'pause');
+    await world.clock.advance(hourMs);
+    expect(await ask(world, 'replace')).toMatchObject({ errorCode: 0, schedules: [{ isPaused: true }] });
+    await ask(world, 'resume');
+    await world.clock.advance(1000);
+    expect(await timesOf(world)).toHaveLength(6);
+    await world.clock.until(world.close());
+  });
+
+  it('is refused during an upgrade if an older broker could not read it', async () => {
+    const world = await createWorld(1);
+    await world.clock.advance(100);
+    expect(await ask(world, 'create', { cron: '@every 5s' })).toMatchObject({
+      errorCode: errorCodes.UNSUPPORTED_VERSION,
+    });
+    await world.clock.until(world.close());
+  });
+
   it('can be run, replaced, listed and deleted by its name', async () => {
     const world = await createWorld(1);
     await world.clock.advance(100);

@@ -76,3 +76,22 @@ it('lists a due record whose delivery is being retried', async () => {
   expect((await ask(world, 'list')).values).toEqual([]);
   await clock.until(world.close());
 });
+
+it.each([false, true])('frees the deduplication id of a deleted record (after a crash: %s)', async (crashes) => {
+  const world = await createWorld(1);
+  const { clock } = world;
+  await clock.advance(100);
+  const remind = (value: string, sequence: number) => {
+    const headers = { 'streambus.delay-ms': '60000', 'streambus.deduplicate': 'ann' };
+    return clock.until(world.produce(batchOf([{ value, headers }], clock.wallTimeMs(), sequence)));
+  };
+  await remind('first', 0);
+  expect(await ask(world, 'delete', (await ask(world, 'list')).records[0])).toMatchObject({ errorCode: 0 });
+  if (crashes) await clock.until(world.crash());
+  await clock.advance(100);
+  await remind('second', 1);
+  await remind('third', 2);
+  await clock.advance(120_000);
+  expect((await clock.until(world.read())).map(({ value }) => value)).toEqual(['second']);
+  await clock.until(world.close());
+});

@@ -40,6 +40,8 @@ export interface RecordSummary {
   readonly maxTimestamp: number;
   /** The first records that exceed the limits, at most {@link maxRejectedRecords}. */
   readonly rejected: readonly RejectedRecord[];
+  /** Set if a record has a delay or deduplication header of StreamBus. */
+  readonly hasDelayHeaders?: true;
 }
 
 /** Maximum number of rejected records that are reported to the client. */
@@ -50,6 +52,7 @@ interface Walk {
   readonly latestDelta: number;
   readonly earliestDelta: number;
   readonly lacksKeys: boolean;
+  readonly hasDelayHeaders: boolean;
 }
 
 /**
@@ -80,15 +83,20 @@ export function checkRecords(
 export function inspectRecords(batch: Uint8Array, section: Uint8Array, limits: RecordLimits = {}): RecordSummary {
   const { requireKeys = false, ignoreTimestamps = false, maxRecordBytes = Infinity } = limits;
   if (section.length > maxRecordBytes && batchCompression(batch) !== 'none') checkRecordBytes(section, maxRecordBytes);
-  const { latestDelta, earliestDelta, lacksKeys } = walk(section, batchRecordCount(batch), requireKeys);
+  const { latestDelta, earliestDelta, lacksKeys, hasDelayHeaders } = walk(
+    section,
+    batchRecordCount(batch),
+    requireKeys,
+  );
   const baseTimestamp = batchBaseTimestamp(batch);
   const latest = baseTimestamp + latestDelta;
   const { minTimestamp, maxTimestamp } = timestampRange(limits);
   const isWithin = ignoreTimestamps || (latest <= maxTimestamp && baseTimestamp + earliestDelta >= minTimestamp);
-  return {
+  const summary = {
     maxTimestamp: Math.min(Math.max(latest, -1), Number.MAX_SAFE_INTEGER),
     rejected: isWithin && !lacksKeys ? none : findRejected(section, baseTimestamp, limits),
   };
+  return hasDelayHeaders ? { ...summary, hasDelayHeaders } : summary;
 }
 
 function timestampRange({ ignoreTimestamps, minTimestamp = -Infinity, maxTimestamp = Infinity }: RecordLimits): {
@@ -106,6 +114,7 @@ function walk(section: Uint8Array, recordCount: number, requireKeys: boolean): W
   const plain = readPlainRun(section, requireKeys);
   let { count, latestDelta, earliestDelta } = plain;
   let lacksKeys = false;
+  let hasDelayHeaders = false;
   if (plain.end < section.length) {
     const cursor = createRecordCursor(section, plain.end);
     for (; cursor.next(); count++) {
@@ -118,6 +127,7 @@ function walk(section: Uint8Array, recordCount: number, requireKeys: boolean): W
       earliestDelta = Math.min(earliestDelta, cursor.timestampDelta);
       lacksKeys ||= requireKeys && cursor.keyBytes < 0;
     }
+    hasDelayHeaders = cursor.hasDelayHeaders === true;
   }
   if (count !== recordCount) {
     throw new KafkaError(
@@ -125,7 +135,7 @@ function walk(section: Uint8Array, recordCount: number, requireKeys: boolean): W
       `a record batch contains ${count} records; its header says ${recordCount}`,
     );
   }
-  return { count, latestDelta, earliestDelta, lacksKeys };
+  return { count, latestDelta, earliestDelta, lacksKeys, hasDelayHeaders };
 }
 
 function checkRecordBytes(section: Uint8Array, maxRecordBytes: number): void {

@@ -11,6 +11,8 @@ export interface RecordCursor {
   next(): boolean;
   /** Validates the headers of the current record. */
   checkHeaders(): void;
+  /** Whether {@link checkHeaders} has seen a delay or deduplication header of StreamBus, in any record so far. */
+  readonly hasDelayHeaders?: boolean;
   /** The start of the record, including its length. */
   readonly start: number;
   /** The start of the record after its length. */
@@ -56,6 +58,7 @@ class Cursor implements RecordCursor {
   valueBytes = -1;
   headerCount = 0;
   headersStart = 0;
+  hasDelayHeaders = false;
 
   constructor(bytes: Uint8Array, start: number, end: number) {
     this.#bytes = bytes;
@@ -95,6 +98,7 @@ class Cursor implements RecordCursor {
     for (let left = this.headerCount; left > 0; left--) {
       const keyBytes = this.#varint();
       if (keyBytes < 0) corrupt('header key', keyBytes, this.end - this.#at);
+      if (keyBytes > delayPrefix.length && hasDelayPrefix(this.#bytes, this.#at)) this.hasDelayHeaders = true;
       this.#skip('header key', keyBytes);
       this.#skip('header value', this.#varint());
     }
@@ -140,6 +144,14 @@ class Cursor implements RecordCursor {
   #byte(bytes: Uint8Array): number {
     return this.#at < this.#sectionEnd ? (bytes[this.#at++] ?? 0) : corrupt('varint', 1, 0);
   }
+}
+
+const delayPrefix = 'streambus.de';
+
+function hasDelayPrefix(bytes: Uint8Array, at: number): boolean {
+  for (let index = 0; index < delayPrefix.length; index++)
+    if (bytes[at + index] !== delayPrefix.charCodeAt(index)) return false;
+  return true;
 }
 
 function unzigzag(value: number): number {

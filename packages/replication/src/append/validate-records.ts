@@ -39,6 +39,8 @@ export interface CheckedBatch extends SequencedBatch {
   readonly recordCount: number;
   /** The latest timestamp of the records, which the header of the batch may state wrongly. */
   readonly maxTimestampMs: number;
+  /** Whether a record has a delay or deduplication header. */
+  readonly hasDelayHeaders?: boolean;
 }
 
 /** A batch that failed validation. */
@@ -205,7 +207,7 @@ function isDamaged(records: Uint8Array, leastBytes: number): boolean {
   return batchBytes(records) < (hasMagic && batchMagic(records) === 2 ? leastBytes : leastBatchBytes);
 }
 
-function conclude(bytes: Uint8Array, { maxTimestamp, rejected }: RecordSummary): InspectedBatch {
+function conclude(bytes: Uint8Array, { maxTimestamp, rejected, hasDelayHeaders }: RecordSummary): InspectedBatch {
   const [first] = rejected;
   if (first !== undefined) {
     const code = rejected.some(({ reason }) => reason === 'timestamp') ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD';
@@ -218,6 +220,7 @@ function conclude(bytes: Uint8Array, { maxTimestamp, rejected }: RecordSummary):
     bytes,
     recordCount,
     maxTimestampMs: maxTimestamp,
+    hasDelayHeaders: hasDelayHeaders === true,
     producerId: batchProducerId(bytes),
     producerEpoch: batchProducerEpoch(bytes),
     firstSequence,

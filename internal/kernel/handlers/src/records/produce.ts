@@ -16,12 +16,13 @@ import type { BrokerServices } from '../services/services.ts';
 import { type AppendAttempt, appendInOrder } from './append-in-order.ts';
 import { AppendOrder } from './append-order.ts';
 import { confirmTransaction, type TransactionalWrite, transactionalWrite } from './confirm-transaction.ts';
+import { IgnoredDelays } from './ignored-delays.ts';
 import { type Inspection, inspectBatches } from './inspect-batches.ts';
 import type { ProduceHooks } from './produce-hooks.ts';
 
 type Services = Pick<
   BrokerServices,
-  'authorizer' | 'config' | 'clock' | 'store' | 'elections' | 'partitions' | 'meters' | 'transactionVerifier'
+  'authorizer' | 'config' | 'clock' | 'store' | 'elections' | 'partitions' | 'meters' | 'transactionVerifier' | 'logger'
 > & { readonly hooks: ProduceHooks };
 
 type PartitionInput = ProduceResponseInput['responses'][number]['partitionResponses'][number];
@@ -55,6 +56,7 @@ interface AppendedTopic {
  */
 export function produceHandler(services: Services): Handler<typeof apis.produce> {
   const order = new AppendOrder();
+  const ignoredDelays = new IgnoredDelays(services);
   return {
     api: apis.produce,
     pipelined: true,
@@ -75,7 +77,7 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
       };
       const parts = { clock: services.clock, connection: context.signal };
       const appendAll = (inspected: readonly Inspection[]): readonly Appended[] | Promise<readonly Appended[]> =>
-        appendInOrder(inspected, (one) => append(services, request, one), parts);
+        appendInOrder(inspected, (one) => append(services, request, one, ignoredDelays), parts);
       return order.run(context.signal, inspections, appendAll, answer);
     },
   };
@@ -164,7 +166,12 @@ function byTopic({ topicData }: ProduceRequest, appended: readonly Appended[]): 
   });
 }
 
-function append(services: Services, { acks }: ProduceRequest, inspection: Inspection): Appended {
+function append(
+  services: Services,
+  { acks }: ProduceRequest,
+  inspection: Inspection,
+  ignoredDelays: IgnoredDelays,
+): Appended {
   const { topic, index } = inspection;
   if (inspection.kind === 'failed') return failed(index, inspection.error, inspection.message);
   const { partition, batch, guard, replacement } = inspection;
@@ -176,6 +183,7 @@ function append(services: Services, { acks }: ProduceRequest, inspection: Inspec
     const meter = services.meters.of(topic);
     meter.producedRecords.add(result.recordCount);
     meter.producedBytes.add(batch.bytes.length);
+    if (batch.hasDelayHeaders) ignoredDelays.note(topic);
   }
   const answer = stored(index, partition, result);
   const { endOffset } = result;

@@ -37,6 +37,22 @@ export function dueTimeOf(headers: readonly RecordHeader[], nowMs: number, maxDe
   return { problem: `header ${key} is ${text}; streambus.delay.max.ms of the topic allows at most ${latest}` };
 }
 
+const knownHeaders = [deliverAtHeader, delayHeader, 'streambus.deduplicate', 'streambus.deduplicate-ms'];
+
+/** Describes a header that has no effect, although its sender surely expects one. */
+export function findMistake(headers: readonly RecordHeader[]): string | undefined {
+  for (const header of headers) {
+    const { key } = header;
+    if (key.startsWith(headerPrefix) && !knownHeaders.includes(key))
+      return `header ${shown(key)} is unknown; it must be one of ${knownHeaders.join(', ')}`;
+    const read = key === deliverAtHeader ? readMilliseconds(header) : undefined;
+    // As milliseconds, these are times from 1970 to 1973.
+    if (read !== undefined && 'number' in read && read.number >= 1e9 && read.number < 1e11)
+      return `header ${key} is ${read.text}, which looks like seconds; it must be Unix time in milliseconds`;
+  }
+  return undefined;
+}
+
 /** Reads a header with a number. */
 export function readMilliseconds({
   key,

@@ -2,7 +2,7 @@ import { createRecordCursor, headersOf, type RecordCursor } from '@streambus/kaf
 import type { RecordError } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import { deduplicateHeader, deduplicationOf } from './deduplication.ts';
-import { dueTimeOf } from './due-time.ts';
+import { dueTimeOf, findMistake } from './due-time.ts';
 
 /** The internal topic accepts batches of 16 MiB. */
 export const maxWaitingBytes: number = 15 * 1024 * 1024;
@@ -29,6 +29,8 @@ export interface DelayRules {
   readonly partitionCount: number;
   /** The maximum uncompressed size of a record. A larger one could not be delivered. */
   readonly maxRecordBytes: number;
+  /** Receives the reason why a record that is accepted is not delayed as its sender expects. */
+  readonly onMistake?: ((mistake: string) => void) | undefined;
 }
 
 /** A record for which the batch is refused. */
@@ -73,9 +75,11 @@ function dueTimeIn(
   section: Uint8Array,
   cursor: RecordCursor,
   receivedMs: number,
-  { maxDelayMs, partitionCount, maxRecordBytes }: DelayRules,
+  { maxDelayMs, partitionCount, maxRecordBytes, onMistake }: DelayRules,
 ): { readonly dueMs: number } | { readonly problem: string; readonly isTooLarge?: true } | undefined {
   const headers = headersOf(section, cursor);
+  const mistake = onMistake && findMistake(headers);
+  if (mistake !== undefined) onMistake?.(mistake);
   const due = dueTimeOf(headers, receivedMs, maxDelayMs) ?? { dueMs: receivedMs };
   if ('problem' in due) return due;
   const same = deduplicationOf(headers, maxDelayMs);

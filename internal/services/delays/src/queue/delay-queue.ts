@@ -181,9 +181,10 @@ export class DelayQueue {
       if (!found?.record || this.#takenOut.has(offset)) return false;
       if (!this.#waiting.remove({ offset, dueMs: found.record.dueMs })) return false;
       this.#takenOut.add(offset);
-      const { partition } = found;
-      if (action === 'deliver') this.#outbox({ topicId, partition }).add([offset]);
-      else await this.#dependencies.log.append([waitingRecord(found, found.record, false)]);
+      const source = { topicId, partition: found.partition };
+      const tombstone = waitingRecord(source, found.record, false);
+      if (action === 'deliver') this.#outbox(source).add([offset]);
+      else await this.#seen.free(source, found.record, (ids) => this.#dependencies.log.append([tombstone, ...ids]));
       return true;
     });
   }

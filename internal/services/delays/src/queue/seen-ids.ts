@@ -78,6 +78,27 @@ export class SeenIds {
     for (const seen of added) ids.set(seen.id, seen);
   }
 
+  /**
+   * Frees the id that a deleted record has taken. It is removed from memory first, so that an id that returns is stored
+   * after its tombstone.
+   *
+   * @param append - stores the tombstones, if there are any, together with that of the record
+   */
+  async free(
+    source: TargetPartition,
+    { batch, offset }: WaitingRecord,
+    append: (tombstones: readonly RecordInput[]) => Promise<unknown>,
+  ): Promise<void> {
+    const [record] = decodeRecords(batch);
+    const same = deduplicationOf(record?.headers ?? [], Number.POSITIVE_INFINITY);
+    const ids = this.#sources.get(keyOfPartition(source))?.ids;
+    const seen = same !== undefined && 'id' in same ? ids?.get(same.id) : undefined;
+    // After its window, a later record may have taken the id.
+    const isOwn = seen?.offset === offset;
+    if (isOwn) ids?.delete(seen.id);
+    await append(isOwn ? [seenRecord(source, seen, false)] : []);
+  }
+
   /** Forgets expired ids, and those whose records are gone. */
   async sweep(
     append: (tombstones: readonly RecordInput[]) => Promise<unknown>,

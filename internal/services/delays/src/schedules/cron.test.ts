@@ -1,6 +1,6 @@
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { parseCron } from './cron.ts';
+import { checkSteps, isExtended, parseCron } from './cron.ts';
 
 /** The next times, as clocks in the zone show them with their distance from UTC. */
 function timesOf(expression: string, timeZone: string, after: string, count: number): string[] {
@@ -59,12 +59,40 @@ describe('a cron expression', () => {
   });
 
   it.each([
+    ['0 0 * * sat-sun', '2026-02-07T00:00', '2026-02-08T00:00', '2026-02-14T00:00'],
+    ['0 0 L * *', '2026-02-28T00:00', '2026-03-31T00:00', '2026-04-30T00:00'],
+    ['0 0 15,L * ?', '2026-02-15T00:00', '2026-02-28T00:00', '2026-03-15T00:00'],
+    ['0 0 ? * mon#2', '2026-02-09T00:00', '2026-03-09T00:00', '2026-04-13T00:00'],
+    ['0 0 * * 5L', '2026-02-27T00:00', '2026-03-27T00:00', '2026-04-24T00:00'],
+    ['@every 90m', '2026-02-01T01:30', '2026-02-01T03:00', '2026-02-01T04:30'],
+  ])('can be %s, which older brokers cannot read', (expression, ...times) => {
+    expect(timesOf(expression, 'UTC', '2026-02-01T00:00Z', 3)).toEqual(times);
+    expect(isExtended(expression)).toBe(true);
+  });
+
+  it.each(['0 7 * jul mon-fri', '0-0 7 * * 6-7', '@daily', '@annually'])(
+    'can be %s on older brokers too',
+    (expression) => {
+      expect(isExtended(expression)).toBe(false);
+    },
+  );
+
+  it('is refused for a new schedule if a step is longer than its field', () => {
+    expect(() => checkSteps('*/90 * * * *')).toThrow('a step must not exceed 60');
+    expect(() => checkSteps('*/60 */24 * * *')).not.toThrow();
+  });
+
+  it.each([
     ['0 0 30 2 *', 'UTC', 'never matches'],
     ['0 0 31 4,6,9,11 *', 'UTC', 'never matches'],
     ['0 7 * *', 'UTC', 'has 4 fields'],
     ['60 7 * * *', 'UTC', 'the minute is "60"; it must consist of numbers from 0 to 59'],
     ['0 7-5 * * *', 'UTC', 'the hour is "7-5"'],
-    ['0 7 L * *', 'UTC', 'the day of the month is "L"'],
+    ['0 7 15W * *', 'UTC', 'the day of the month is "15W"'],
+    ['0 7 * * fri-mon', 'UTC', 'ascending ranges'],
+    ['0 7 * * mon#6', 'UTC', 'the day of the week is "mon#6"'],
+    ['@every 5ms', 'UTC', 'it must be from 100ms to 366d'],
+    ['@every day', 'UTC', 'the interval is "@every day"'],
     ['*/0 7 * * *', 'UTC', 'the minute is "*/0"'],
     ['0 7 * * *', 'Europe/Bärlin', 'is not a time zone'],
   ])('is refused with the reason: %s in %s', (expression, timeZone, message) => {

@@ -13,6 +13,13 @@ export interface CronTimes {
   next(afterMs: number): number | undefined;
 }
 
+/** Whether an expression has what brokers below metadata level 14 cannot read: intervals, `?`, `L`, `#`, and ranges up to Sunday. */
+export function isExtended(expression: string): boolean {
+  return /@every|[?#]|(?<![a-z])l\b|(?:\d|sun|mon|tue|wed|thu|fri|sat)l\b|(?:[1-7]|mon|tue|wed|thu|fri|sat)-(?:sun|0+)\b/i.test(
+    expression,
+  );
+}
+
 interface Field {
   readonly name: string;
   readonly min: number;
@@ -23,13 +30,15 @@ interface Field {
 
 const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const weekdays = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
+const dayField: Field = { name: 'day of the month', min: 1, max: 31 };
+/** 7 is Sunday too. */
+const weekdayField: Field = { name: 'day of the week', min: 0, max: 7, names: weekdays };
 const fields: readonly Field[] = [
   { name: 'minute', min: 0, max: 59 },
   { name: 'hour', min: 0, max: 23 },
-  { name: 'day of the month', min: 1, max: 31 },
+  dayField,
   { name: 'month', min: 1, max: 12, names: months },
-  // 7 is Sunday too.
-  { name: 'day of the week', min: 0, max: 7, names: weekdays },
+  weekdayField,
 ];
 
 const shortForms: ReadonlyMap<string, string> = new Map(
@@ -47,6 +56,9 @@ const shortForms: ReadonlyMap<string, string> = new Map(
 /** The only names of three letters in the tz database. */
 const threeLetterZones = ['CET', 'EET', 'EST', 'GMT', 'HST', 'MET', 'MST', 'PRC', 'ROC', 'ROK', 'UCT', 'UTC', 'WET'];
 
+const intervalUnits: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const minIntervalMs = 100;
+
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 const dayMs = 24 * hourMs;
@@ -55,7 +67,8 @@ const maxDays = 9 * 366;
 
 /**
  * Parses a cron expression of five fields: minute, hour, day of the month, month, day of the week. If both days are
- * restricted, either has to match, as in Unix.
+ * restricted, either has to match; as in Unix, a field that begins with `*` does not count as restricted. `@every 90s`
+ * is an interval.
  *
  * On the days on which clocks change, a time that does not exist is moved to the first one after the gap, and a time
  * that comes twice counts once. An expression for every hour follows the real time instead: it skips the gap and
@@ -64,7 +77,9 @@ const maxDays = 9 * 366;
  * @throws CronError for an invalid expression or time zone, and for one that never matches
  */
 export function parseCron(expression: string, timeZone: string): CronTimes {
-  const texts = (shortForms.get(expression.trim().toLowerCase()) ?? expression).trim().split(/\s+/);
+  const zone = readZone(timeZone);
+  if (/^\s*@every\b/i.test(expression)) return parseInterval(expression);
+  const texts = fieldsOf(expression);
   if (texts.length !== fields.length) {
     const message = `${JSON.stringify(expression)} has ${texts.length} fields; a cron expression has ${fields.length}: minute, hour, day of the month, month, day of the week`;
     throw new CronError(message);
@@ -72,20 +87,72 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
   const [minutes = [], hours = [], days = [], monthNumbers = [], weekdayNumbers = []] = fields.map((field, index) =>
     parseField(field, texts[index] ?? ''),
   );
+  const partsOf = (index: number): string[] => texts[index]?.split(',') ?? [];
   const cron = new Cron(
     {
       times: hours.flatMap((hour) => minutes.map((minute) => hour * hourMs + minute * minuteMs)),
       isHourly: hours.length === 24,
       days: new Set(days),
+      isOnLastDay: partsOf(2).some((part) => lastDay.test(part)),
+      nthWeekdays: partsOf(4).flatMap(readNthWeekday),
       months: new Set(monthNumbers),
       weekdays: new Set(weekdayNumbers.map((day) => day % 7)),
       matchesEitherDay: !texts[2]?.startsWith('*') && !texts[4]?.startsWith('*'),
     },
-    readZone(timeZone),
+    zone,
   );
   if (cron.next(Date.UTC(2024, 0, 1)) === undefined)
     throw new CronError(`${JSON.stringify(expression)} never matches: none of its months has such a day`);
   return cron;
+}
+
+function fieldsOf(expression: string): string[] {
+  const texts = (shortForms.get(expression.trim().toLowerCase()) ?? expression).trim().split(/\s+/);
+  return texts.map((text, index) => (text === '?' && (index === 2 || index === 4) ? '*' : text));
+}
+
+/** The times are the multiples of the interval in Unix time, so that they do not depend on when it was stored. */
+function parseInterval(expression: string): CronTimes {
+  const [, amount, unit = ''] = /^\s*@every\s+(\d+)(ms|s|m|h|d)\s*$/.exec(expression) ?? [];
+  const intervalMs = Number(amount) * (intervalUnits[unit] ?? 0);
+  if (intervalMs >= minIntervalMs && intervalMs <= 366 * dayMs)
+    return { next: (afterMs) => (Math.floor(afterMs / intervalMs) + 1) * intervalMs };
+  throw new CronError(
+    `the interval is ${JSON.stringify(expression)}; it must be from ${minIntervalMs}ms to 366d, such as "@every 90s" (ms, s, m, h or d)`,
+  );
+}
+
+/**
+ * Refuses a step that is longer than its field: every 90th minute of an hour is hourly. Only new schedules are checked.
+ *
+ * @throws CronError
+ */
+export function checkSteps(expression: string): void {
+  for (const [index, text] of fieldsOf(expression).entries()) {
+    const field = fields[index];
+    const steps = Array.from(text.matchAll(/\/(\d+)/g), ([, step]) => Number(step));
+    if (field === undefined || steps.every((step) => step <= field.max - field.min + 1)) continue;
+    throw new CronError(
+      `the ${field.name} is ${JSON.stringify(text)}; a step must not exceed ${field.max - field.min + 1}. For a longer one, use an interval such as "@every 90m"`,
+    );
+  }
+}
+
+const lastDay = /^l$/i;
+const nthWeekday = /^([0-7]|[a-z]{3})(?:#([1-5])|l)$/i;
+
+/** A weekday in one week of the month. */
+interface NthWeekday {
+  readonly weekday: number;
+  /** From 1; undefined for the last one. */
+  readonly nth: number | undefined;
+}
+
+/** Reads `mon#2` and `5L`. @returns nothing for other parts of the field */
+function readNthWeekday(part: string): NthWeekday[] {
+  const [, day, nth] = nthWeekday.exec(part) ?? [];
+  if (day === undefined) return [];
+  return [{ weekday: numberOf(weekdayField, day, part) % 7, nth: nth === undefined ? undefined : Number(nth) }];
 }
 
 /**
@@ -112,18 +179,24 @@ function readZone(timeZone: string): Zone {
 function parseField(field: Field, text: string): readonly number[] {
   const found = new Set<number>();
   for (const part of text.split(',')) {
-    const match = /^(\*|([a-z\d]+)(?:-([a-z\d]+))?)(?:\/(\d+))?$/i.exec(part);
-    const [, range, first, last, step] = match ?? [];
-    if (range === undefined) throw invalid(field, part);
-    const from = first === undefined ? field.min : numberOf(field, first, part);
-    // "5/15" begins at 5; "*/15" at the beginning.
-    const to =
-      last !== undefined ? numberOf(field, last, part) : first === undefined || step !== undefined ? field.max : from;
-    const by = Number(step ?? 1);
-    if (to < from || by < 1) throw invalid(field, part);
+    if ((field === dayField && lastDay.test(part)) || (field === weekdayField && nthWeekday.test(part))) continue;
+    const { from, to, by } = parseRange(field, part);
     for (let value = from; value <= to; value += by) found.add(value);
   }
   return [...found].sort((one, other) => one - other);
+}
+
+function parseRange(field: Field, part: string): { readonly from: number; readonly to: number; readonly by: number } {
+  const [, range, first, last, step] = /^(\*|([a-z\d]+)(?:-([a-z\d]+))?)(?:\/(\d+))?$/i.exec(part) ?? [];
+  if (range === undefined) throw invalid(field, part);
+  const from = first === undefined ? field.min : numberOf(field, first, part);
+  // "5/15" begins at 5; "*/15" at the beginning.
+  const open = first === undefined || step !== undefined ? field.max : from;
+  const end = last === undefined ? open : numberOf(field, last, part);
+  const to = field === weekdayField && end === 0 && from > 0 ? field.max : end;
+  const by = Number(step ?? 1);
+  if (to < from || by < 1) throw invalid(field, part);
+  return { from, to, by };
 }
 
 function numberOf(field: Field, text: string, part: string): number {
@@ -136,7 +209,7 @@ function numberOf(field: Field, text: string, part: string): number {
 function invalid({ name, min, max, names }: Field, part: string): CronError {
   const examples = names === undefined ? '' : `, names such as ${names[1]}`;
   return new CronError(
-    `the ${name} is ${JSON.stringify(part)}; it must consist of numbers from ${min} to ${max}${examples}, ranges (1-5), lists (1,3) and steps (*/2)`,
+    `the ${name} is ${JSON.stringify(part)}; it must consist of numbers from ${min} to ${max}${examples}, ascending ranges (1-5), lists (1,3) and steps (*/2)`,
   );
 }
 
@@ -145,6 +218,8 @@ interface CronRules {
   readonly times: readonly number[];
   readonly isHourly: boolean;
   readonly days: ReadonlySet<number>;
+  readonly isOnLastDay: boolean;
+  readonly nthWeekdays: readonly NthWeekday[];
   readonly months: ReadonlySet<number>;
   readonly weekdays: ReadonlySet<number>;
   readonly matchesEitherDay: boolean;
@@ -171,11 +246,22 @@ class Cron implements CronTimes {
 
   /** @param day - in days since the Unix epoch */
   #isDay(day: number): boolean {
-    const { months: wantedMonths, days, weekdays: wantedWeekdays, matchesEitherDay } = this.#rules;
+    const {
+      months: wantedMonths,
+      days,
+      weekdays: wantedWeekdays,
+      isOnLastDay,
+      nthWeekdays,
+      matchesEitherDay,
+    } = this.#rules;
     const date = new Date(day * dayMs);
     if (!wantedMonths.has(date.getUTCMonth() + 1)) return false;
-    const isDate = days.has(date.getUTCDate());
-    const isWeekday = wantedWeekdays.has(date.getUTCDay());
+    const isNextMonthIn = (later: number): boolean =>
+      new Date((day + later) * dayMs).getUTCMonth() !== date.getUTCMonth();
+    const isNth = ({ weekday, nth }: NthWeekday): boolean =>
+      weekday === date.getUTCDay() && (nth === undefined ? isNextMonthIn(7) : Math.ceil(date.getUTCDate() / 7) === nth);
+    const isDate = days.has(date.getUTCDate()) || (isOnLastDay && isNextMonthIn(1));
+    const isWeekday = wantedWeekdays.has(date.getUTCDay()) || nthWeekdays.some(isNth);
     return matchesEitherDay ? isDate || isWeekday : isDate && isWeekday;
   }
 

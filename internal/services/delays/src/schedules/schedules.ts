@@ -116,17 +116,19 @@ export class Schedules {
     return !this.#isCatchingUp;
   }
 
-  /** Adds a schedule for its owner. */
+  /** Adds a schedule for its owner. Applications replace theirs at every start, so that ends no pause and skips no run. */
   create(name: string, schedule: StoredSchedule, replaces: boolean): Promise<ScheduleChange> {
     return this.#changes.run(async () => {
       const { partitionCount, mayWrite } = this.#dependencies;
-      const topicId = this.#running.get(name)?.schedule.topicId;
-      if (topicId !== undefined && (await partitionCount(topicId)) !== undefined) {
-        if (!replaces)
-          return refused('INVALID_REQUEST', `there is a schedule ${name} already; replace it, or choose another name`);
-        if (!(await mayWrite(schedule.owner, topicId))) return refused('TOPIC_AUTHORIZATION_FAILED', null);
-      }
-      return this.#replace(name, schedule);
+      const present = this.#running.get(name)?.schedule;
+      if (present === undefined || (await partitionCount(present.topicId)) === undefined)
+        return this.#replace(name, schedule);
+      if (!replaces)
+        return refused('INVALID_REQUEST', `there is a schedule ${name} already; replace it, or choose another name`);
+      if (!(await mayWrite(schedule.owner, present.topicId))) return refused('TOPIC_AUTHORIZATION_FAILED', null);
+      const hasSameTimes = present.cron === schedule.cron && present.timeZone === schedule.timeZone;
+      const nextMs = hasSameTimes ? present.nextMs : schedule.nextMs;
+      return this.#replace(name, { ...schedule, isPaused: present.isPaused, nextMs });
     });
   }
 

@@ -54,7 +54,7 @@ it('lists delayed records, and delivers or deletes them', async () => {
   const consumed = await run('consume', 'mails', '--from-beginning', '--max-messages', '1', '--json');
   expect(JSON.parse(consumed.stdout)).toMatchObject({ value: 'two' });
   const again = await run('delayed', 'deliver', 'mails', second);
-  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining('the record is no longer waiting') });
+  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining('no record with this id is waiting') });
 });
 
 it.each([

@@ -1,8 +1,10 @@
 import {
   type ConfigureTopicCommand,
+  isQueue,
   MetadataError,
   machineCount,
   metadataLevel,
+  queuesFromLevel,
   restoreLossesKey,
   safeguardsFromLevel,
   submitEach,
@@ -113,6 +115,12 @@ export class TopicCopier {
     // The source topic is itself a copy, which could lead back to this cluster or form a cycle.
     if (settings.configured.get(topicMarks.name)) return;
     const { store, clock, createTopic, defaultReplicationFactor } = this.#dependencies;
+    // As an ordinary topic, the copy would run finished and delayed jobs.
+    if (isQueue(settings.configured) && metadataLevel(store.state) < queuesFromLevel)
+      throw new MetadataError(
+        'INVALID_CONFIG',
+        `a queue needs metadata level ${queuesFromLevel} in the target cluster`,
+      );
     const { name, partitionCount, id } = topic;
     const wanted = Math.max(topic.replicationFactor, defaultReplicationFactor);
     // Brokers that are down count: they get their replicas when they return.

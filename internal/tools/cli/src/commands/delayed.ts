@@ -47,6 +47,10 @@ function defineList(command: Command, context: CliContext): void {
     ]);
     const table = formatTable(['ID', 'DUE', 'PARTITION', 'KEY', 'VALUE'], rows);
     printResult(context, options, records, rows.length === 0 ? 'there are no delayed records\n' : table);
+    if (records.length === options.limit)
+      context.stderr.write(
+        `streambus: these are the ${options.limit} records that are due first; more may be waiting (--limit)\n`,
+      );
   });
 }
 

@@ -1,4 +1,4 @@
-import { type OffsetTarget, partitionName } from '@streambus/client/admin';
+import { type AdminTransport, describeConfigs, type OffsetTarget, partitionName } from '@streambus/client/admin';
 import { countedPartitions } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
@@ -22,7 +22,7 @@ Examples:
 const deletionHelp = `
 Deleted records cannot be restored. The command shows which ones it will delete,
 and which groups have not read them, and asks before it deletes them. The topic,
-its settings and its later records stay.
+its settings, its later records and its pending delayed records stay.
 ${examples}`;
 
 interface DeleteOptions extends ResultOptions, ConnectionOptions {
@@ -72,6 +72,7 @@ async function run(names: readonly string[], options: DeleteOptions, context: Cl
   const plan = await planDeletion(transport, [...names, ...listed], target, (text) =>
     context.stderr.write(`streambus: ${text}\n`),
   );
+  await noteDelayedRecords(transport, plan, context);
   const changes = plan.filter(({ startOffset, beforeOffset }) => startOffset < beforeOffset);
   if (options.dryRun === true || changes.length === 0) return printResult(context, options, plan, formatPlan(plan));
   context.stderr.write(formatPlan(plan));
@@ -82,6 +83,27 @@ async function run(names: readonly string[], options: DeleteOptions, context: Cl
   }
   await applyDeletion(transport, changes);
   return printResult(context, options, plan, `deleted records of ${countedPartitions(changes.length)}\n`);
+}
+
+/** A delayed record has an offset, but waits elsewhere. A user who may not read the settings gets no note. */
+async function noteDelayedRecords(
+  transport: AdminTransport,
+  plan: readonly PlannedDeletion[],
+  context: CliContext,
+): Promise<void> {
+  const keys = ['streambus.delay.enable'];
+  const { values } = await describeConfigs(
+    transport,
+    'topic',
+    plan.map(({ topic }) => topic),
+    { keys },
+  );
+  for (const [topic, [setting]] of values) {
+    if (setting?.value !== 'true') continue;
+    context.stderr.write(
+      `streambus: pending delayed records of ${topic} are counted, but not deleted; see "streambus delayed list ${topic}"\n`,
+    );
+  }
 }
 
 /** @throws CliError unless exactly one target is given */

@@ -58,7 +58,7 @@ function defineCreate(command: Command, context: CliContext): void {
     .option('--key <TEXT>', 'key of the records')
     .option('--partition <N>', 'partition; default: by the key, or another one each time', countOption(0))
     .option('--skip-missed', 'send no records for times that pass while the schedule is paused or no broker runs')
-    .option('--replace', 'replace a schedule with the same name')
+    .option('--replace', 'replace a schedule with the same name; a paused one stays paused')
     .option('--dry-run', 'show the next ten times and create nothing');
   addCommonOptions(command);
   command.action(async (name: string, options: CreateOptions) => {
@@ -76,7 +76,9 @@ function defineCreate(command: Command, context: CliContext): void {
     });
     if (schedule === undefined) throw new CliError('CLI_FAILED', 'the broker responded without the schedule');
     const times = schedule.nextTimes.map((ms) => formatTime(ms, timeZone));
-    const text = options.dryRun ? `${times.join('\n')}\n` : `created schedule ${name}; next time: ${times.join()}\n`;
+    const text = options.dryRun
+      ? `${times.join('\n')}\n`
+      : `created schedule ${name}; next time: ${times.join() || 'none, it is paused'}\n`;
     printResult(context, options, toJson(schedule), text);
   });
 }
