@@ -166,7 +166,8 @@ export class QueueService {
   }
 
   #followMetadata({ topicsCreated, topicsDeleted, topicsConfigured, partitions }: MetadataDelta): void {
-    const { state } = this.#context.store;
+    const { nodeId, store } = this.#context;
+    const { state } = store;
     for (const { name } of topicsDeleted) {
       this.#names.delete(name);
       this.#outcomes.delete(name);
@@ -175,7 +176,7 @@ export class QueueService {
     for (const name of changed) if (isQueue(state.topics.get(name)?.configs ?? new Map())) this.#names.add(name);
     for (const queue of this.#queues.values()) {
       const topic = state.topics.get(queue.partition.topic);
-      if (topic === undefined) queue.end();
+      if (topic === undefined || topic.partitions[queue.partition.partition]?.leader !== nodeId) queue.end();
       else if (changed.has(topic.name)) queue.configure(readQueueSettings(state, topic));
     }
   }

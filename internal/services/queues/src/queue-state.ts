@@ -260,6 +260,7 @@ export class QueueState {
 
   #move(job: MovedJob, offset: number, batchOffset: number): void {
     const { table } = this;
+    if (offset < this.#appliedOffset) return;
     const { origin, timeMs } = job;
     const { id, maxAttempts } = readJobOptions(job.headers, job.addedMs);
     const original = table.rows.at(job.fromOffset);

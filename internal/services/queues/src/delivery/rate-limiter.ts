@@ -23,17 +23,22 @@ export class RateLimiter {
     const { max, perMs, partitionCount } = this.#limit();
     if (max === 0) return Number.POSITIVE_INFINITY;
     this.#expire(nowMs);
-    // With fewer starts than partitions, the partitions take turns.
-    const turn = max < partitionCount ? Math.floor(nowMs / perMs) : 0;
-    const extra = (this.#partition + turn) % partitionCount < max % partitionCount ? 1 : 0;
-    return Math.max(0, Math.floor(max / partitionCount) + extra - this.#total);
+    if (max >= partitionCount) {
+      const share = Math.floor(max / partitionCount) + (this.#partition < max % partitionCount ? 1 : 0);
+      return Math.max(0, share - this.#total);
+    }
+    // The partitions take turns. A job starts only early in a turn, so that the starts of two turns share no window.
+    const turnMs = turnLength(perMs);
+    const hasTurn = (this.#partition + Math.floor(nowMs / turnMs)) % partitionCount < max;
+    return hasTurn && nowMs % turnMs < turnMs - perMs && this.#total === 0 ? 1 : 0;
   }
 
   /** When {@link available} may next rise. */
   nextMs(nowMs: number): number {
     const { perMs } = this.#limit();
     const [oldest] = this.#starts;
-    return oldest === undefined ? (Math.floor(nowMs / perMs) + 1) * perMs : oldest.timeMs + perMs;
+    const turnMs = turnLength(perMs);
+    return oldest === undefined ? (Math.floor(nowMs / turnMs) + 1) * turnMs : oldest.timeMs + perMs;
   }
 
   take(count: number, timeMs: number): void {
@@ -60,4 +65,9 @@ export class RateLimiter {
       for (const start of this.#starts) start.timeMs = Math.min(start.timeMs, nowMs);
     while ((this.#starts[0]?.timeMs ?? nowMs) <= nowMs - perMs) this.#total -= this.#starts.shift()?.count ?? 0;
   }
+}
+
+/** One window, and the time that a worker has to take its job. */
+function turnLength(perMs: number): number {
+  return perMs + Math.max(Math.ceil(perMs / 10), 20);
 }

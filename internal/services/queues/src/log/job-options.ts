@@ -37,10 +37,13 @@ export function readJobOptions(headers: readonly RecordHeader[], addedMs: number
         delayMs = readNumber(header, options);
         break;
       case jobHeaders.deliverAt:
-        options.dueMs = readNumber(header, options) ?? addedMs;
+        options.dueMs = readTime(header, options) ?? addedMs;
         break;
       case attemptsHeader:
         options.maxAttempts = Math.min(Math.max(0, readNumber(header, options) ?? 0), maxAttempts);
+        break;
+      case 'streambus.delay':
+        options.problem = `header ${header.key} is unknown; use ${jobHeaders.delayMs}`;
         break;
       case 'streambus.deduplicate':
         options.problem = `a queue does not support the header ${header.key}; use ${jobHeaders.id}`;
@@ -73,6 +76,14 @@ function readNumber({ key, value }: RecordHeader, options: JobOptions): number |
   if (decimal.test(text)) return Number(text);
   options.problem = `header ${key} is ${shown(value)}; it must be a decimal number`;
   return undefined;
+}
+
+function readTime(header: RecordHeader, options: JobOptions): number | undefined {
+  const timeMs = readNumber(header, options);
+  // As milliseconds, these are times from 1970 to 1973.
+  if (timeMs !== undefined && timeMs >= 1e9 && timeMs < 1e11)
+    options.problem = `header ${header.key} is ${timeMs}, which looks like seconds; it must be Unix time in milliseconds`;
+  return timeMs;
 }
 
 function textOf(value: Uint8Array | null): string {

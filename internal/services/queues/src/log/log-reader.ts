@@ -69,7 +69,9 @@ export class LogReader {
       if (bytes >= maxBytes) break;
       if (found.has(baseOffset)) continue;
       const distance = (baseOffsets[index + 1] ?? -1) - baseOffset;
-      const { batches, release } = await this.read(baseOffset, distance > 0 && distance < nearOffsets ? nearBytes : 1);
+      // DeleteRecords may have removed the beginning of the batch.
+      const fromOffset = Math.max(baseOffset, this.#partition.earliestOffset);
+      const { batches, release } = await this.read(fromOffset, distance > 0 && distance < nearOffsets ? nearBytes : 1);
       for (const batch of batches) {
         if (!wanted.delete(batchBaseOffset(batch))) continue;
         const loaded = toJobBatch(batch, await this.sectionOf(batch));

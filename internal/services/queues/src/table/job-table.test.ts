@@ -1,0 +1,31 @@
+import { createSeededRandom } from '@streambus/runtime/testing';
+import { expect, it } from 'vitest';
+import { rowStates } from './job-rows.ts';
+import { JobTable } from './job-table.ts';
+
+it('finds rows by offset, id and time while it grows and shrinks', () => {
+  const random = createSeededRandom(1);
+  const table = new JobTable(7);
+  Array.from(table.indexIds());
+  const jobs: { row: number; offset: number; id: Buffer; timeMs: number }[] = [];
+  let offset = 0;
+  for (const size of [30_000, 10, 3000, 0, 5]) {
+    while (jobs.length < size) {
+      offset += 1 + random.below(3);
+      const job = { offset, id: Buffer.from(`${'x'.repeat(random.below(20))}${offset}`), timeMs: random.below(500) };
+      const row = table.add({ ...job, batchOffset: offset, origin: offset, logBytes: 0, sizeBytes: 2, maxAttempts: 0 });
+      table.setState(row, rowStates.delayed);
+      jobs.push({ ...job, row });
+    }
+    const removed: typeof jobs = [];
+    while (jobs.length > size) removed.push(...jobs.splice(random.below(jobs.length), 1));
+    for (const { row } of removed) table.remove(row);
+    const found = ({ offset, id }: (typeof jobs)[number]) => `${table.rows.at(offset)} ${table.unfinishedWith(id)}`;
+    expect(jobs.filter((job) => found(job) !== `${job.row} ${job.row}`)).toEqual([]);
+    expect(removed.filter((job) => found(job) !== 'undefined ')).toEqual([]);
+    expect([...table.rows.from(0, rowStates.delayed)].join()).toBe(jobs.map(({ row }) => row).join());
+    const byTime = jobs.toSorted((one, other) => one.timeMs - other.timeMs).map(({ row }) => row);
+    expect(table.delayed.peek(size).join()).toBe(byTime.join());
+    expect([table.size, table.bytes, table.oldest]).toEqual([size, 2 * size, jobs[0]?.row]);
+  }
+});

@@ -1,0 +1,248 @@
+import { describe, expect, it } from 'vitest';
+import { accept, createWorld, type HeldJob, lockMs, reject, release, renew, type World } from './world.ts';
+
+const day = 86_400_000;
+const kafkaClient = { reportsAttempts: false, maxAttempts: 0 };
+
+async function fetchOne({ clock, fetch }: World, limits = {}): Promise<HeldJob> {
+  const [job] = await clock.until(fetch('worker', 1, limits));
+  if (job === undefined) throw new Error('no job is waiting');
+  return job;
+}
+
+async function valuesFetched({ clock, fetch }: World): Promise<string[]> {
+  return (await clock.until(fetch('worker', 100))).map(({ value }) => value);
+}
+
+/** Adds and finishes jobs, until the log has several segments more. */
+async function churn(world: World): Promise<void> {
+  for (let count = 0; count < 20; count++) {
+    await world.clock.until(world.add([{ value: 'x'.repeat(500) }]));
+    await world.clock.until((await fetchOne(world)).acknowledge(accept));
+  }
+  await world.clock.advance(3000);
+  await world.clock.until(world.applyRetention());
+}
+
+describe('ids', () => {
+  it('are taken while a job is delayed, waiting or active, and free once it has failed or is done', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    const isFree = async () => (await clock.until(world.add([{ value: 'a', id: 'ann', delayMs: 1000 }])))[0];
+    expect([await isFree(), await isFree()]).toEqual([true, false]);
+    for (const type of [reject, accept]) {
+      await clock.advance(1000);
+      world.failOver();
+      expect(await isFree()).toBe(false);
+      const job = await fetchOne(world);
+      expect(await isFree()).toBe(false);
+      await clock.until(job.acknowledge(type));
+      expect(await isFree()).toBe(true);
+    }
+    expect(await clock.until(world.request('retry', { id: 'ann' }))).toMatchObject({ changed: 0, skipped: 1 });
+  });
+
+  it('give a producer the same response when it repeats a batch for the next leader', async () => {
+    await using world = await createWorld(1);
+    const jobs = ['a', 'b', 'a'].map((id) => ({ value: id, id }));
+    const send = () => world.clock.until(world.add(jobs, { producerId: 7, producerEpoch: 0, baseSequence: 0 }));
+    expect(await send()).toEqual([true, true, false]);
+    await world.clock.advance(2000);
+    world.failOver();
+    expect(await send()).toEqual([true, true, false]);
+    expect(await valuesFetched(world)).toEqual(['a', 'b']);
+  });
+
+  it('let a job replace an active one, which is then not retried', async () => {
+    await using world = await createWorld(1);
+    await world.clock.until(world.add([{ value: 'old', id: 'ann' }]));
+    const old = await fetchOne(world);
+    expect(await world.clock.until(world.add([{ value: 'new', id: 'ann', replace: true }]))).toEqual([true]);
+    expect(await world.clock.until(old.acknowledge(release))).toBeUndefined();
+    expect(await valuesFetched(world)).toEqual(['new']);
+  });
+});
+
+describe('cancel', () => {
+  it('does not succeed while a worker of the previous leader may hold the job', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    const cancel = (id: string) => clock.until(world.request('cancel', { id }));
+    await clock.until(world.add(['held', 'free'].map((id) => ({ value: id, id }))));
+    await fetchOne(world);
+    expect(await cancel('held')).toMatchObject({ changed: 0, skipped: 1 });
+    world.failOver();
+    expect([await cancel('held'), await cancel('free')]).toMatchObject([{ skipped: 1 }, { changed: 1 }]);
+    await clock.advance(lockMs);
+    expect(await cancel('held')).toMatchObject({ changed: 1 });
+    expect(await valuesFetched(world)).toEqual([]);
+  });
+
+  it('keeps workers away from a job while it is being stored', async () => {
+    await using world = await createWorld(1);
+    await world.clock.until(world.add([{ value: 'a', id: 'a' }]));
+    const cancelled = world.request('cancel', { id: 'a' });
+    await world.clock.settle();
+    expect(await valuesFetched(world)).toEqual([]);
+    expect(await world.clock.until(cancelled)).toMatchObject({ changed: 1 });
+  });
+});
+
+describe('attempts', () => {
+  it('are not used by failovers, stops and hand-backs, and a backoff survives them', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    await clock.until(world.add([{ value: 'a' }]));
+    await fetchOne(world);
+    world.failOver();
+    await fetchOne(world);
+    await clock.until(world.lose('worker', 'left'));
+    await clock.until((await fetchOne(world)).acknowledge(release, { isUnused: true }));
+    const job = await fetchOne(world);
+    expect(job).toMatchObject({ attempt: 1, isSuspect: false });
+    await clock.until(job.acknowledge(release, { longReleaseDelayMs: 300 * day, failure: 'HTTP 503' }));
+    clock.setWallTime(clock.wallTimeMs() + 300 * day - 1000);
+    world.failOver();
+    expect(await clock.until(world.list())).toMatchObject([{ state: 'delayed', attempts: 1, error: 'HTTP 503' }]);
+    await clock.advance(1000);
+    expect(await fetchOne(world)).toMatchObject({ attempt: 2 });
+  });
+
+  it('are used by a crash only if the job ran alone', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    await clock.until(
+      world.add([{ value: 'poison', headers: { 'streambus.job.attempts': '3' } }, { value: 'harmless' }]),
+    );
+    await clock.until(world.fetch('worker', 2));
+    await clock.until(world.lose('worker', 'crashed'));
+    for (const attempt of [1, 2, 3]) {
+      world.failOver();
+      const [poison, harmless] = await clock.until(world.fetch('worker', 2));
+      expect([poison, harmless]).toMatchObject([attempt, 1].map((each) => ({ attempt: each, isSuspect: true })));
+      await clock.until(Promise.resolve(poison?.acknowledge(renew, { runsAlone: true })));
+      await (attempt === 1 ? clock.advance(lockMs + 100) : clock.until(world.lose('worker', 'crashed')));
+    }
+    expect(await clock.until(world.list())).toMatchObject([
+      { state: 'failed', attempts: 3, error: expect.stringContaining('crashed') },
+      { state: 'waiting', attempts: 0 },
+    ]);
+  });
+
+  it("end at the group's delivery limit for Kafka's clients", async () => {
+    await using world = await createWorld(1);
+    await world.clock.until(world.add([{ value: 'a' }]));
+    for (let attempt = 1; attempt <= 3; attempt++)
+      await world.clock.until((await fetchOne(world, kafkaClient)).acknowledge(release));
+    expect(await world.clock.until(world.list())).toMatchObject([{ state: 'failed', attempts: 3 }]);
+    expect(world.figures()).toMatchObject([{ counts: { failed: 1 }, outcomes: { retried: 2, failed: 1 } }]);
+  });
+});
+
+describe('retention', () => {
+  it('keeps a waiting job', async () => {
+    await using world = await createWorld(1, { 'streambus.queue.paused': 'true' });
+    await world.clock.until(world.add([{ value: 'a' }]));
+    for (let count = 0; count < 20; count++) await world.clock.until(world.add([{ value: 'x'.repeat(500), id: 'x' }]));
+    await world.clock.advance(3000);
+    await world.clock.until(world.applyRetention());
+    world.failOver();
+    expect(await valuesFetched(world)).toEqual([]);
+    world.configure('streambus.queue.paused', 'false');
+    expect(await valuesFetched(world)).toEqual(['a', 'x'.repeat(500)]);
+  });
+
+  it('removes finished jobs after a failed and a delayed one, which keep their data, error and ref', async () => {
+    await using world = await createWorld(1);
+    const { clock, partition } = world;
+    await clock.until(world.add([{ value: 'failed' }, { value: 'later', id: 'later', delayMs: day }]));
+    await clock.until((await fetchOne(world)).acknowledge(reject, { failure: 'HTTP 503' }));
+    const before = await clock.until(world.list());
+    for (let round = 0; round < 2; round++) {
+      await churn(world);
+      world.failOver();
+      expect(await clock.until(world.list())).toEqual(before);
+      expect(partition.sizeBytes).toBeLessThan(6000);
+    }
+    await clock.until(world.request('retry', { id: '@0-0' }));
+    expect(await fetchOne(world)).toMatchObject({
+      value: 'failed',
+      attempt: 1,
+      headers: { 'streambus.job.ref': '@0-0' },
+    });
+    await clock.until(world.request('promote', { id: 'later' }));
+    expect(await fetchOne(world)).toMatchObject({ value: 'later', headers: { 'streambus.job.id': 'later' } });
+  });
+
+  it('removes a failed job after its own retention', async () => {
+    await using world = await createWorld(1, { 'streambus.queue.failed.retention.ms': '10000' });
+    await world.clock.until(world.add([{ value: 'a' }, { value: 'b' }]));
+    await world.clock.until((await fetchOne(world)).acknowledge(reject));
+    await world.clock.advance(9000);
+    expect(await world.clock.until(world.list())).toHaveLength(2);
+    await world.clock.advance(2100);
+    expect(await world.clock.until(world.list())).toMatchObject([{ value: 'b' }]);
+  });
+
+  it('does not apply to DeleteRecords, which frees the ids and is logged', async () => {
+    await using world = await createWorld(1);
+    await world.clock.until(world.add(['a', 'b'].map((id) => ({ value: id, id }))));
+    await world.clock.until(world.partition.deleteRecordsBefore(1));
+    expect(await valuesFetched(world)).toEqual(['b']);
+    expect(world.logger.lines).toMatchObject([{ level: 'warn', fields: { jobs: 1 } }]);
+    world.failOver();
+    expect(await world.clock.until(world.add(['a', 'b'].map((id) => ({ value: id, id }))))).toEqual([true, false]);
+  });
+});
+
+it('runs the jobs of a transaction when it commits, and other jobs meanwhile', async () => {
+  await using world = await createWorld(1);
+  const { clock, partition } = world;
+  for (const producerId of [1, 2]) {
+    const options = { producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true };
+    await clock.until(world.add([{ value: `of ${producerId}`, id: 'same' }], options));
+  }
+  await churn(world);
+  world.failOver();
+  for (const producerId of [1, 2])
+    partition.endTransaction({ producerId, producerEpoch: 0, coordinatorEpoch: 0, committed: producerId === 2 });
+  await clock.advance(100);
+  expect(await valuesFetched(world)).toEqual(['of 2']);
+});
+
+it('keeps to the rate limit across a failover, and does not count jobs that come back unused', async () => {
+  await using world = await createWorld(1, { 'streambus.queue.rate.max': '2', 'streambus.queue.rate.ms': '10000' });
+  await world.clock.until(world.add(['a', 'b', 'c', 'd', 'e'].map((value) => ({ value }))));
+  await world.clock.until((await fetchOne(world)).acknowledge(release, { isUnused: true }));
+  for (const job of await world.clock.until(world.fetch('worker', 5))) await world.clock.until(job.acknowledge(accept));
+  await world.clock.advance(5000);
+  world.failOver();
+  expect(await valuesFetched(world)).toEqual([]);
+  await world.clock.advance(5100);
+  expect(await valuesFetched(world)).toEqual(['c', 'd']);
+});
+
+it('works again after its disk was full', async () => {
+  await using world = await createWorld(1);
+  await world.clock.until(world.add([{ value: 'a' }]));
+  const job = await fetchOne(world);
+  world.disk.failNext({ operation: 'write', code: 'DISK_FULL' });
+  await expect(world.clock.until(job.acknowledge(accept))).rejects.toThrow();
+  await world.clock.advance(20_000);
+  expect(await fetchOne(world)).toMatchObject({ value: 'a', attempt: 1 });
+});
+
+it.each([
+  [{ 'streambus.job.id': '' }, 'has 0 bytes; it must have 1 to 255'],
+  [{ 'streambus.job.id': '@0-1' }, 'must not begin with @'],
+  [{ 'streambus.job.replace': 'yes' }, 'is "yes"; it must be true or false'],
+  [{ 'streambus.delay-ms': 'soon' }, 'is "soon"; it must be a decimal number'],
+  [{ 'streambus.delay-ms': String(400 * day) }, 'streambus.delay.max.ms of the topic allows'],
+  [{ 'streambus.deliver-at': '1900000000' }, 'looks like seconds'],
+  [{ 'streambus.delay': '1000' }, 'use streambus.delay-ms'],
+  [{ 'streambus.deduplicate': 'a' }, 'use streambus.job.id'],
+  [{ padding: 'x'.repeat(100) }, 'streambus.queue.max.bytes allows 100'],
+])('refuses a job with the headers %j', async (headers, reason) => {
+  await using world = await createWorld(1, { 'streambus.queue.max.bytes': '100' });
+  await expect(world.clock.until(world.add([{ value: 'a', headers }]))).rejects.toThrow(reason);
+});
