@@ -17,7 +17,7 @@ const maxDigits = 1000;
 /** @param code - the error code to throw @throws SchemaError with the position of a syntax error */
 export function parseJson(text: string, code: SchemaErrorCode = 'INVALID_SCHEMA'): Json {
   // Lossless number parsing is several times slower, so use it only if the text may contain a large integer.
-  const mayBeLarge = /\d{16}/.test(text);
+  const mayBeLarge = hasSixteenDigits(text);
   const mayExceed = text.length > maxDigits && (mayBeLarge || count(text, '[') + count(text, '{') > maxJsonDepth);
   const excess = mayExceed ? findExcess(text) : undefined;
   if (excess !== undefined) throw new SchemaError(code === 'INVALID_SCHEMA' ? 'SCHEMA_TOO_COMPLEX' : code, excess);
@@ -27,6 +27,17 @@ export function parseJson(text: string, code: SchemaErrorCode = 'INVALID_SCHEMA'
     if (!(error instanceof SyntaxError)) throw error;
     throw new SchemaError(code, `not JSON: ${describeSyntaxError(text, error)}`);
   }
+}
+
+/** Like `/\d{16}/`, but reads only every sixteenth character of most texts. */
+function hasSixteenDigits(text: string): boolean {
+  for (let start = 0; start + 16 <= text.length; ) {
+    let at = start + 15;
+    while (at >= start && (text.charCodeAt(at) - 0x30) >>> 0 < 10) at--;
+    if (at < start) return true;
+    start = at + 1;
+  }
+  return false;
 }
 
 function count(text: string, character: string): number {

@@ -3,7 +3,7 @@ import { type Json, show } from '../base/json.ts';
 import { deeper, maxComparisons, refuseComparison } from '../base/limits.ts';
 import { PairResults } from '../base/pair-results.ts';
 import { pushAll } from '../base/push-all.ts';
-import { type Choice, type Conjunction, conjunctionOf, everyBase, split, typesOf } from './conjunction.ts';
+import { type Choice, type Conjunction, conjunctionOf, differInTag, everyBase, split, typesOf } from './conjunction.ts';
 import { allows, type JsonKind, type JsonNode, kindOf } from './model.ts';
 import { isMultiple } from './numbers.ts';
 import { findRangeProblem } from './ranges.ts';
@@ -118,6 +118,7 @@ export class JsonComparison {
       (option) =>
         option !== matched &&
         !option.never &&
+        !differInTag(matched, option) &&
         (this.#fits(writer, option, '', deeper(depth)) || this.canRead(matched, option, '', depth)),
     );
     this.problems.length = start;

@@ -21,7 +21,8 @@ export function objectChecks(schema: JsonNode, compile: Compile): Check<JsonObje
     minProperties,
     maxProperties,
   );
-  if (required !== undefined) checks.push(requiredCheck([...required], isMissing));
+  const hasProperties = (schema.properties ?? schema.patternProperties ?? schema.additionalProperties) !== undefined;
+  if (required !== undefined && !hasProperties) checks.push(requiredCheck([...required], isMissing));
   const dependents = [
     ...Array.from(dependentRequired ?? [], ([name, needed]) => {
       const check = requiredCheck(needed, (absent) => `${isMissing(absent)}, which ${show(name)} needs`);
@@ -36,8 +37,7 @@ export function objectChecks(schema: JsonNode, compile: Compile): Check<JsonObje
     });
   }
   if (schema.propertyNames !== undefined) checks.push(namesCheck(compile(schema.propertyNames)));
-  if (schema.properties ?? schema.patternProperties ?? schema.additionalProperties)
-    checks.push(propertiesCheck(schema, compile));
+  if (hasProperties) checks.push(propertiesCheck(schema, compile));
   return checks;
 }
 
@@ -59,48 +59,54 @@ function namesCheck(names: Compiled): Check<JsonObject> {
   };
 }
 
+/** Also checks `required`, by counting the required properties that it meets. */
 function propertiesCheck(schema: JsonNode, compile: Compile): Check<JsonObject> {
-  const named = new Map(Array.from(schema.properties ?? [], ([name, node]) => [name, compile(node)]));
-  const matching = schema.patternProperties && patternsCheck(schema.patternProperties, compile);
-  const others = schema.additionalProperties && compile(schema.additionalProperties);
-  const isClosed = schema.additionalProperties?.never === true;
-  /** @returns undefined if neither `properties` nor `patternProperties` applies */
-  const checkNamed = (name: string, item: Json, run: Validation): Verdict | undefined => {
-    const verdict = named.get(name)?.check(item, run, undefined);
-    if (matching === undefined || verdict === invalid) return verdict;
-    const matched = matching(name, item, run);
-    return matched === undefined ? verdict : and(verdict ?? valid, matched);
-  };
+  const { properties = new Map<string, JsonNode>(), required = new Set<string>() } = schema;
+  const known = new Map(
+    [...properties.keys(), ...required].map((name) => {
+      const node = properties.get(name);
+      return [name, { compiled: node && compile(node), required: required.has(name) ? 1 : 0 }];
+    }),
+  );
+  const findMissing = requiredCheck([...required], isMissing);
+  const checkRest = restCheck(schema, compile);
   return (value, run, seen) => {
+    if (run.explains && findMissing(value, run, seen) === invalid) return invalid;
     let verdict: Verdict = valid;
+    let missing = required.size;
     // The fastest loop over a parsed object, which inherits no enumerable property.
     for (const name in value) {
       const item = value[name] as Json;
-      run.steps++;
-      let own = checkNamed(name, item, run);
-      if (own === undefined && isClosed) return run.reject(isNotAllowed, name);
-      own ??= others?.check(item, run, undefined);
-      if (own === undefined) continue;
+      const property = known.get(name);
+      missing -= property?.required ?? 0;
+      let own = property?.compiled?.check(item, run, undefined);
       if (own === invalid) return run.rejectAt(name);
+      if (own === undefined || schema.patternProperties !== undefined) own = checkRest(name, item, run, own);
+      if (own === undefined) continue;
+      if (own === invalid) return invalid;
       verdict = and(verdict, own);
       seen?.add(name);
     }
-    return verdict;
+    return missing === 0 ? verdict : invalid;
   };
 }
 
-function patternsCheck(properties: NonNullable<JsonNode['patternProperties']>, compile: Compile) {
-  const patterns = properties.map(({ pattern, node }) => ({ pattern, compiled: compile(node) }));
-  return (name: string, item: Json, run: Validation): Verdict | undefined => {
-    let verdict: Verdict | undefined;
-    run.spend(patterns.length);
+/** Applies `patternProperties` and `additionalProperties` to a property. Its result is undefined if no schema applies. */
+function restCheck({ patternProperties = [], additionalProperties }: JsonNode, compile: Compile) {
+  const patterns = patternProperties.map(({ pattern, node }) => ({ pattern, compiled: compile(node) }));
+  const others = additionalProperties && compile(additionalProperties);
+  return (name: string, item: Json, run: Validation, named: Verdict | undefined): Verdict | undefined => {
+    let verdict = named;
+    run.spend(1 + patterns.length);
     for (const { pattern, compiled } of patterns) {
       const matches = pattern.matches(name);
-      if (matches === false) continue;
-      verdict = and(verdict ?? valid, matches ? compiled.check(item, run, undefined) : undecided);
+      if (matches !== false)
+        verdict = and(verdict ?? valid, matches ? compiled.check(item, run, undefined) : undecided);
       if (verdict === invalid) break;
     }
-    return verdict;
+    if (verdict === undefined && additionalProperties?.never) return run.reject(isNotAllowed, name);
+    verdict ??= others?.check(item, run, undefined);
+    return verdict === invalid ? run.rejectAt(name) : verdict;
   };
 }
 
