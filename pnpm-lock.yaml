@@ -1346,6 +1346,9 @@ importers:
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../packages/runtime
+      '@streambus/schemas':
+        specifier: workspace:^
+        version: link:../../packages/schemas
       '@streambus/transport':
         specifier: workspace:^
         version: link:../../packages/transport
@@ -1362,6 +1365,12 @@ importers:
       '@platformatic/kafka':
         specifier: ^2.12.1
         version: 2.12.1(supports-color@7.2.0)
+      ajv:
+        specifier: ^8.20.0
+        version: 8.20.0
+      avsc:
+        specifier: ^5.7.9
+        version: 5.7.9
       bullmq:
         specifier: ^6.7.12
         version: 6.7.12(ioredis@6.2.0(supports-color@7.2.0))(pg@8.23.1)
@@ -1374,6 +1383,9 @@ importers:
       pg-boss:
         specifier: ^12.40.0
         version: 12.40.0(@opentelemetry/api@1.10.0)
+      protobufjs:
+        specifier: ^8.8.1
+        version: 8.8.1
 
   testing/checks/chaos:
     dependencies:
@@ -1554,6 +1566,9 @@ importers:
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../../packages/runtime
+      '@streambus/schemas':
+        specifier: workspace:^
+        version: link:../../../packages/schemas
       '@streambus/transport':
         specifier: workspace:^
         version: link:../../../packages/transport

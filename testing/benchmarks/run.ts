@@ -15,6 +15,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   queues: () => import('./queues/bench.ts'),
   raft: () => import('./raft/bench.ts'),
   scale: () => import('./scale/bench.ts'),
+  schemas: () => import('./schemas/bench.ts'),
   'share-groups': () => import('./share-groups/bench.ts'),
   transactions: () => import('./transactions/bench.ts'),
   transport: () => import('./transport/bench.ts'),

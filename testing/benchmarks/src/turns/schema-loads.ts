@@ -96,6 +96,14 @@ export const schemaLoads: Readonly<Record<string, Load>> = {
       await ask(port, 'POST', `/subjects/patterns/versions`, body).catch(() => {});
     }
   },
+  'schemas: register short ones that are expensive to parse and compare': async ({ port }) => {
+    const next = (level: number) => ({ $ref: `#/definitions/d${level + 1}` });
+    const levels = Array.from({ length: 30 }, (_, level) => [`d${level}`, { anyOf: [next(level), next(level)] }]);
+    const patterns = Array.from({ length: 60 }, (_, at) => [`p${at}`, { pattern: `^([\\p{L}\\p{N}]|${at}){1,255}$` }]);
+    const properties = Object.fromEntries(patterns);
+    for (const schema of [{ ...next(-1), definitions: { ...Object.fromEntries(levels), d30: { properties } } }, {}])
+      await ask(port, 'POST', '/subjects/costly/versions', { schemaType: 'JSON', schema: JSON.stringify(schema) });
+  },
   'schemas: delete 100 subjects': async ({ port }) => {
     for (let subject = 0; subject < 100; subject++) await ask(port, 'DELETE', `/subjects/topic-${subject}-value`);
   },

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { emptyReport, fuzzSchemas } from '../src/schemas/fuzz-schemas.ts';
+
+it('only a SchemaError stops the work on generated schemas and records', () => {
+  const report = emptyReport();
+  for (let seed = 1; seed <= 40; seed++) fuzzSchemas(seed, report);
+  expect(report.problems).toEqual([]);
+  for (const type of ['AVRO', 'JSON', 'PROTOBUF'])
+    for (const outcome of ['compare done', 'validate done', 'validate rejected'])
+      expect(report.counts.get(`${type} ${outcome}`)).toBeGreaterThan(0);
+});
