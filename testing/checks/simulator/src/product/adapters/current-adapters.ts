@@ -21,6 +21,21 @@ function ports(): CurrentPorts {
   return current;
 }
 
+const schemaWorkUrl = new URL(
+  '../../../../../../internal/services/registry/src/schemas/schema-work.ts',
+  import.meta.url,
+);
+
+/** Real threads would finish at a time that the seed does not determine. */
+class InlineSchemaThreads {
+  async run(_owner: string, name: string, ...parameters: readonly unknown[]): Promise<unknown> {
+    const { schemaWork } = await import(schemaWorkUrl.href);
+    return schemaWork[name](...parameters);
+  }
+
+  async stop(): Promise<void> {}
+}
+
 /** These take the place of the exports with the same names: see `replace-adapters.ts`. */
 export const replacements = {
   nodeClock: {
@@ -41,4 +56,5 @@ export const replacements = {
     throw new NetworkError('NETWORK_CLOSED', 'no simulated broker speaks TLS');
   },
   openObjectStore: (location: string): ObjectStore => ports().openStore(location),
+  SchemaThreads: InlineSchemaThreads,
 };
