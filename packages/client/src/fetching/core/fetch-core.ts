@@ -198,7 +198,9 @@ export class FetchCore {
       partition.isBusy = false;
       if (!this.#partitions.has(partition)) continue;
       if (answers instanceof ClientError) {
-        this.#onResponseLost(partition, answers, nowMs);
+        // If a follower refuses the client, the leader may still accept it.
+        if (isConnectionRefusal(answers) && partition.closest === undefined) this.fail(answers);
+        else this.#onResponseLost(partition, answers, nowMs);
         continue;
       }
       const answer = answers.get(partition);
@@ -413,6 +415,11 @@ export class FetchCore {
   #postpone(partition: PartitionFetch, nowMs: number, error?: ClientError): void {
     partition.postpone(nowMs + backoffMs(partition.failures + 1, retryBounds, this.#random), error);
   }
+}
+
+/** Whether a broker cannot be used until the client's credentials or options change. */
+function isConnectionRefusal({ code, retriable }: ClientError): boolean {
+  return !retriable && (code === 'CLIENT_LOGIN' || code === 'CLIENT_TLS');
 }
 
 function append(map: Map<number, PartitionFetch[]>, broker: number, partition: PartitionFetch): void {

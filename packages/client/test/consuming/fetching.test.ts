@@ -1,0 +1,21 @@
+import { apis } from '@streambus/kafka';
+import { expect, it } from 'vitest';
+import { ClientError, type ClientPorts } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
+import { useRealCluster } from '../support/real-cluster.ts';
+
+const real = useRealCluster();
+
+it('fails a table whose credentials are refused when it reconnects', async () => {
+  const name = await real.topic();
+  const interceptor = new Interceptor();
+  const refusal = new ClientError('CLIENT_LOGIN', 'the broker refused authentication');
+  let isRevoked = false;
+  const dial: ClientPorts['dial'] = (...target) => (isRevoked ? Promise.reject(refusal) : interceptor.dial(...target));
+  const errors: unknown[] = [];
+  const table = await real.connect({}, { dial }).table(name, { onError: (error) => errors.push(error) });
+  isRevoked = true;
+  interceptor.on(apis.fetch, () => 'drop');
+  await expect.poll(() => errors).toMatchObject([{ code: 'CLIENT_LOGIN' }]);
+  expect(() => table.get('coffee')).toThrow('refused authentication');
+});
