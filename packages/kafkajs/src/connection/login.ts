@@ -1,4 +1,5 @@
-import type { Login, LoginExchange } from '@streambus/client/parts';
+import { ClientError, type Login, type LoginExchange } from '@streambus/client/parts';
+import { toError } from '@streambus/runtime';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import { KafkaJSSASLAuthenticationError } from '../errors/state-errors.ts';
 import type { KafkaConfig, Mechanism, SASLOptions, SaslAuthenticateArgs } from '../types/connection.ts';
@@ -31,25 +32,45 @@ export function loginOf(sasl: NonNullable<KafkaConfig['sasl']>, logger: Logger):
 
 function ownMechanism({ mechanism, authenticationProvider }: Mechanism, logger: Logger): Login {
   const name = mechanism.toUpperCase();
-  return {
-    mechanism: name,
-    async authenticate({ address, send }) {
-      const colon = address.lastIndexOf(':');
-      const authenticator = authenticationProvider({
-        host: address.slice(0, colon),
-        port: Number(address.slice(colon + 1)),
-        logger: logger.namespace(`SaslAuthenticator-${name}`),
-        async saslAuthenticate<ParseResult>({ request, response }: SaslAuthenticateArgs<ParseResult>) {
-          const reply = await send((await request.encode()).subarray(lengthBytes));
-          if (response === undefined) return undefined;
-          const length = Buffer.alloc(lengthBytes);
-          length.writeInt32BE(reply.length);
-          return response.parse(await response.decode(Buffer.concat([length, reply])));
-        },
+  return retryingLogin(name, async ({ address, send }) => {
+    const colon = address.lastIndexOf(':');
+    const authenticator = authenticationProvider({
+      host: address.slice(0, colon),
+      port: Number(address.slice(colon + 1)),
+      logger: logger.namespace(`SaslAuthenticator-${name}`),
+      async saslAuthenticate<ParseResult>({ request, response }: SaslAuthenticateArgs<ParseResult>) {
+        const reply = await send((await request.encode()).subarray(lengthBytes));
+        if (response === undefined) return undefined;
+        const length = Buffer.alloc(lengthBytes);
+        length.writeInt32BE(reply.length);
+        return response.parse(await response.decode(Buffer.concat([length, reply])));
+      },
+    });
+    await authenticator.authenticate();
+  });
+}
+
+/** Makes a failure of the application's code retriable, because the service that issues its credentials may recover. */
+function retryingLogin(mechanism: string, exchangeMessages: (exchange: LoginExchange) => Promise<void>): Login {
+  const authenticate = async ({ address, send }: LoginExchange): Promise<void> => {
+    let brokerError: unknown;
+    const observedSend: LoginExchange['send'] = (bytes) =>
+      send(bytes).catch((thrown: unknown) => {
+        brokerError = thrown;
+        throw thrown;
       });
-      await authenticator.authenticate();
-    },
+    try {
+      await exchangeMessages({ address, send: observedSend });
+    } catch (thrown) {
+      // An authenticator may wrap the broker's error in one of its own.
+      if (brokerError !== undefined) throw brokerError;
+      const error = toError(thrown);
+      const retriable = !('retriable' in error) || error.retriable !== false;
+      const message = `cannot authenticate at ${address} with ${mechanism}: ${error.message}`;
+      throw new ClientError('CLIENT_LOGIN', message, { cause: thrown, retriable });
+    }
   };
+  return { mechanism, authenticate };
 }
 
 function oauth({ oauthBearerProvider }: BuiltIn<'oauthbearer'>): Login {
@@ -58,13 +79,13 @@ function oauth({ oauthBearerProvider }: BuiltIn<'oauthbearer'>): Login {
   const authenticate = async ({ send }: LoginExchange): Promise<void> => {
     const token: { readonly value: string; readonly extensions?: Readonly<Record<string, string>> } =
       await oauthBearerProvider();
-    if (!token?.value) throw new Error('oauthBearerProvider returned no token');
+    if (!token?.value) throw new KafkaJSSASLAuthenticationError('oauthBearerProvider returned no token');
     const extensions = Object.entries(token.extensions ?? {}).map(([key, value]) => `${key}=${value}\u0001`);
     // RFC 7628: an empty response means success. Anything else is an error, which the client must acknowledge.
     const reply = await send(Buffer.from(`n,,\u0001auth=Bearer ${token.value}\u0001${extensions.join('')}\u0001`));
     if (reply.length > 0) await send(Buffer.from('\u0001'));
   };
-  return { mechanism: 'OAUTHBEARER', authenticate };
+  return retryingLogin('OAUTHBEARER', authenticate);
 }
 
 function aws({ authorizationIdentity, accessKeyId, secretAccessKey, sessionToken = '' }: BuiltIn<'aws'>): Login {
