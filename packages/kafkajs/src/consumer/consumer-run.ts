@@ -1,4 +1,4 @@
-import type { ClusterLink, GroupMember } from '@streambus/client/parts';
+import { ClientError, type ClusterLink, type GroupMember } from '@streambus/client/parts';
 import { type Clock, delay, toError } from '@streambus/runtime';
 import { backoffAfter, retriesOf } from '../connection/retry-times.ts';
 import { convertError, protocolErrorOf } from '../errors/convert-error.ts';
@@ -109,10 +109,16 @@ export class ConsumerRun implements RunningMember {
   /** Carries out the pending seeks of assigned partitions. The others stay pending until their partition is assigned. */
   applySeeks(): void {
     const generation = this.#generation;
-    if (generation === undefined || generation.isOver) return;
+    if (generation === undefined) return;
     for (const [name, offset] of this.#parts.seeks) {
       const partition = generation.partitions.get(name);
       if (partition === undefined) continue;
+      if (generation.isOver) {
+        // The generation's last commit must not pass the target. The seek stays pending for the next generation.
+        partition.isStale = partition.isBusy;
+        if (offset >= 0) partition.position = offset;
+        continue;
+      }
       this.#parts.seeks.delete(name);
       this.#seek(generation, partition, offset).catch((thrown) => generation.end(thrown));
     }
@@ -233,6 +239,8 @@ export class ConsumerRun implements RunningMember {
         if (growth.check()) generation.end();
       } catch (thrown) {
         this.#handleCoordinatorError(thrown, generation);
+        // The group will remove a member whose heartbeats it refuses, for example for a missing permission.
+        if (!generation.isOver && thrown instanceof ClientError && !thrown.retriable) generation.end(thrown);
       }
     });
   }

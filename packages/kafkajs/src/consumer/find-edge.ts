@@ -1,13 +1,19 @@
-import { type ClusterLink, findOffsets, protocolError } from '@streambus/client/parts';
-import { errorCodes } from '@streambus/kafka';
+import { type ClusterLink, edges, findPlaces } from '@streambus/client/parts';
 
-/** Finds the earliest or the latest offset of a partition. @throws ClientError */
+/**
+ * Finds the earliest or the latest offset of a partition.
+ *
+ * @param isCommittedOnly - whether the partition ends at its first open transaction
+ * @throws ClientError
+ */
 export async function findEdge(
   link: ClusterLink,
   { topic, partition }: { readonly topic: string; readonly partition: number },
   edge: 'earliest' | 'latest',
+  isCommittedOnly: boolean,
 ): Promise<number> {
-  const found = (await findOffsets(link, topic, edge)).find((one) => one.partition === partition);
-  if (found !== undefined) return found.offset;
-  throw protocolError(`cannot find the ${edge} offset of ${topic}-${partition}`, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+  await link.topic(topic, { partition });
+  const timestamp = edge === 'earliest' ? edges.beginning : edges.end;
+  const found = await findPlaces(link, topic, [partition], { timestamp, isolationLevel: isCommittedOnly ? 1 : 0 });
+  return found.get(partition) as number;
 }

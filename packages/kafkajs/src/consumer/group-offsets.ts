@@ -39,10 +39,10 @@ export class GroupOffsets {
    * The start offset for a partition without a committed offset. The first result is cached, so that messages that
    * arrive in the meantime are not skipped after a rebalance.
    */
-  async startOf(partition: AssignedPartition): Promise<number> {
+  async startOf(partition: AssignedPartition, isCommittedOnly: boolean): Promise<number> {
     const offset =
       this.#startOffsets.get(partition.name) ??
-      (await findEdge(this.#link, partition, partition.fromBeginning ? 'earliest' : 'latest'));
+      (await findEdge(this.#link, partition, partition.fromBeginning ? 'earliest' : 'latest', isCommittedOnly));
     this.#startOffsets.set(partition.name, offset);
     return offset;
   }

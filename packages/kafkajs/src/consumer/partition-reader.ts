@@ -58,8 +58,8 @@ export class PartitionReader {
     const seekCount = ++partition.seekCount;
     partition.isStale = partition.isBusy;
     this.#drop(partition);
-    const position =
-      offset >= 0 ? offset : await findEdge(this.#link, partition, offset === -1 ? 'latest' : 'earliest');
+    const edge = offset === earliest ? 'earliest' : 'latest';
+    const position = offset >= 0 ? offset : await findEdge(this.#link, partition, edge, this.#settings.isCommittedOnly);
     if (partition.seekCount !== seekCount || this.#isOver) return false;
     partition.position = position;
     this.begin(partition);

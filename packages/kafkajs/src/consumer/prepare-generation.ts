@@ -30,7 +30,7 @@ export async function prepareGeneration(parts: GenerationDependencies): Promise<
     if (topics.has(topic) && (await exists(link, topic, Math.max(0, ...indexes))))
       partitions.push(...indexes.map((index) => new AssignedPartition(topic, index, topics.get(topic) === true)));
   await offsets.load(partitions);
-  for (const partition of partitions) partition.position = partition.committed ?? (await begin(offsets, partition));
+  for (const partition of partitions) partition.position = partition.committed ?? (await begin(parts, partition));
   const reader = new PartitionReader(link, parts.reader, parts.paused);
   for (const partition of partitions) reader.begin(partition);
   return new Generation(joined, new Map(partitions.map((partition) => [partition.name, partition])), reader);
@@ -40,8 +40,8 @@ export async function prepareGeneration(parts: GenerationDependencies): Promise<
  * Chooses the position of a partition without a committed offset. The latest offset keeps moving, so it is left
  * marked as uncommitted, and the next commit stores it.
  */
-async function begin(offsets: GroupOffsets, partition: AssignedPartition): Promise<number> {
-  const offset = await offsets.startOf(partition);
+async function begin({ offsets, reader }: GenerationDependencies, partition: AssignedPartition): Promise<number> {
+  const offset = await offsets.startOf(partition, reader.isCommittedOnly);
   if (partition.fromBeginning) partition.committed = offset;
   return offset;
 }

@@ -71,6 +71,7 @@ async function wholeBatch(
   const resolve = (offset: number): void => {
     if (!partition.isStale) partition.position = offset;
   };
+  let wasToldToStop = false;
   try {
     const payload: EachBatchPayload = {
       batch,
@@ -80,7 +81,10 @@ async function wholeBatch(
       pause: () => context.pause(partition),
       commitOffsetsIfNecessary: (offsets) => (offsets ? context.commit(offsets) : context.commitIfNecessary()),
       uncommittedOffsets: () => ({ topics: context.uncommitted() }),
-      isRunning: () => context.isRunning(),
+      isRunning() {
+        wasToldToStop ||= !context.isRunning();
+        return !wasToldToStop;
+      },
       isStale: () => partition.isStale,
     };
     await callHandler(context.consumer, () => eachBatch(payload));
@@ -89,7 +93,8 @@ async function wholeBatch(
     throw thrown;
   }
   partition.failures = 0;
-  if (context.handlers.eachBatchAutoResolve ?? true) resolve(batch.nextOffset);
+  // A handler that was told to stop may have returned before the end of its batch.
+  if ((context.handlers.eachBatchAutoResolve ?? true) && !wasToldToStop) resolve(batch.nextOffset);
 }
 
 function log(

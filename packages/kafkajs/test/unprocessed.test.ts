@@ -1,0 +1,70 @@
+import { expect, it, vi } from 'vitest';
+import type { EachBatchPayload, EachMessagePayload } from '../src/index.ts';
+import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
+
+const clients = useBroker();
+
+async function setUp() {
+  const testTopic = await clients.broker.topic();
+  await testTopic.send('a', 'b', 'c');
+  const topic = testTopic.name;
+  const consumer = await clients.consumer(topic, { heartbeatInterval: 20 });
+  const committed = async (): Promise<string | undefined> =>
+    (await clients.admin().fetchOffsets({ groupId: topic, topics: [topic] }))[0]?.partitions[0]?.offset;
+  return { topic, consumer, committed };
+}
+
+it('redelivers the rest of a batch that its handler leaves because of a rebalance', async () => {
+  const { topic, consumer, committed } = await setUp();
+  let received = '';
+  const eachBatch = async ({ batch, isRunning, resolveOffset }: EachBatchPayload): Promise<void> => {
+    for (const { value, offset } of batch.messages) {
+      if (!isRunning()) break;
+      received += String(value);
+      resolveOffset(offset);
+      if (received !== 'a') continue;
+      await clients.broker.failRequests('Heartbeat', 'REBALANCE_IN_PROGRESS', { groupId: topic });
+      await vi.waitUntil(() => !isRunning());
+    }
+  };
+  await consumer.run({ eachBatch });
+  await expect.poll(committed).toBe('3');
+  expect(received).toBe('abc');
+});
+
+it('does not commit a message that its handler seeks back to while the consumer stops', async () => {
+  const { topic, consumer, committed } = await setUp();
+  const stops = payloadsOf(consumer, 'STOP');
+  const eachMessage = async ({ message: { offset }, partition }: EachMessagePayload): Promise<void> => {
+    if (offset !== '1') return;
+    await consumer.stop();
+    consumer.seek({ topic, partition, offset });
+  };
+  await consumer.run({ eachMessage });
+  await expect.poll(() => stops).toHaveLength(1);
+  expect(await committed()).toBe('1');
+});
+
+it('a new group that starts at the end receives a transaction that was open then', async () => {
+  const { name: topic } = await clients.broker.topic();
+  const transaction = await (await clients.producer({ transactionalId: topic })).transaction();
+  await transaction.send({ topic, messages: [{ value: 'a' }] });
+  const consumer = disconnectLater(clients.kafka().consumer({ groupId: topic }));
+  await consumer.subscribe({ topic });
+  const received: string[] = [];
+  await consumer.run({ eachMessage: async ({ message }) => void received.push(String(message.value)) });
+  await transaction.send({ topic, messages: [{ value: 'b' }] });
+  await transaction.commit();
+  await expect.poll(() => received.at(-1)).toBe('b');
+  expect(received).toEqual(['a', 'b']);
+});
+
+it('crashes when the group refuses its heartbeats', async () => {
+  const { topic, consumer } = await setUp();
+  const crashes = payloadsOf(consumer, 'CRASH');
+  await consumer.run({ eachMessage: async () => {} });
+  await clients.broker.failRequests('Heartbeat', 'GROUP_AUTHORIZATION_FAILED', { groupId: topic });
+  await expect
+    .poll(() => crashes)
+    .toMatchObject([{ restart: false, error: { cause: { type: 'GROUP_AUTHORIZATION_FAILED' } } }]);
+});
