@@ -3,8 +3,8 @@ import { createMemoryStore, type ObjectStore } from '@streambus/object-store';
 import { nodeClock } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
 import { cleanBackup } from '../src/cleaning/clean-backup.ts';
-import { metadataKey, recentKey, removedKey, segmentKey } from '../src/format/keys.ts';
-import { firstObject } from '../src/format/listing.ts';
+import { metadataKey, recentKey, recentPrefix, removedKey, segmentKey } from '../src/format/keys.ts';
+import { newestObject } from '../src/format/listing.ts';
 import { encodeMetadataObject } from '../src/format/metadata-object.ts';
 import type { SavedPosition } from '../src/format/positions.ts';
 import { encodeRecentObject } from '../src/format/recent-object.ts';
@@ -140,11 +140,13 @@ it.each([
   },
 );
 
-it('finds the first object behind empty pages', async () => {
+it('finds the newest object behind empty pages', async () => {
   const store = await storeWithSegment();
+  const key = recentKey(clusterId, 7, 1000);
+  await store.put(key, new Uint8Array(1));
   async function* list(...options: Parameters<ObjectStore['list']>) {
     yield { objects: [], folders: [] };
     yield* store.list(...options);
   }
-  expect((await firstObject({ list }, {}))?.key).toBe(segment);
+  expect((await newestObject({ list }, recentPrefix(clusterId, 7)))?.key).toBe(key);
 });

@@ -12,7 +12,7 @@ import {
   segmentsPrefix,
   timeOf,
 } from '../format/keys.ts';
-import { listSegments } from '../format/listing.ts';
+import { listSegments, timedObjects } from '../format/listing.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { neededSegments, type StoredSegment } from '../format/needed-segments.ts';
 import {
@@ -33,7 +33,7 @@ export interface CleanBackupOptions {
 export interface CleanBackupDependencies {
   readonly store: ObjectStore;
   /** The positions up to which the brokers have saved. */
-  readonly state: { refresh(): Promise<void>; readonly positions: SavedPositions };
+  readonly state: { refresh(): Promise<void>; drainDamaged(): readonly Error[]; readonly positions: SavedPositions };
   readonly clock: Clock;
   /** Returns up-to-date metadata. Rejects while the cluster has no controller. */
   readonly currentMetadata: () => Promise<MetadataState>;
@@ -48,6 +48,9 @@ export async function cleanBackup(options: CleanBackupOptions, dependencies: Cle
   const { clusterId, retentionMs } = options;
   const horizonMs = clock.wallTimeMs() - retentionMs;
   await state.refresh();
+  // Older positions may be those of records that a later leader has replaced.
+  const [damage] = state.drainDamaged();
+  if (damage !== undefined) throw damage;
   const brokers: string[] = [];
   for await (const { folders } of store.list({ prefix: recentPrefix(clusterId), inFolders: true })) {
     brokers.push(...folders);
@@ -104,16 +107,16 @@ async function readEarliest(
 async function newestBefore(store: ObjectStore, prefix: string, timeMs: number): Promise<ListedObject | undefined> {
   const after = beforeTime(prefix, timeMs);
   let newest: ListedObject | undefined;
-  for await (const { objects } of store.list({ prefix, after })) {
-    for (const one of objects) if (one.key > after && (newest === undefined || one.key < newest.key)) newest = one;
+  for await (const one of timedObjects(store, { prefix, after })) {
+    if (one.key > after && (newest === undefined || one.key < newest.key)) newest = one;
   }
   return newest;
 }
 
 async function oldestOf(store: ObjectStore, prefix: string): Promise<ListedObject | undefined> {
   let oldest: ListedObject | undefined;
-  for await (const { objects } of store.list({ prefix })) {
-    for (const one of objects) if (oldest === undefined || one.key > oldest.key) oldest = one;
+  for await (const one of timedObjects(store, { prefix })) {
+    if (oldest === undefined || one.key > oldest.key) oldest = one;
   }
   return oldest;
 }
@@ -159,8 +162,8 @@ async function removeListed(clusterId: string, beforeMs: number, dependencies: C
 async function listUnneeded(clusterId: string, dependencies: CleanBackupDependencies): Promise<void> {
   const { store, clock } = dependencies;
   const listed = new Set<string>();
-  for await (const { objects } of store.list({ prefix: removedPrefix(clusterId) })) {
-    for (const { key } of objects) for (const segment of await readList(store, key)) listed.add(segment);
+  for await (const { key } of timedObjects(store, { prefix: removedPrefix(clusterId) })) {
+    for (const segment of await readList(store, key)) listed.add(segment);
   }
   const unneeded = await findUnneeded(await listSegments(store, segmentsPrefix(clusterId)), dependencies);
   const news = unneeded.filter((key) => !listed.has(key));

@@ -24,3 +24,8 @@ export class BackupError extends StreamBusError<BackupErrorCode> {
     super(code, message, options);
   }
 }
+
+/** Whether an error is about the content of one object. Failures of the store are not: a retry may succeed. */
+export function isDamage(thrown: unknown): thrown is BackupError {
+  return thrown instanceof BackupError && (thrown.code === 'BACKUP_DAMAGED' || thrown.code === 'BACKUP_UNREADABLE');
+}

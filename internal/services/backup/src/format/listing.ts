@@ -1,5 +1,5 @@
 import type { ListedObject, ListOptions, ObjectStore } from '@streambus/object-store';
-import { parseSegmentKey } from './keys.ts';
+import { parseSegmentKey, timeOf } from './keys.ts';
 import type { StoredSegment } from './needed-segments.ts';
 
 /** Offsets from `fromOffset` up to, but not including, `toOffset`. */
@@ -8,12 +8,23 @@ export interface OffsetRange {
   readonly toOffset: number;
 }
 
-/** The first object of a listing. A store may return empty pages before it. */
-export async function firstObject(
+/**
+ * The objects below a prefix whose keys have a time, newest first. Other tools leave unrelated objects, such as
+ * `.DS_Store` or the directory markers of S3 consoles.
+ */
+export async function* timedObjects(
   store: Pick<ObjectStore, 'list'>,
-  options: Pick<ListOptions, 'after' | 'prefix'>,
+  options: Pick<ListOptions, 'after' | 'pageSize' | 'prefix'>,
+): AsyncGenerator<ListedObject, undefined, undefined> {
+  for await (const { objects } of store.list(options)) yield* objects.filter(({ key }) => timeOf(key) !== undefined);
+}
+
+/** The first of {@link timedObjects}. A store may return empty pages before it. */
+export async function newestObject(
+  store: Pick<ObjectStore, 'list'>,
+  prefix: string,
 ): Promise<ListedObject | undefined> {
-  for await (const { objects } of store.list({ ...options, pageSize: 1 })) if (objects.length > 0) return objects[0];
+  for await (const object of timedObjects(store, { prefix, pageSize: 1 })) return object;
   return undefined;
 }
 

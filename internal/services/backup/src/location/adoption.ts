@@ -2,7 +2,7 @@ import type { MetadataState } from '@streambus/metadata';
 import type { ObjectStore } from '@streambus/object-store';
 import { createLimiter } from '@streambus/runtime';
 import { metadataPrefix, partitionPrefix } from '../format/keys.ts';
-import { firstObject, gapsIn, listSegments, type OffsetRange } from '../format/listing.ts';
+import { gapsIn, listSegments, newestObject, type OffsetRange } from '../format/listing.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { partitionKey, type SavedPositions } from '../format/positions.ts';
 
@@ -20,7 +20,7 @@ const maxListings = 8;
 
 /** Whether the location holds a backup of another cluster with the same id, such as this one before a disk loss. */
 export async function isForeign(store: ObjectStore, clusterId: string, own: MetadataState): Promise<boolean> {
-  const newest = await firstObject(store, { prefix: metadataPrefix(clusterId) });
+  const newest = await newestObject(store, metadataPrefix(clusterId));
   if (newest === undefined) return false;
   const saved = await decodeMetadataObject(newest.key, (await store.get(newest.key)).bytes);
   // Topic ids and incarnations are random, so only the same cluster shares one.

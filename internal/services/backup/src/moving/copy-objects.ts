@@ -44,7 +44,8 @@ export class ObjectCopier {
     // Each object type refers only to earlier objects of the types after it, so no reference is left dangling.
     for (const prefixOf of [metadataPrefix, removedPrefix, recentPrefix, segmentsPrefix]) {
       for await (const { objects } of source.list({ prefix: prefixOf(clusterId) })) {
-        const keys = objects.map(({ key }) => key).filter((key) => !this.#copied.has(key));
+        // A key that ends with a slash is another tool's marker for a directory.
+        const keys = objects.map(({ key }) => key).filter((key) => !this.#copied.has(key) && !key.endsWith('/'));
         await Promise.all(keys.map((key) => limited(() => this.#copy(key))));
       }
     }

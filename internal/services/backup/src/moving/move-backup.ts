@@ -3,7 +3,7 @@ import type { Clock } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import { encodeIdentity, type LocationIdentity, readIdentity } from '../format/identity-object.ts';
 import { conditionsKey, identityKey, metadataPrefix } from '../format/keys.ts';
-import { firstObject } from '../format/listing.ts';
+import { newestObject } from '../format/listing.ts';
 import { verifyBackup } from '../inspection/verify-backup.ts';
 import { findLacking, isForeign } from '../location/adoption.ts';
 import { readContents } from '../restoring/backup-contents.ts';
@@ -97,7 +97,7 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
 
 /** Whether an interrupted move has written the target's metadata. It may be damaged, so only its name is checked. */
 async function hasBegun(clusterId: string, { source, target }: MoveDependencies): Promise<boolean> {
-  const newest = await firstObject(target, { prefix: metadataPrefix(clusterId) });
+  const newest = await newestObject(target, metadataPrefix(clusterId));
   return newest !== undefined && (await source.stat(newest.key)) !== undefined;
 }
 

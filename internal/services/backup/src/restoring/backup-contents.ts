@@ -1,10 +1,10 @@
 import { delaysTopicName, isInternalTopic } from '@streambus/kafka';
 import { contentOf, emptySortedMap, idForOutside, type MetadataState, stateFromContent } from '@streambus/metadata';
 import type { ListedObject, ObjectStore } from '@streambus/object-store';
-import { BackupError } from '../format/backup-error.ts';
+import { BackupError, isDamage } from '../format/backup-error.ts';
 import { readIdentity } from '../format/identity-object.ts';
 import { metadataPrefix, recentPrefix, segmentsPrefix, timeOf } from '../format/keys.ts';
-import { firstObject, listSegments } from '../format/listing.ts';
+import { listSegments, newestObject } from '../format/listing.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
 import {
   mergePositions,
@@ -15,7 +15,7 @@ import {
 } from '../format/positions.ts';
 import { type RecentIndex, readRecentIndex } from '../format/recent-object.ts';
 import { lastUploadMs, type NewestIndex, useLeadersTimes } from './clock-errors.ts';
-import { type DamagedObject, isDamage } from './damaged-object.ts';
+import type { DamagedObject } from './damaged-object.ts';
 import { isoTime, nameSome } from './describe-losses.ts';
 import { type FoundMetadata, findMetadata, type MetadataObject } from './find-metadata.ts';
 
@@ -208,7 +208,7 @@ export async function listClusters(store: ObjectStore): Promise<readonly string[
   for await (const { folders } of store.list({ inFolders: true })) {
     for (const folder of folders) {
       const clusterId = folder.slice(0, -1);
-      if (await firstObject(store, { prefix: metadataPrefix(clusterId) })) found.push(clusterId);
+      if (await newestObject(store, metadataPrefix(clusterId))) found.push(clusterId);
     }
   }
   return found;

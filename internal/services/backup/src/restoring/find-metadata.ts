@@ -1,10 +1,10 @@
 import { isInternalTopic } from '@streambus/kafka';
 import type { MetadataState } from '@streambus/metadata';
 import type { ObjectStore } from '@streambus/object-store';
-import { BackupError } from '../format/backup-error.ts';
+import { BackupError, isDamage } from '../format/backup-error.ts';
 import { metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
-import { type DamagedObject, isDamage } from './damaged-object.ts';
+import type { DamagedObject } from './damaged-object.ts';
 import { isoTime, nameSome } from './describe-losses.ts';
 
 export interface MetadataObject {

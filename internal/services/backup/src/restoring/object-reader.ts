@@ -1,11 +1,12 @@
 import { crc32 } from 'node:zlib';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import { type Clock, createTurns } from '@streambus/runtime';
+import { isDamage } from '../format/backup-error.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
 import { decodeRecentObject, type RecentIndex, type RecentPart } from '../format/recent-object.ts';
 import type { BackupContents } from './backup-contents.ts';
 import { checkBatches, type ExpectedBatches, type IntactRun } from './check-batches.ts';
-import { type DamagedObject, isDamage } from './damaged-object.ts';
+import type { DamagedObject } from './damaged-object.ts';
 import { mayHaveGaps } from './saved-settings.ts';
 
 /** An object with recent records whose index is intact. */

@@ -249,7 +249,7 @@ export class BackupService {
       const leaders = await this.#confirmLeaders(session.state);
       const all = this.#led();
       const led = await session.state.take(all, leaders);
-      this.#logReplaced(session.state);
+      this.#logRepairs(session.state);
       // A recent object tells a restore the true time of that metadata.
       if (metadataBytes > 0 && session.metadata.isNameAhead) this.#heartbeat.request();
       const heartbeat = { everyMs: this.#heartbeat.everyMs, isDue: isLast || this.#heartbeat.isDue };
@@ -265,8 +265,9 @@ export class BackupService {
     }
   }
 
-  #logReplaced(state: SavedState): void {
+  #logRepairs(state: SavedState): void {
     const { logger, metadata } = this.#dependencies;
+    for (const err of state.drainDamaged()) logger.warn({ err }, 'the backup continues from an earlier object');
     for (const { partition, fromOffset, toOffset } of state.drainReplaced()) {
       const topic = metadata().topicNamesById.get(partition.topicId);
       logger.warn(

@@ -2,7 +2,7 @@ import type { MetadataState } from '@streambus/metadata';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { metadataKey, metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
-import { firstObject } from '../format/listing.ts';
+import { newestObject } from '../format/listing.ts';
 import { encodeMetadataObject } from '../format/metadata-object.ts';
 
 /** Saves the metadata of the cluster when it has changed. Call it on the controller. */
@@ -30,7 +30,7 @@ export class MetadataSaver {
     const nowMs = this.#clock.wallTimeMs();
     const bytes = await encodeMetadataObject(state, this.#clock);
     // The name must sort as the newest, also if an earlier controller's clock was ahead.
-    const newest = await firstObject(this.#store, { prefix: metadataPrefix(this.#clusterId) });
+    const newest = await newestObject(this.#store, metadataPrefix(this.#clusterId));
     const timeMs = Math.max(nowMs, (timeOf(newest?.key ?? '') ?? 0) + 1);
     const newestVersion = versionOf(newest?.key ?? '');
     const isReverted = newestVersion > state.version && newestVersion > (await this.#currentMetadata()).version;

@@ -1,7 +1,8 @@
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
+import { type BackupError, isDamage } from '../format/backup-error.ts';
 import { recentPrefix, timeOf } from '../format/keys.ts';
-import { firstObject, type OffsetRange } from '../format/listing.ts';
+import { type OffsetRange, timedObjects } from '../format/listing.ts';
 import {
   mergePositions,
   parsePartitionKey,
@@ -53,6 +54,7 @@ export class SavedState {
   #publishedDiverged = '{}';
   readonly #ownEpochs: Map<string, number>;
   #lastTimeMs = 0;
+  readonly #damaged = new Map<string, BackupError>();
   readonly #replaced: ReplacedRecords[] = [];
   /**
    * The compacted partitions that are being saved again from their start, each with the wall time of its last segment.
@@ -103,19 +105,40 @@ export class SavedState {
 
   /** Reads what the brokers have saved since the last call. */
   async refresh(): Promise<void> {
-    const { clusterId, brokerId } = this.#options;
-    for await (const { folders } of this.#store.list({ prefix: recentPrefix(clusterId), inFolders: true })) {
-      for (const folder of folders) {
-        const newest = await firstObject(this.#store, { prefix: folder });
-        if (newest === undefined || this.#read.get(folder) === newest.key) continue;
-        const { positions, diverged = {} } = await readRecentIndex(this.#store, newest);
+    const prefix = recentPrefix(this.#options.clusterId);
+    for await (const { folders } of this.#store.list({ prefix, inFolders: true })) {
+      for (const folder of folders) await this.#readNewest(folder);
+    }
+  }
+
+  /** Merges the newest intact object of a broker. Records after its positions are saved again. */
+  async #readNewest(prefix: string): Promise<void> {
+    const isOwn = prefix === recentPrefix(this.#options.clusterId, this.#options.brokerId);
+    let wasUnreadable = false;
+    for await (const object of timedObjects(this.#store, { prefix, pageSize: 1 })) {
+      if (this.#read.get(prefix) === object.key) return;
+      if (isOwn) this.#lastTimeMs = Math.max(this.#lastTimeMs, timeOf(object.key) ?? 0);
+      try {
+        const { positions, diverged = {} } = await readRecentIndex(this.#store, object);
         for (const [key, epoch] of Object.entries(diverged)) this.#noteDiverged(key, epoch);
         mergePositions(this.#positions, positions);
-        this.#read.set(folder, newest.key);
-        if (folder !== recentPrefix(clusterId, brokerId)) continue;
-        this.#lastTimeMs = Math.max(this.#lastTimeMs, timeOf(newest.key) ?? 0);
+        this.#read.set(prefix, object.key);
+        return;
+      } catch (thrown) {
+        if (!isDamage(thrown)) throw thrown;
+        // One unknown format number may be a flipped bit. Two in a row were written by a newer version.
+        if (wasUnreadable && thrown.code === 'BACKUP_UNREADABLE') throw thrown;
+        wasUnreadable = thrown.code === 'BACKUP_UNREADABLE';
+        this.#damaged.set(object.key, thrown);
       }
     }
+  }
+
+  /** The errors of the objects that {@link refresh} has skipped since the last call. */
+  drainDamaged(): readonly BackupError[] {
+    const errors = [...this.#damaged.values()];
+    this.#damaged.clear();
+    return errors;
   }
 
   /**
