@@ -2,6 +2,7 @@ import { type ConfigValues, copiedOffsetsOf, type MetadataState, type Topic } fr
 import { copiedRulesKey, type MirrorDefinition } from '../definition/mirror-definition.ts';
 import type { DescribedPartition, MirrorDependencies, Missing } from '../ports/dependencies.ts';
 import { planRules } from '../rights/rule-copier.ts';
+import { describeOtherSource, isOtherSource } from '../rights/source-marks.ts';
 import type { SourceTopic } from '../source/source-cluster.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
 import { keepingMore } from '../topics/retention.ts';
@@ -167,10 +168,15 @@ function sharedEnds(
   return fromHere?.topicId === here.topicId ? fromHere.ends.map((end) => (end === 0 ? 0 : end + 1)) : undefined;
 }
 
-function compareRules({ accessRules }: SourceState, { definition, metadata }: TargetState): readonly Difference[] {
+function compareRules(
+  { accessRules, identity }: SourceState,
+  { definition, metadata }: TargetState,
+): readonly Difference[] {
   if (accessRules === undefined) return [];
   const marks = new Set(definition.settings.get(copiedRulesKey)?.split(','));
   const { add, remove } = planRules(accessRules, metadata.accessRules, marks);
+  if (remove.length > 0 && isOtherSource(identity, marks))
+    return [difference('acls', describeOtherSource(definition.name, remove.length))];
   const count = add.length + remove.length;
   return count === 0 ? [] : [difference('acls', `${count} changes of ACLs are not copied`, { isTemporary: true })];
 }

@@ -6,7 +6,7 @@ import type { AccessRule } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { literalNames } from '../definition/name-patterns.ts';
-import type { SettingsResult, SourceCluster, SourceTopic } from '../source/source-cluster.ts';
+import type { SettingsResult, SourceCluster, SourceIdentity, SourceTopic } from '../source/source-cluster.ts';
 import { retentionSettings } from '../topics/retention.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
@@ -25,6 +25,7 @@ export interface SourceState extends SettingsResult {
   readonly schedules: readonly { readonly name: string; readonly topic: string }[];
   /** Undefined unless the mirror copies them. */
   readonly accessRules: readonly AccessRule[] | undefined;
+  readonly identity: SourceIdentity;
 }
 
 const delaySetting = 'streambus.delay.enable';
@@ -74,6 +75,7 @@ export async function readSource(
     undecided,
     schedules,
     accessRules,
+    identity: source.identity,
   };
 }
 

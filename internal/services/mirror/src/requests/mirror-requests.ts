@@ -14,6 +14,7 @@ import {
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports/dependencies.ts';
 import { returnCommands } from '../returning/begin-return.ts';
+import { isOtherSource, isSourceMark } from '../rights/source-marks.ts';
 import { nameSome } from '../topics/name-some.ts';
 import { requireAbsent, requireReturning, requireSettings, withSource } from './check-source.ts';
 import { Comparison, type ComparisonDependencies, nameOf } from './comparison.ts';
@@ -133,11 +134,17 @@ export class MirrorRequests {
     const problem = definitionProblem(name, own) ?? secretsProblem(before.settings, given);
     if (problem !== undefined) throw new Refusal('INVALID_REQUEST', problem);
     const definition = readDefinition(name, settings);
-    await withSource(this.#dependencies, definition, async (source) => {
+    const identity = await withSource(this.#dependencies, definition, async (source) => {
       await requireSettings(definition, source, createTopicFilter(before.topics));
       await requireAbsent(this.#dependencies, before, definition, source);
+      return source.identity;
     });
-    const changes = Array.from(given, ([key, value]) =>
+    const changed = new Map(given);
+    const marks = this.#find(name).settings.get(copiedRulesKey)?.split(',') ?? [];
+    // By giving the address, the operator accepts the cluster that is there now.
+    if (given.has(mirrorSettings.from) && isOtherSource(identity, new Set(marks)))
+      changed.set(copiedRulesKey, marks.filter((mark) => !isSourceMark(mark)).join(','));
+    const changes = Array.from(changed, ([key, value]) =>
       value === '' ? ({ operation: 'delete', key } as const) : ({ operation: 'set', key, value } as const),
     );
     await this.#dependencies.store.configureResource({ resource: 'mirror', name, changes });

@@ -3,6 +3,7 @@ import { type AccessRule, accessRuleKey, submitEach } from '@streambus/metadata'
 import { copiedRulesKey } from '../definition/mirror-definition.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
+import { describeOtherSource, isOtherSource, sourceMarks } from './source-marks.ts';
 
 const rulesPerCommand = 500;
 /** The marks of all ACLs must fit in one metadata log entry, which is limited to 1 MiB. */
@@ -19,10 +20,10 @@ export interface RulePlan {
 /**
  * The suffix of an ACL's mark. Without a suffix, the ACL was copied.
  *
- * - `adding`: it is being copied, unless the broker failed meanwhile.
+ * - `changing`: it is being copied or removed, so its absence here is not a deletion by a user.
  * - `left`: it is not touched. It existed here before, or a user has deleted the copy here.
  */
-const endings = { adding: '+', left: '=' } as const;
+const endings = { changing: '+', left: '=' } as const;
 
 /**
  * Compares the ACLs of both clusters. ACLs that existed here before are never removed, and those deleted here are not
@@ -40,16 +41,16 @@ export function planRules(
   const marks = Array.from(wanted, ([key, rule]) => {
     const mark = markOf(key);
     const isHere = here.get(key) !== undefined;
-    const isAdding = before.has(`${mark}${endings.adding}`);
-    if (isHere && (isAdding || before.has(mark))) return mark;
+    const isChanging = before.has(`${mark}${endings.changing}`);
+    if (isHere && (isChanging || before.has(mark))) return mark;
     if (isHere || before.has(mark) || before.has(`${mark}${endings.left}`)) return `${mark}${endings.left}`;
     add.push(rule);
-    return `${mark}${endings.adding}`;
+    return `${mark}${endings.changing}`;
   });
   const remove = [...here.values()].filter((rule) => {
     const key = accessRuleKey(rule);
     const mark = markOf(key);
-    return !wanted.has(key) && (before.has(mark) || before.has(`${mark}${endings.adding}`));
+    return !wanted.has(key) && (before.has(mark) || before.has(`${mark}${endings.changing}`));
   });
   return { add, remove, marks: marks.sort() };
 }
@@ -72,14 +73,20 @@ export async function copyRules(
 ): Promise<string> {
   const there = await source.accessRules();
   if (there.length > maxRules) return `the source cluster has ${there.length} ACLs; up to ${maxRules} can be copied`;
+  // Afterwards, so that the identity is not that of a cluster which was replaced meanwhile.
+  await source.refresh();
   const { accessRules, resourceConfigs } = dependencies.store.state;
   const settings = resourceConfigs.mirror.get(name);
   // The mirror was stopped meanwhile.
   if (settings === undefined) return '';
   const before = settings.get(copiedRulesKey) ?? '';
-  const { add, remove, marks } = planRules(there, accessRules, new Set(before.split(',')));
+  const marksBefore = new Set(before.split(','));
+  const { add, remove, marks } = planRules(there, accessRules, marksBefore);
+  const { identity } = source;
+  if (remove.length > 0 && isOtherSource(identity, marksBefore)) return describeOtherSource(name, remove.length);
   // A rule without its mark would never be removed, so the mark stays until the next comparison finds the rule gone.
-  const value = [...marks, ...remove.map((rule) => markOf(accessRuleKey(rule)))].join(',');
+  const removing = remove.map((rule) => `${markOf(accessRuleKey(rule))}${endings.changing}`);
+  const value = [...marks, ...removing, ...sourceMarks(identity)].join(',');
   if (value !== before && dependencies.store.state.resourceConfigs.mirror.has(name)) {
     const changes = [{ operation: 'set', key: copiedRulesKey, value } as const];
     await dependencies.store.configureResource({ resource: 'mirror', name, changes });

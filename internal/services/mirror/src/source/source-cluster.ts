@@ -16,6 +16,7 @@ import {
   type FetchResponse,
   type MetadataResponse,
   offsetsTopicName,
+  zeroUuid,
 } from '@streambus/kafka';
 import type { AccessRule } from '@streambus/metadata';
 
@@ -26,6 +27,13 @@ export interface SourceTopic {
   readonly id: string;
   readonly partitionCount: number;
   readonly replicationFactor: number;
+}
+
+/** A restored cluster keeps only its topic ids, and one that starts on empty disks at most its cluster id. */
+export interface SourceIdentity {
+  readonly clusterId: string;
+  /** In a stable order, with internal topics first because they are never deleted. */
+  readonly topicIds: readonly string[];
 }
 
 export interface PartitionToFetch {
@@ -124,6 +132,15 @@ export class SourceCluster {
 
   get clusterId(): string | undefined {
     return this.link.view.clusterId;
+  }
+
+  /** The identity at the last {@link refresh}. */
+  get identity(): SourceIdentity {
+    const topicIds = this.#metadata.topics
+      .filter(({ topicId }) => topicId !== '' && topicId !== zeroUuid)
+      .sort((one, other) => Number(other.isInternal) - Number(one.isInternal) || (one.topicId < other.topicId ? -1 : 1))
+      .map(({ topicId }) => topicId);
+    return { clusterId: this.clusterId ?? '', topicIds };
   }
 
   /** Loads the topics and their leaders again. Concurrent calls share the request. @throws ClientError */

@@ -1,0 +1,64 @@
+import { connect } from '@streambus/client';
+import { useBroker } from '@streambus-testing/broker';
+import { startBroker } from 'streambus';
+import { expect, it } from 'vitest';
+import { mirrorCalls } from './mirror-calls.ts';
+
+const config = { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } as const;
+const target = useBroker({ config });
+
+const denial = (name: string) =>
+  ({ resource: 'topic', name, principal: 'User:guest', operation: 'read', permission: 'deny' }) as const;
+
+async function rulesHere(name: string): Promise<readonly string[]> {
+  await using here = connect(target.broker.bootstrap);
+  return (await here.admin.accessRules({ resource: 'topic', name })).map(({ principal }) => principal);
+}
+
+/** A stop of no topic makes the mirror compare the ACLs at once. */
+const compareNow = (mirror: ReturnType<typeof mirrorCalls>) => mirror.call('stop', {}, { topics: ['absent'] });
+
+it('copies an ACL that is deleted in the source and created again before the next comparison', async () => {
+  await using source = await startBroker({ storage: 'temp', config });
+  await using there = connect(source.bootstrap);
+  await there.admin.addAccessRules([denial('payroll')]);
+  const mirror = mirrorCalls(target.client, 'recreated');
+  await mirror.create(source.bootstrap, 'none', { also: 'acls' });
+  await compareNow(mirror);
+  await compareNow(mirror);
+  await there.admin.deleteAccessRules({ name: 'payroll' });
+  await compareNow(mirror);
+  expect(await rulesHere('payroll')).toEqual([]);
+  await there.admin.addAccessRules([denial('payroll')]);
+  expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+  expect(await rulesHere('payroll')).toEqual(['User:guest']);
+});
+
+it.each([
+  { name: 'without-topics', topics: [], fixed: {} },
+  { name: 'same-cluster-id', topics: ['orders'], fixed: { clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' } },
+])('keeps the ACLs when an empty cluster replaces the source: $name', async ({ name, topics, fixed }) => {
+  const mirror = mirrorCalls(target.client, name);
+  const options = { storage: 'temp', config: { ...config, ...fixed } } as const;
+  let bootstrap: string;
+  {
+    await using lost = await startBroker(options);
+    bootstrap = lost.bootstrap;
+    await using there = connect(bootstrap);
+    for (const topic of topics) await there.admin.createTopic(topic);
+    await there.admin.addAccessRules([denial(name)]);
+    await mirror.create(bootstrap, 'none', { also: 'acls' });
+    await compareNow(mirror);
+    expect(await rulesHere(name)).toEqual(['User:guest']);
+  }
+  await using empty = await startBroker({ ...options, port: Number(bootstrap.split(':').at(-1)) });
+  await using there = connect(empty.bootstrap);
+  for (const topic of topics) await there.admin.createTopic(topic);
+  await compareNow(mirror);
+  expect(await rulesHere(name)).toEqual(['User:guest']);
+  expect(await mirror.missing()).toEqual([expect.stringContaining('the source seems to be another cluster')]);
+
+  await mirror.succeed('alter', { 'bootstrap.servers': bootstrap });
+  expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+  expect(await rulesHere(name)).toEqual([]);
+});
