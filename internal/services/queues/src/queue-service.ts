@@ -97,7 +97,10 @@ export class QueueService {
     if (queue.loaded !== undefined) return queue.loaded.dispatcher;
     return this.#within(maxFetchWaitMs, queue, queue.loading).then((loaded) => {
       if (loaded === 'REQUEST_TIMED_OUT') return 'OFFSET_NOT_AVAILABLE';
-      return typeof loaded === 'string' ? loaded : loaded.dispatcher;
+      if (typeof loaded === 'string') return loaded;
+      // A fetch that gets an ended dispatcher looks it up again at once, without yielding to the event loop.
+      if (!queue.isOver) return loaded.dispatcher;
+      return queue.failedAtMs === undefined ? 'NOT_LEADER_OR_FOLLOWER' : 'KAFKA_STORAGE_ERROR';
     });
   }
 
