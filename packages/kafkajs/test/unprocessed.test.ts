@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { EachBatchPayload, EachMessagePayload } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
 
@@ -24,7 +24,7 @@ it('redelivers the rest of a batch that its handler leaves because of a rebalanc
       resolveOffset(offset);
       if (received !== 'a') continue;
       await clients.broker.failRequests('Heartbeat', 'REBALANCE_IN_PROGRESS', { groupId: topic });
-      await vi.waitUntil(() => !isRunning());
+      await expect.poll(isRunning).toBe(false);
     }
   };
   await consumer.run({ eachBatch });
