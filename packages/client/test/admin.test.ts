@@ -101,27 +101,52 @@ it('finds the first record for a date before 1970', async () => {
     expect(await cluster.admin.offsets(history, new Date(ms))).toMatchObject([{ offset: 0 }, { offset: 0 }]);
 });
 
-it('keeps an unfinished record when a share group moves back', async () => {
+/** Creates a topic and a share group of the same name, which has finished all records but one. */
+async function finishAllBut(name: string, unfinished: number): Promise<void> {
   const { admin } = cluster;
-  await filled('tasks');
-  const options = { brokers: [broker.bootstrap], groupId: 'helpers', topics: ['tasks'], fromBeginning: true };
+  await filled(name);
+  const options = { brokers: [broker.bootstrap], groupId: name, topics: [name], fromBeginning: true };
   const consumer = new ShareConsumer(options);
   const others = Promise.withResolvers<void>();
   const running = consumer.run(
     async ({ offset }) => {
-      if (offset !== 3) return;
+      if (offset !== unfinished) return;
       await others.promise;
       throw new Error('not now');
     },
     { concurrency: 10 },
   );
-  await expect.poll(() => admin.lag('helpers').then(({ total }) => total, String)).toBe(1);
+  await expect.poll(() => admin.lag(name).then(({ total }) => total, String)).toBe(1);
   const stopping = consumer.stop();
   others.resolve();
   await Promise.allSettled([stopping, running]);
-  expect((await admin.lag('helpers')).total).toBe(1);
-  const [planned] = await admin.resetGroupOffsets('helpers', { by: -1 });
+  expect((await admin.lag(name)).total).toBe(1);
+}
+
+it('keeps an unfinished record when a share group moves back', async () => {
+  await finishAllBut('tasks', 3);
+  const [planned] = await cluster.admin.resetGroupOffsets('tasks', { by: -1 });
   expect(planned?.to).toBeLessThan(3);
+});
+
+it('delivers finished records again when a share group is reset to its start offset', async () => {
+  await finishAllBut('chores', 0);
+  await cluster.admin.resetGroupOffsets('chores', 'earliest');
+  expect((await cluster.admin.lag('chores')).total).toBe(10);
+});
+
+it('refuses to reset a group with members to the offsets that it has committed', async () => {
+  const { admin } = cluster;
+  const parcels = await filled('parcels');
+  await admin.resetGroupOffsets('shipping', 'earliest', { topics: [parcels] });
+  for await (const _ of cluster.read(parcels, { group: 'shipping' })) {
+    await expect(admin.resetGroupOffsets('shipping', 'earliest')).rejects.toMatchObject({
+      kafkaError: 'NON_EMPTY_GROUP',
+    });
+    expect(await admin.resetGroupOffsets('shipping', 'earliest', { dryRun: true })).toHaveLength(2);
+    break;
+  }
+  expect(await admin.resetGroupOffsets('shipping', { by: 0 })).toHaveLength(2);
 });
 
 it('manages users', async () => {

@@ -1,5 +1,7 @@
+import { errorCodes } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
+import { protocolError } from '../errors/protocol-error.ts';
 import type { PartitionOffset, Position } from './offsets.ts';
 import { describeGroup, describeIfType } from './operations/describe-groups.ts';
 import { commitOffsets, fetchGroupOffsets } from './operations/group-offsets.ts';
@@ -126,9 +128,18 @@ export async function resetGroupOffsets(
     if (selected.length > 0) return planReset(transport, group, progress, selected, target);
     throw new ClientError('CLIENT_INVALID', `cannot ${what}: it has no committed offsets, and no topics are specified`);
   });
+  if (dryRun) return partitions;
   // The commit has its own retries, because planning again would apply a relative change twice.
-  if (!dryRun) await setGroupOffsets(link, id, changes);
+  if (changes.length > 0) await setGroupOffsets(link, id, changes);
+  else await requireNoMembers(link, id, what);
   return partitions;
+}
+
+/** Without a commit that the broker could refuse, members would silently continue beyond the committed offsets. */
+async function requireNoMembers(link: ClusterLink, id: string, what: string): Promise<void> {
+  const { members } = await summarizeGroup(link, id);
+  if (members.length > 0)
+    throw protocolError(`cannot ${what}`, errorCodes.NON_EMPTY_GROUP, 'it has members; stop its consumers first');
 }
 
 async function completeProgress(transport: AdminTransport, group: GroupRef): Promise<readonly PartitionProgress[]> {

@@ -43,6 +43,11 @@ export interface ResetPlan {
   readonly partitions: readonly PlannedOffset[];
   /** The offsets to commit. */
   readonly changes: readonly (TopicPartition & { readonly offset: number })[];
+  /**
+   * The names of the partitions in which a share group keeps its position. They are among the changes, because the group
+   * may have finished later records, which are only delivered again if the start offset is set.
+   */
+  readonly restarted: ReadonlySet<string>;
 }
 
 /**
@@ -66,10 +71,16 @@ export async function planReset(
   }));
   const resolved = await resolveTarget(transport, ranges, target);
   const partitions = resolved.map(({ topic, partition, from, to }) => ({ topic, partition, from, to }));
+  const restarted = new Set(
+    resolved.filter(({ from, to, end }) => group.type === 'share' && from === to && to < end).map(partitionName),
+  );
   const changes = partitions
-    .filter((each) => each.from !== each.to || current.get(partitionName(each))?.committedOffset !== each.to)
+    .filter((each) => {
+      const name = partitionName(each);
+      return each.from !== each.to || current.get(name)?.committedOffset !== each.to || restarted.has(name);
+    })
     .map(({ topic, partition, to }) => ({ topic, partition, offset: to }));
-  return { partitions, changes };
+  return { partitions, changes, restarted };
 }
 
 /**

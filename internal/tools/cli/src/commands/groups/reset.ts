@@ -3,8 +3,8 @@ import {
   findCoordinator,
   type ListedGroup,
   type OffsetTarget,
-  type PlannedOffset,
   partitionName,
+  type ResetPlan,
 } from '@streambus/client/admin';
 import { countedPartitions, toError } from '@streambus/runtime';
 import { type Command, Option } from 'commander';
@@ -111,8 +111,9 @@ async function reset(
   const planned = await planGroupReset(transport, group, names, target);
   const { partitions: plan, changes } = planned;
   const report = { group: name, partitions: plan };
-  if (options.dryRun === true || changes.length === 0) return printResult(context, options, report, formatPlan(plan));
-  context.stderr.write(formatPlan(plan));
+  if (options.dryRun === true || changes.length === 0)
+    return printResult(context, options, report, formatPlan(planned));
+  context.stderr.write(formatPlan(planned));
   if (options.yes !== true) {
     const question = `Change where ${JSON.stringify(name)} continues in ${countedPartitions(changes.length)}?`;
     await confirm(context, question, `${JSON.stringify(name)} will continue elsewhere`);
@@ -177,12 +178,12 @@ async function requireIdle(
   throw new CliError('CLI_FAILED', `${what}: ${members}; stop its consumers first`);
 }
 
-function formatPlan(plan: readonly PlannedOffset[]): string {
-  const rows = plan.map(({ from, to, ...partition }) => [
+function formatPlan({ partitions, restarted }: ResetPlan): string {
+  const rows = partitions.map(({ from, to, ...partition }) => [
     partitionName(partition),
     from === null ? '-' : String(from),
     String(to),
-    describeChange(from, to),
+    restarted.has(partitionName(partition)) ? 'reads all from there' : describeChange(from, to),
   ]);
   return formatTable(['PARTITION', 'FROM', 'TO', 'EFFECT'], rows);
 }

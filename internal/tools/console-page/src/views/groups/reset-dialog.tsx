@@ -52,7 +52,8 @@ export function ResetDialog({
     event.preventDefault();
     action.run(new FormData(event.currentTarget));
   };
-  const changes = preview.value?.result.partitions.filter(({ from, to }) => from !== to);
+  // A share group may have finished records after its position, which a reset to the same offset delivers again.
+  const changes = preview.value?.result.partitions.filter(({ from, to }) => from !== to || group.type === 'share');
   return (
     <Dialog
       title={
@@ -168,6 +169,7 @@ function Changes({ changes }: { readonly changes: ResetResult['partitions'] }) {
             title: 'Effect',
             cell: ({ from, to }) => {
               if (from === null) return '';
+              if (from === to) return 'reads all from there';
               return from > to ? `reads ${formatCount(from - to)} again` : `skips ${formatCount(to - from)}`;
             },
           },
