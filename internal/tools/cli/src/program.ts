@@ -64,6 +64,12 @@ const clientCommands: readonly CommandEntry[] = [
     load: () => import('./commands/records.ts'),
   },
   {
+    name: 'queues',
+    section: 'records',
+    summary: 'show job queues; retry, cancel and pause their jobs',
+    load: () => import('./commands/queues.ts'),
+  },
+  {
     name: 'delayed',
     section: 'records',
     summary: 'list, deliver and delete records that are due later',

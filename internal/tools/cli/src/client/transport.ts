@@ -1,6 +1,6 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
 import { type AdminTransport, findCoordinator, readMetadata, type Target } from '@streambus/client/admin';
-import { type Api, apis, errorCodes, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
+import { type Api, apis, errorCodes, type MetadataResponse } from '@streambus/kafka';
 import { delay, type Network, rethrowProgrammingError } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock } from '@streambus/runtime/node';
 import { formatSocketAddress } from '@streambus/settings';
@@ -23,8 +23,13 @@ export interface CommandTransport extends AdminTransport {
  * the controller go to a bootstrap broker, which forwards them.
  *
  * @param what - the beginning of error messages
+ * @param options - `returnsErrorsOf`: an API whose refusals the caller explains, so they are returned as responses
  */
-export function createTransport(connection: ClientConnection, what: string): CommandTransport {
+export function createTransport(
+  connection: ClientConnection,
+  what: string,
+  options: { readonly returnsErrorsOf?: Api } = {},
+): CommandTransport {
   const network = createNodeNetwork();
   const bootstrap = new Endpoint(network, connection, what);
   const endpoints = new Map<string, Endpoint>();
@@ -53,9 +58,10 @@ export function createTransport(connection: ClientConnection, what: string): Com
       const ended = new AbortController();
       try {
         const response = await Promise.race([
-          retry(endpoint.what, transport.user, api, request, () => endpoint.call(api, request, limits)),
+          retry(() => endpoint.call(api, request, limits)),
           rejectWithoutController(network, reached, endpoint.what, ended.signal),
         ]);
+        if (api !== options.returnsErrorsOf) refuseError(endpoint.what, transport.user, api, request, response);
         if (api.key === apis.metadata.key) brokers = (response as unknown as MetadataResponse).brokers;
         return response;
       } finally {
@@ -84,26 +90,26 @@ const backoffMs = 300;
 /** Longer than almost any call takes. */
 const slowAfterMs = 2000;
 
-async function retry<A extends Api>(
-  what: string,
-  user: string | undefined,
-  api: A,
-  request: object,
-  attempt: () => Promise<ResponseOf<A>>,
-): Promise<ResponseOf<A>> {
+/** Returns the last response, which may have an error. */
+async function retry<Response extends object>(attempt: () => Promise<Response>): Promise<Response> {
   for (const endMs = nodeClock.monotonicMs() + retryTimeoutMs; ; await delay(nodeClock, backoffMs)) {
     const response = await attempt();
-    const { errorCode = 0, errorMessage } = response as { errorCode?: number; errorMessage?: string | null };
-    if (errorCode === 0 && isLoading(response) && nodeClock.monotonicMs() < endMs) continue;
-    if (errorCode === 0) return response;
-    const name = errorNameOf(errorCode);
-    if (retriable.includes(name) && nodeClock.monotonicMs() < endMs) continue;
-    if (name === 'CLUSTER_AUTHORIZATION_FAILED')
-      throw new CliError('CLI_FAILED', `${what}: ${describeMissingRight(name, user, clusterRight(api, request))}`);
-    // Apache Kafka's message for a denied request is a dump of Java objects.
-    const reason = name.endsWith('_AUTHORIZATION_FAILED') ? describeError(name) : (errorMessage ?? name);
-    throw new CliError('CLI_FAILED', `${what}: ${reason}`);
+    const { errorCode = 0 } = response as { errorCode?: number };
+    const isRetriable = errorCode === 0 ? isLoading(response) : retriable.includes(errorNameOf(errorCode));
+    if (!isRetriable || nodeClock.monotonicMs() >= endMs) return response;
   }
+}
+
+/** @throws CliError if the whole request was refused */
+function refuseError(what: string, user: string | undefined, api: Api, request: object, response: object): void {
+  const { errorCode = 0, errorMessage } = response as { errorCode?: number; errorMessage?: string | null };
+  if (errorCode === 0) return;
+  const name = errorNameOf(errorCode);
+  if (name === 'CLUSTER_AUTHORIZATION_FAILED')
+    throw new CliError('CLI_FAILED', `${what}: ${describeMissingRight(name, user, clusterRight(api, request))}`);
+  // Apache Kafka's message for a denied request is a dump of Java objects.
+  const reason = name.endsWith('_AUTHORIZATION_FAILED') ? describeError(name) : (errorMessage ?? name);
+  throw new CliError('CLI_FAILED', `${what}: ${reason}`);
 }
 
 type Entries = readonly { readonly errorCode?: number }[];

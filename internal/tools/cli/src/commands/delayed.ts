@@ -16,6 +16,7 @@ Examples:
   streambus delayed deliver mails 3-1042     the record with this id, now
   streambus delayed delete mails 3-1042`;
 
+const maxListed = 1000;
 const maxShownCharacters = 60;
 
 type DelayedRecord = ResponseOf<typeof manageDelayedRecords>['records'][number];
@@ -33,11 +34,14 @@ function defineList(command: Command, context: CliContext): void {
   command
     .description('list the delayed records of a topic that are due next')
     .argument('<TOPIC>', 'name of the topic')
-    .option('--limit <N>', 'the maximum number of records to list', countOption(1, 1000), 20);
+    .option('--limit <N>', 'the maximum number of records to list', countOption(1, maxListed), 20);
   addCommonOptions(command);
   command.action(async (topic: string, options: CommonOptions & { readonly limit: number }) => {
     const what = `cannot list the delayed records of ${topic}`;
-    const records = (await call(options, context, 'list', what, { topic, limit: options.limit })).map(toJson);
+    const { limit } = options;
+    // One record more than the limit shows whether the list is complete.
+    const found = await call(options, context, 'list', what, { topic, limit: Math.min(limit + 1, maxListed) });
+    const records = found.slice(0, limit).map(toJson);
     const rows = records.map(({ id, due, partition, key, value }) => [
       id,
       due,
@@ -47,6 +51,10 @@ function defineList(command: Command, context: CliContext): void {
     ]);
     const table = formatTable(['ID', 'DUE', 'PARTITION', 'KEY', 'VALUE'], rows);
     printResult(context, options, records, rows.length === 0 ? 'there are no delayed records\n' : table);
+    if (found.length > limit)
+      context.stderr.write(`streambus: there are more delayed records; --limit lists up to ${maxListed}\n`);
+    else if (found.length === maxListed)
+      context.stderr.write(`streambus: only the first ${maxListed} delayed records can be listed\n`);
     if (records.length === options.limit)
       context.stderr.write(
         `streambus: these are the ${options.limit} records that are due first; more may be waiting (--limit)\n`,

@@ -5,7 +5,7 @@ import { operationNames } from '../client/access-rules.ts';
 import { lineProperties } from '../options/text-options.ts';
 
 /** Things of the cluster that have names. */
-export type NamedThing = 'topic' | 'partition' | 'group' | 'broker' | 'user';
+export type NamedThing = 'topic' | 'queue' | 'partition' | 'group' | 'broker' | 'user';
 
 /** The values that an option or argument can have. */
 export type AllowedValues =
@@ -24,6 +24,7 @@ const byPlaceholder: Readonly<Record<string, AllowedValues>> = {
   TOPIC: { kind: 'names', of: 'topic', isList: true },
   'TOPIC[:PARTITION,...]': { kind: 'names', of: 'topic' },
   PARTITION: { kind: 'names', of: 'partition' },
+  QUEUE: { kind: 'names', of: 'queue' },
   GROUP: { kind: 'names', of: 'group' },
   USER: { kind: 'names', of: 'user' },
   FILE: { kind: 'files' },

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { listGroups, listUsers, partitionName, readMetadata } from '@streambus/client/admin';
+import { listGroups, listQueues, listUsers, partitionName, readMetadata } from '@streambus/client/admin';
 import type { CliContext } from '../base/context.ts';
 import { type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { createTransport } from '../client/transport.ts';
@@ -42,6 +42,7 @@ async function ask(
   const connection = await readConnection(options, { ...context, stdin: Readable.from([]) });
   const transport = createTransport(connection, what);
   if (of === 'group') return (await listGroups(transport)).groups.map(({ group }) => group);
+  if (of === 'queue') return listQueues(transport);
   if (of === 'user') return (await listUsers(transport)).map(({ user }) => user);
   const { brokers, topics, partitions } = await readMetadata(transport, of === 'broker' ? [] : undefined);
   if (of === 'broker') return Array.from(brokers.keys(), String).sort();

@@ -1,0 +1,77 @@
+import { connect } from '@streambus/client';
+import { type Ended, fresh, runCommand, useBroker } from '@streambus-testing/broker';
+import { expect, it, onTestFinished } from 'vitest';
+
+const test = useBroker();
+
+function run(...args: readonly string[]): Promise<Ended> {
+  return runCommand(['queues', ...args], { environment: { STREAMBUS_BOOTSTRAP: test.broker.bootstrap }, input: '' });
+}
+
+function openQueue() {
+  const cluster = connect(test.broker.bootstrap);
+  onTestFinished(() => cluster.close());
+  const name = fresh('mails');
+  return { name, mails: cluster.queue(name, { attempts: 1 }) };
+}
+
+it('lists, shows, retries and discards failed jobs', async () => {
+  const { name, mails } = openQueue();
+  const worker = mails.work({ onError() {} }, function sendMail() {
+    throw new Error('HTTP 503\nagain');
+  });
+  for (const id of ['a', 'b', 'c', 'd']) await mails.add({ to: id }, { id });
+  await expect.poll(() => mails.counts()).toMatchObject({ failed: 4 });
+  await worker.close();
+  expect((await run('list')).stdout).toMatch(new RegExp(`${name} +0 +0 +0 +4 +- +- +running`));
+  const listed = await run('jobs', name, '--state', 'failed', '--limit', '1');
+  expect(listed.stdout).toMatch(/^ID.*\na +\S+ +1 +\{"to":"a"\} +HTTP 503\\nagain\n$/);
+  expect(listed.stderr).toContain('there are more failed jobs');
+  const all = await run('jobs', name, '--state', 'failed', '--limit', '4', '--json');
+  expect([JSON.parse(all.stdout).length, all.stderr]).toEqual([4, '']);
+  expect((await run('show', name, 'a')).stdout).toMatch(/state: +failed\n.*sendMail/s);
+  expect(await run('retry', name, 'a', 'x')).toMatchObject({
+    code: 1,
+    stdout: 'retried job a\n',
+    stderr: `streambus: cannot retry the job x: ${name} has no such failed job\n`,
+  });
+  expect(await run('discard', name, 'b')).toMatchObject({ code: 0, stdout: 'deleted job b\n' });
+  expect(JSON.parse((await run('retry', name, '--all', '--json')).stdout)).toEqual({ jobs: 2 });
+  expect(await mails.counts()).toEqual({ waiting: 3, active: 0, delayed: 0, failed: 0 });
+});
+
+it('promotes and cancels jobs, and empties a queue only with a confirmation', async () => {
+  const { name, mails } = openQueue();
+  for (const id of ['a', 'b', 'c']) await mails.add({}, { id, delayMs: 3_600_000 });
+  expect(await run('promote', name, 'a')).toMatchObject({ code: 0, stdout: 'promoted job a\n' });
+  expect(await run('cancel', name, 'b')).toMatchObject({ code: 0, stdout: 'cancelled job b\n' });
+  expect(await run('empty', name)).toMatchObject({ code: 2, stderr: expect.stringContaining('add --yes') });
+  expect((await run('empty', name, '--yes')).stdout).toBe('removed 1 delayed, 1 waiting, and 0 failed jobs\n');
+  expect(await mails.counts()).toEqual({ waiting: 0, active: 0, delayed: 0, failed: 0 });
+});
+
+it('pauses and limits a queue, and shows its schedules', async () => {
+  const { name, mails } = openQueue();
+  await mails.schedule('digest', { cron: '0 3 1 1 *' });
+  await run('pause', name);
+  await run('rate-limit', name, '--max', '5', '--per', '250ms');
+  expect((await run('describe', name)).stdout).toMatch(/5 per 250ms +paused.*digest +0 3 1 1 \* +UTC +\d{4}-01-01T03/s);
+  await run('resume', name);
+  await run('rate-limit', name, '--remove');
+  expect(JSON.parse((await run('describe', name, '--json')).stdout)).toMatchObject({
+    isPaused: false,
+    rateLimit: null,
+  });
+  expect(JSON.parse((await run('schedules', name, '--json')).stdout)).toMatchObject([{ name: `${name}/digest` }]);
+  expect((await run('pause', `${name}x`)).stderr).toContain(`there is no queue ${name}x; did you mean ${name}?`);
+});
+
+it.each([
+  [['retry', 'mails'], 'either the ids of jobs or --all'],
+  [['retry', 'mails', 'a', '--all'], 'either the ids of jobs or --all'],
+  [['rate-limit', 'mails'], 'either --max or --remove'],
+  [['rate-limit', 'mails', '--max', '1', '--per', '0s'], 'a duration such as'],
+  [['empty', 'mails', '--state', 'active'], 'delayed, waiting, failed'],
+])('refuses %j', async (args, message) => {
+  expect(await run(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+});

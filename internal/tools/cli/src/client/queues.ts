@@ -1,0 +1,41 @@
+import { type AdminTransport, ClientError, listQueues } from '@streambus/client/admin';
+import { manageQueue } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
+import type { Operation } from '@streambus/security';
+import { didYouMean } from '@streambus/settings';
+import type { CliContext } from '../base/context.ts';
+import { CliError } from '../base/errors.ts';
+import { type ConnectionOptions, readConnection } from './connection.ts';
+import { describeMissingRight } from './missing-right.ts';
+import { createTransport } from './transport.ts';
+
+/** A command on one queue. */
+export interface QueueCall {
+  readonly queue: string;
+  /** The beginning of error messages. */
+  readonly what: string;
+  /** The permission that it needs on the queue's topic. */
+  readonly operation: Operation;
+}
+
+/** Runs admin operations on a queue. Errors name a missing permission, or a queue with a similar name. */
+export async function withQueue<Result>(
+  options: ConnectionOptions,
+  context: CliContext,
+  { queue, what, operation }: QueueCall,
+  run: (transport: AdminTransport) => Promise<Result>,
+): Promise<Result> {
+  const transport = createTransport(await readConnection(options, context), what, { returnsErrorsOf: manageQueue });
+  try {
+    return await run(transport);
+  } catch (cause) {
+    if (!(cause instanceof ClientError)) throw cause;
+    const { kafkaError, kafkaMessage } = cause;
+    let reason = kafkaMessage ?? kafkaError ?? cause.message;
+    if (kafkaError === 'TOPIC_AUTHORIZATION_FAILED')
+      reason = describeMissingRight(kafkaError, transport.user, { operation, type: 'topic', name: queue });
+    else if (kafkaError === 'UNKNOWN_TOPIC_OR_PARTITION')
+      reason = `there is no queue ${queue}${didYouMean(queue, await listQueues(transport).catch(fallbackTo([])))}`;
+    throw new CliError('CLI_FAILED', `${what}: ${reason}`, { cause });
+  }
+}

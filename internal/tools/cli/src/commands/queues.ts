@@ -1,0 +1,32 @@
+import type { Command } from 'commander';
+import type { CliContext } from '../base/context.ts';
+import { defineChange, defineEmpty } from './queues/change-jobs.ts';
+import { definePause, defineRateLimit } from './queues/control.ts';
+import { defineDescribe, defineList, defineSchedules } from './queues/describe.ts';
+import { defineJobs, defineShow } from './queues/jobs.ts';
+
+const examples = `
+Examples:
+  streambus queues list
+  streambus queues jobs mails --state failed
+  streambus queues show mails welcome-ann      its data, error and stack
+  streambus queues retry mails --all
+  streambus queues pause mails`;
+
+/** `streambus queues …`: job queues. */
+export function define(command: Command, context: CliContext): void {
+  command.addHelpText('after', examples);
+  defineList(command.command('list'), context);
+  defineDescribe(command.command('describe'), context);
+  defineJobs(command.command('jobs'), context);
+  defineShow(command.command('show'), context);
+  defineChange(command.command('retry'), context, 'retry');
+  defineChange(command.command('promote'), context, 'promote');
+  defineChange(command.command('cancel'), context, 'cancel');
+  defineChange(command.command('discard'), context, 'discard');
+  defineEmpty(command.command('empty'), context);
+  definePause(command.command('pause'), context, true);
+  definePause(command.command('resume'), context, false);
+  defineRateLimit(command.command('rate-limit'), context);
+  defineSchedules(command.command('schedules'), context);
+}

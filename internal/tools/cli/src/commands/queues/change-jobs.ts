@@ -1,0 +1,144 @@
+import {
+  type AdminTransport,
+  cancelJob,
+  cancelJobs,
+  deleteFailedJob,
+  deleteFailedJobs,
+  describeQueue,
+  promoteDelayedJobs,
+  promoteJob,
+  retryFailedJobs,
+  retryJob,
+} from '@streambus/client/admin';
+import type { Operation } from '@streambus/security';
+import { type Command, Option } from 'commander';
+import type { CliContext } from '../../base/context.ts';
+import { CliError } from '../../base/errors.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { withQueue } from '../../client/queues.ts';
+import { type ConfirmOption, confirm } from '../../output/confirm.ts';
+import { printResult } from '../../output/result.ts';
+import { toCell } from '../../output/table.ts';
+
+interface JobChange {
+  readonly description: string;
+  /** The states of the jobs that it applies to. */
+  readonly states: string;
+  readonly operation: Operation;
+  /** The result of a successful change. */
+  readonly done: string;
+  one(transport: AdminTransport, queue: string, id: string): Promise<string>;
+  all?(transport: AdminTransport, queue: string): Promise<number>;
+}
+
+const changes: Readonly<Record<'retry' | 'promote' | 'cancel' | 'discard', JobChange>> = {
+  retry: {
+    description: 'run failed jobs again, with all their attempts',
+    states: 'failed',
+    operation: 'write',
+    done: 'retried',
+    one: retryJob,
+    all: retryFailedJobs,
+  },
+  promote: {
+    description: 'run delayed jobs now',
+    states: 'delayed',
+    operation: 'write',
+    done: 'promoted',
+    one: promoteJob,
+    all: promoteDelayedJobs,
+  },
+  cancel: {
+    description: 'remove waiting or delayed jobs',
+    states: 'waiting or delayed',
+    operation: 'write',
+    done: 'cancelled',
+    one: cancelJob,
+  },
+  discard: {
+    description: 'delete failed jobs',
+    states: 'failed',
+    operation: 'delete',
+    done: 'deleted',
+    one: deleteFailedJob,
+  },
+};
+
+const reasons: Readonly<Record<string, string>> = {
+  active: 'a worker has it',
+  'id-taken': 'an unfinished job has its id',
+};
+
+export function defineChange(command: Command, context: CliContext, verb: keyof typeof changes): void {
+  const { description, states, operation, done, one, all } = changes[verb];
+  command
+    .description(description)
+    .argument('<QUEUE>', 'name of the queue')
+    .argument(all === undefined ? '<ID...>' : '[ID...]', 'ids of the jobs');
+  if (all !== undefined) command.option('--all', `${verb} all ${states} jobs`);
+  addCommonOptions(command);
+  command.action(async (queue: string, ids: readonly string[], options: CommonOptions & { readonly all?: true }) => {
+    if ((options.all === true) === ids.length > 0)
+      throw new CliError('CLI_USAGE', 'give either the ids of jobs or --all');
+    const call = { queue, what: `cannot ${verb} jobs of ${queue}`, operation };
+    if (options.all === true && all !== undefined) {
+      const jobs = await withQueue(options, context, call, (transport) => all(transport, queue));
+      return printResult(context, options, { jobs }, `${done} ${countJobs(jobs)}\n`);
+    }
+    const results: { readonly id: string; readonly result: string }[] = [];
+    try {
+      await withQueue(options, context, call, async (transport) => {
+        for (const id of new Set(ids)) results.push({ id, result: await one(transport, queue, id) });
+      });
+    } finally {
+      // The jobs before an error have been changed.
+      const lines = results.flatMap(({ id, result }) => (result === done ? `${done} job ${toCell(id)}\n` : []));
+      if (results.length > 0) printResult(context, options, results, lines.join(''));
+    }
+    const problems = results
+      .filter(({ result }) => result !== done)
+      .map(
+        ({ id, result }) =>
+          `cannot ${verb} the job ${toCell(id)}: ${reasons[result] ?? `${queue} has no such ${states} job`}`,
+      );
+    if (problems.length > 0) throw new CliError('CLI_FAILED', problems.join('\n'));
+  });
+}
+
+/** Delayed jobs come first, because they become waiting ones. */
+const removable = ['delayed', 'waiting', 'failed'] as const;
+
+interface EmptyOptions extends CommonOptions, ConfirmOption {
+  readonly state?: (typeof removable)[number];
+}
+
+export function defineEmpty(command: Command, context: CliContext): void {
+  command
+    .description('remove all waiting, delayed and failed jobs; active jobs and schedules stay')
+    .argument('<QUEUE>', 'name of the queue')
+    .addOption(new Option('--state <STATE>', 'remove only the jobs in this state').choices(removable))
+    .option('--yes', 'do not ask for confirmation');
+  addCommonOptions(command);
+  command.action(async (queue: string, options: EmptyOptions) => {
+    const states = options.state === undefined ? removable : [options.state];
+    const list = (counts: Readonly<Record<string, number>>): string =>
+      `${new Intl.ListFormat('en').format(states.map((state) => `${counts[state]} ${state}`))} jobs`;
+    const removed: Record<string, number> = {};
+    const call = { queue, what: `cannot empty the queue ${queue}`, operation: 'delete' } as const;
+    await withQueue(options, context, call, async (transport) => {
+      if (options.yes !== true) {
+        const jobs = `${list((await describeQueue(transport, queue)).counts)} of ${queue}`;
+        await confirm(context, `Remove ${jobs}?`, `this removes ${jobs}`);
+      }
+      for (const state of states)
+        removed[state] = await (state === 'failed'
+          ? deleteFailedJobs(transport, queue)
+          : cancelJobs(transport, queue, state));
+    });
+    printResult(context, options, removed, `removed ${list(removed)}\n`);
+  });
+}
+
+function countJobs(jobs: number): string {
+  return `${jobs} ${jobs === 1 ? 'job' : 'jobs'}`;
+}

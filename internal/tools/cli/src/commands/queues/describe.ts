@@ -1,0 +1,121 @@
+import {
+  describeQueue,
+  listQueues,
+  listSchedules,
+  type QueueDescription,
+  type RateLimit,
+  type Schedule,
+} from '@streambus/client/admin';
+import { jobStates } from '@streambus/kafka';
+import { rethrowProgrammingError, toError } from '@streambus/runtime';
+import type { Command } from 'commander';
+import type { CliContext } from '../../base/context.ts';
+import { CliError } from '../../base/errors.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
+import { withQueue } from '../../client/queues.ts';
+import { createTransport } from '../../client/transport.ts';
+import { formatDuration } from '../../output/duration.ts';
+import { printResult } from '../../output/result.ts';
+import { formatTable } from '../../output/table.ts';
+
+const headings = ['QUEUE', ...jobStates.map((state) => state.toUpperCase()), 'LONGEST WAIT', 'RATE LIMIT', 'STATE'];
+
+export function defineList(command: Command, context: CliContext): void {
+  command.description('list queues with their numbers of jobs');
+  addCommonOptions(command);
+  command.action(async (options: CommonOptions) => {
+    const transport = createTransport(await readConnection(options, context), 'cannot list queues');
+    const queues: { readonly name: string; readonly queue: QueueDescription | undefined }[] = [];
+    const problems: string[] = [];
+    for (const name of await listQueues(transport)) {
+      // A queue without a leader must not hide the others.
+      const queue = await describeQueue(transport, name).catch((thrown: unknown) => {
+        rethrowProgrammingError(thrown);
+        problems.push(`${name}: ${toError(thrown).message}`);
+        return undefined;
+      });
+      queues.push({ name, queue });
+    }
+    const rows = queues.map(({ name, queue }) => toRow(name, queue));
+    const json = queues.map(({ name, queue }) => toJson(name, queue));
+    printResult(context, options, json, rows.length === 0 ? 'there are no queues\n' : formatTable(headings, rows));
+    if (problems.length > 0) throw new CliError('CLI_FAILED', problems.join('\n'));
+  });
+}
+
+export function defineDescribe(command: Command, context: CliContext): void {
+  command.description('show the counts, rate limit and schedules of a queue').argument('<QUEUE>', 'name of the queue');
+  addCommonOptions(command);
+  command.action(async (name: string, options: CommonOptions) => {
+    const { queue, schedules } = await read(name, options, context);
+    const table = formatTable([...headings, 'BYTES'], [[...toRow(name, queue), String(queue.bytes)]]);
+    const text = schedules.length === 0 ? table : `${table}\n${formatSchedules(schedules)}`;
+    printResult(context, options, { ...toJson(name, queue), schedules: schedules.map(scheduleToJson) }, text);
+  });
+}
+
+export function defineSchedules(command: Command, context: CliContext): void {
+  command
+    .description('list the schedules of a queue; "streambus schedules" changes them')
+    .argument('<QUEUE>', 'name of the queue');
+  addCommonOptions(command);
+  command.action(async (name: string, options: CommonOptions) => {
+    const { schedules } = await read(name, options, context);
+    const text = schedules.length === 0 ? `the queue ${name} has no schedules\n` : formatSchedules(schedules);
+    printResult(context, options, schedules.map(scheduleToJson), text);
+  });
+}
+
+export function formatRateLimit({ max, perMs }: RateLimit): string {
+  const isExact = perMs < 3_600_000 ? perMs % 1000 === 0 : perMs % 3_600_000 === 0;
+  return `${max} per ${isExact ? formatDuration(perMs) : `${perMs}ms`}`;
+}
+
+function read(name: string, options: CommonOptions, context: CliContext) {
+  const call = { queue: name, what: `cannot describe the queue ${name}`, operation: 'describe' } as const;
+  return withQueue(options, context, call, async (transport) => ({
+    queue: await describeQueue(transport, name),
+    schedules: await listSchedules(transport, { topic: name }),
+  }));
+}
+
+function toRow(name: string, queue: QueueDescription | undefined): readonly string[] {
+  if (queue === undefined) return [name, ...headings.slice(2).map(() => '-'), 'unavailable'];
+  const { counts, rateLimit } = queue;
+  return [
+    name,
+    ...jobStates.map((state) => String(counts[state])),
+    counts.waiting === 0 ? '-' : formatDuration(queue.oldestWaitingMs),
+    rateLimit === undefined ? '-' : formatRateLimit(rateLimit),
+    queue.isPaused ? 'paused' : 'running',
+  ];
+}
+
+function toJson(name: string, queue: QueueDescription | undefined): object {
+  return queue === undefined ? { name, counts: null } : { name, ...queue, rateLimit: queue.rateLimit ?? null };
+}
+
+function scheduleToJson({ name, cron, everyMs, timeZone, value, isPaused, nextMs }: Schedule) {
+  return {
+    name,
+    cron: cron ?? null,
+    everyMs: everyMs ?? null,
+    timeZone,
+    data: value && Buffer.from(value).toString(),
+    isPaused,
+    nextRun: isPaused || nextMs === undefined ? null : new Date(nextMs).toISOString(),
+  };
+}
+
+function formatSchedules(schedules: readonly Schedule[]): string {
+  const rows = schedules
+    .map(scheduleToJson)
+    .map(({ name, cron, everyMs, timeZone, nextRun }) => [
+      name,
+      cron ?? `every ${everyMs}ms`,
+      timeZone,
+      nextRun ?? 'paused',
+    ]);
+  return formatTable(['SCHEDULE', 'RUNS', 'TIME ZONE', 'NEXT RUN'], rows);
+}
