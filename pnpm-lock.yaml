@@ -1503,6 +1503,9 @@ importers:
       '@streambus-testing/harness':
         specifier: workspace:*
         version: link:../../libraries/harness
+      '@streambus/client':
+        specifier: workspace:*
+        version: link:../../../packages/client
       '@streambus/kafka':
         specifier: workspace:*
         version: link:../../../packages/kafka

@@ -1,6 +1,6 @@
 import { delayedRecordActions, manageDelayedRecords, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
 import { delaysTopicName, type ErrorName, errorCode, type RequestOf, type ResponseInputOf } from '@streambus/kafka';
-import type { MetadataStore } from '@streambus/metadata';
+import { type MetadataStore, metadataLevel, queuesFromLevel } from '@streambus/metadata';
 import { type DelayQueues, ledPartitions } from './queue/delay-queues.ts';
 import { QueueLeaders } from './queue-leaders.ts';
 
@@ -28,6 +28,7 @@ export class DelayedRecordRequests {
     this.#leaders = new QueueLeaders({
       ...dependencies,
       api: manageDelayedRecords,
+      version: () => (metadataLevel(dependencies.store.state) >= queuesFromLevel ? 1 : 0),
       execute: (request) => this.#execute(request),
       failed,
     });
@@ -60,7 +61,9 @@ export class DelayedRecordRequests {
     if (refusal !== undefined) return refusal;
     const records = responses.flatMap((response) => response.records);
     const sorted = records.toSorted((one, other) => one.dueMs - other.dueMs).slice(0, limit);
-    return { errorCode: errorCode('NONE'), records: sorted };
+    const totals = responses.map(({ total = -1 }) => total);
+    const total = totals.includes(-1) ? -1 : totals.reduce((sum, each) => sum + each, 0);
+    return { errorCode: errorCode('NONE'), total, records: sorted };
   }
 
   /** Handles the requests that other brokers forward. */
@@ -78,16 +81,19 @@ export class DelayedRecordRequests {
       return (await queue.takeOut(topicId, offset, name)) ? { errorCode: errorCode('NONE'), records: [] } : gone();
     }
     const records: DelayedRecordResponse['records'][number][] = [];
+    let total = 0;
     for (const partition of ledPartitions(store.state.topics.get(delaysTopicName)?.partitions ?? [], nodeId)) {
       const queue = queues.queueIn(partition);
       if (queue === undefined) return loading();
-      for (const { partition: target, record, loggedAt } of await queue.list(topicId, limit)) {
+      const listed = await queue.list(topicId, limit);
+      total += listed.total;
+      for (const { partition: target, record, loggedAt } of listed.next) {
         if (record === null) continue;
         const { dueMs, batch } = record;
         records.push({ queue: partition, offset: loggedAt, partition: target, dueMs, batch });
       }
     }
-    return { errorCode: errorCode('NONE'), records };
+    return { errorCode: errorCode('NONE'), total, records };
   }
 }
 

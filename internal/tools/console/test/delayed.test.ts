@@ -24,6 +24,8 @@ it('delayed records are listed in the console, delivered and deleted', async () 
     { partition: 0, key: { text: 'ann' }, value: { text: 'soon' }, dueMs: expect.any(Number) },
     { value: { text: 'late' } },
   ]);
+  const first = await callApi(test.broker, delayed.list, { names, query: { limit: 1 } });
+  expect([first.records.length, first.total]).toEqual([1, 2]);
   const [soon, late] = records.map(({ id }) => ({ topic, id })) as [NamedRecord, NamedRecord];
   await callApi(test.broker, delayed.delete, { names: soon });
   await callApi(test.broker, delayed.deliver, { names: late });
@@ -32,7 +34,7 @@ it('delayed records are listed in the console, delivered and deleted', async () 
     break;
   }
   await cluster.close();
-  expect(await callApi(test.broker, delayed.list, { names })).toEqual({ records: [] });
+  expect(await callApi(test.broker, delayed.list, { names })).toEqual({ records: [], total: 0 });
   await expect(callApi(test.broker, delayed.deliver, { names: late })).rejects.toMatchObject({ status: 404 });
   await expect(callApi(test.broker, delayed.delete, { names: { topic, id: 'x' } })).rejects.toMatchObject({
     status: 400,

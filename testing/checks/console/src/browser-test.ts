@@ -10,6 +10,8 @@ export interface BrowserTest {
   readonly page: Page;
   /** `http://127.0.0.1:PORT`, where the console is. */
   readonly url: string;
+  /** The broker's address for Kafka clients. */
+  readonly bootstrap: string;
   readonly client: KafkaClient;
   createTopic(name: string, partitions?: number): Promise<void>;
   /** Appends records through the console's API, one after the other. */
@@ -23,6 +25,7 @@ export interface BrowserTest {
 /** A broker and a browser, which the tests of a file share: each test has topics of its own. */
 interface Shared {
   readonly url: string;
+  readonly bootstrap: string;
   readonly registryUrl: string | undefined;
   readonly client: KafkaClient;
   readonly browser: Browser;
@@ -43,8 +46,8 @@ async function start(chromium: string): Promise<Shared> {
   const broker = parts.use(await startBroker({ adminPort: 0 }));
   const client = parts.use(await connectKafka(broker.bootstrap));
   const browser = parts.use(await startBrowser(chromium));
-  const { adminAddress, registryUrl } = broker;
-  return { url: `http://127.0.0.1:${adminAddress?.port}`, registryUrl, client, browser };
+  const { adminAddress, bootstrap, registryUrl } = broker;
+  return { url: `http://127.0.0.1:${adminAddress?.port}`, bootstrap, registryUrl, client, browser };
 }
 
 /** Defines a test with a page in Chromium. It fails when the page reports an error. */
@@ -54,12 +57,13 @@ export function testInBrowser(name: string, look: Look, run: (test: BrowserTest)
     const chromium = findChromium();
     if (chromium === undefined) return context.skip('Chromium is not installed');
     shared ??= start(chromium);
-    const { url, registryUrl, client, browser } = await shared;
+    const { url, bootstrap, registryUrl, client, browser } = await shared;
     await using opened = await openPage(browser, url, look);
     const { page, problems } = opened;
     await run({
       page,
       url,
+      bootstrap,
       client,
       createTopic: async (topic, numPartitions = 1) => {
         const topics = [{ name: topic, numPartitions, replicationFactor: 1, assignments: [], configs: [] }];

@@ -8,7 +8,7 @@ export type DelayedRecordAction = (typeof delayedRecordActions)[number];
 export const manageDelayedRecords = {
   key: 1026,
   name: 'ManageDelayedRecords',
-  versions: '0',
+  versions: '0-1',
   flexible: 'none',
   request: {
     /** The index in {@link delayedRecordActions}. */
@@ -23,6 +23,8 @@ export const manageDelayedRecords = {
   response: {
     errorCode: { type: 'int16', versions: '0+' },
     errorMessage: { type: 'string', versions: '0+', nullable: '0+', default: null },
+    /** The number of the topic's delayed records, also beyond the limit; -1 below metadata level 14. */
+    total: { type: 'int64', versions: '1+', default: -1 },
     records: {
       type: 'array',
       versions: '0+',

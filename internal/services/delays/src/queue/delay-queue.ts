@@ -168,9 +168,20 @@ export class DelayQueue {
     }
   }
 
-  /** Returns the undelivered records of a topic that are due next. @throws PartitionError, KafkaError */
-  list(topicId: string, limit: number): Promise<readonly WaitingInLog[]> {
-    return this.#find(limit, (source) => source.topicId === topicId, true);
+  /** Returns the undelivered records of a topic that are due next, and the number of all. @throws PartitionError, KafkaError */
+  async list(
+    topicId: string,
+    limit: number,
+  ): Promise<{ readonly next: readonly WaitingInLog[]; readonly total: number }> {
+    let total = 0;
+    const next = await findNext(this.#dependencies.log, {
+      signal: this.#ending.signal,
+      limit,
+      includesSent: true,
+      isWanted: (source) => source.topicId === topicId,
+      onFound: () => total++,
+    });
+    return { next, total };
   }
 
   /** Delivers or deletes a record before it is due. @returns whether it was still waiting */
@@ -214,8 +225,8 @@ export class DelayQueue {
     });
   }
 
-  #find(limit: number, isWanted: FindNextOptions['isWanted'], includesSent = false): Promise<readonly WaitingInLog[]> {
-    return findNext(this.#dependencies.log, { signal: this.#ending.signal, limit, includesSent, isWanted });
+  #find(limit: number, isWanted: FindNextOptions['isWanted']): Promise<readonly WaitingInLog[]> {
+    return findNext(this.#dependencies.log, { signal: this.#ending.signal, limit, includesSent: false, isWanted });
   }
 
   /** Stores records of a partition, if they directly follow the stored position. */

@@ -11,12 +11,14 @@ export interface FindNextOptions {
   /** Whether to include the records of a delivery that their partition has not acknowledged. */
   readonly includesSent: boolean;
   isWanted(source: KeyedPartition, loggedAt: number, place: number): boolean;
+  /** Called for each wanted record, also beyond the limit. */
+  onFound?(): void;
 }
 
 /** Finds the wanted records that are due first. Reads the log twice. @throws PartitionError, KafkaError */
 export async function findNext(
   log: Pick<QueueLog, 'endOffset' | 'read' | 'visit'>,
-  { signal, limit, includesSent, isWanted }: FindNextOptions,
+  { signal, limit, includesSent, isWanted, onFound }: FindNextOptions,
 ): Promise<readonly WaitingInLog[]> {
   const { endOffset } = log;
   const ended = await findEnded(log, endOffset, signal);
@@ -27,6 +29,7 @@ export async function findNext(
   const onWaiting = (source: KeyedPartition, place: number, loggedAt: number, dueMs: number | undefined): void => {
     if (dueMs === undefined || !isWanted(source, loggedAt, place)) return;
     if (includesSent ? ended.hasTombstone(source, place, loggedAt) : ended.has(source, place, loggedAt)) return;
+    onFound?.();
     found.push({ dueMs, loggedAt });
     if (found.length > 2 * limit + 1000) cut();
   };

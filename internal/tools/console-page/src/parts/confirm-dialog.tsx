@@ -7,6 +7,7 @@ import { Text } from './text.tsx';
 /** Asks for confirmation before a destructive action, and names its target. */
 export function ConfirmDialog({
   action,
+  preposition,
   name,
   isTyped = false,
   onConfirm,
@@ -15,6 +16,8 @@ export function ConfirmDialog({
 }: {
   /** The action, which is also the label of the button: `Delete topic`. */
   readonly action: string;
+  /** Stands between the action and the name in the title. */
+  readonly preposition?: string;
   /** The name of the target, such as a topic. */
   readonly name: string;
   /** Whether the user must type the name, as for irreversible actions. */
@@ -29,7 +32,7 @@ export function ConfirmDialog({
     <FormDialog
       title={
         <>
-          {action} <Text value={name} />?
+          {action} {preposition} <Text value={name} />?
         </>
       }
       submit={action}

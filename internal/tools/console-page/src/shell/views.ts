@@ -6,6 +6,9 @@ import { ClusterView } from '../views/cluster/cluster-view.tsx';
 import { ConnectView } from '../views/connect/connect-view.tsx';
 import { GroupView } from '../views/groups/group-view.tsx';
 import { GroupsView } from '../views/groups/groups-view.tsx';
+import { JobView } from '../views/queues/job-view.tsx';
+import { QueueView } from '../views/queues/queue-view.tsx';
+import { QueuesView } from '../views/queues/queues-view.tsx';
 import { RecordView } from '../views/records/record-view.tsx';
 import { RecordsView } from '../views/records/records-view.tsx';
 import { SubjectView } from '../views/schemas/subject-view.tsx';
@@ -26,6 +29,9 @@ export const views: readonly View[] = [
   { path: ['topics', ':topic', 'consumers'], component: ConsumersView },
   { path: ['topics', ':topic', 'delayed'], component: DelayedView },
   { path: ['topics', ':topic', 'settings'], component: TopicSettingsView },
+  { path: ['queues'], component: QueuesView },
+  { path: ['queues', ':queue'], component: QueueView },
+  { path: ['queues', ':queue', 'jobs', ':id'], component: JobView },
   { path: ['groups'], component: GroupsView },
   { path: ['groups', ':group'], component: GroupView },
   { path: ['schemas'], component: SubjectsView },
@@ -42,6 +48,7 @@ export const views: readonly View[] = [
 /** The entries of the navigation, in this order. */
 export const sections: readonly { readonly title: string; readonly path: readonly string[] }[] = [
   { title: 'Topics', path: ['topics'] },
+  { title: 'Queues', path: ['queues'] },
   { title: 'Groups', path: ['groups'] },
   { title: 'Schemas', path: ['schemas'] },
   { title: 'Cluster', path: ['cluster'] },

@@ -38,7 +38,7 @@ export function addDelayedRoutes(app: ConsoleApp): void {
     const request = { action: delayedRecordActions.indexOf('list'), topic, limit };
     const response = await context.var.cluster.call('any', manageDelayedRecords, request, { timeoutMs });
     requireSuccess(response.errorCode, `topic ${topic}`, 'Read', response.errorMessage);
-    return { records: response.records.map(describe) };
+    return { records: response.records.map(describe), total: response.total < 0 ? null : response.total };
   });
   serve(app, delayedRoutes.deliver, ({ context, name }) =>
     takeOut(context.var.cluster, 'deliver', name('topic'), name('id')),

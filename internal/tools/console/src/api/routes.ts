@@ -3,7 +3,9 @@ import { accessRoutes } from './access.ts';
 import { clusterRoutes } from './cluster.ts';
 import { delayedRoutes } from './delayed.ts';
 import { groupRoutes } from './groups.ts';
+import { queueRoutes } from './queues.ts';
 import { recordRoutes } from './records.ts';
+import { scheduleRoutes } from './schedules.ts';
 import { subjectRoutes } from './subjects.ts';
 import { topicRoutes } from './topics.ts';
 
@@ -12,6 +14,8 @@ export const apiRoutes = {
   topics: topicRoutes,
   records: recordRoutes,
   delayed: delayedRoutes,
+  queues: queueRoutes,
+  schedules: scheduleRoutes,
   subjects: subjectRoutes,
   groups: groupRoutes,
   cluster: clusterRoutes,

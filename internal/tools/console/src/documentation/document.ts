@@ -42,7 +42,7 @@ password of a [user](security.md#authentication) with each request: \`curl --use
 | 400    | the request has an invalid value                                 |
 | 401    | authentication is required, or was refused                       |
 | 403    | the user has no permission, or another web page sent the request |
-| 404    | there is no such topic, group, user or record                    |
+| 404    | there is no such topic, group, user, job or record               |
 | 409    | the state does not allow it, such as a topic that exists         |
 | 503    | a broker does not respond; try again                             |
 
@@ -53,6 +53,8 @@ const titles: Readonly<Record<keyof typeof apiRoutes, string>> = {
   topics: 'Topics',
   records: 'Records',
   delayed: 'Delayed records',
+  queues: 'Queues',
+  schedules: 'Schedules',
   subjects: 'Schemas',
   groups: 'Groups',
   cluster: 'Cluster and clients',

@@ -14,5 +14,8 @@ export const delayedRecord = z.object({
 });
 export type DelayedRecord = z.infer<typeof delayedRecord>;
 
-export const delayedList = z.object({ records: z.array(delayedRecord) });
+export const delayedList = z.object({
+  records: z.array(delayedRecord),
+  total: z.number().nullable().describe('all delayed records of the topic; may be null below metadata level 14'),
+});
 export type DelayedList = z.infer<typeof delayedList>;

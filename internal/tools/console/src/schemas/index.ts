@@ -36,6 +36,16 @@ export type {
   ResetResult,
 } from './groups.ts';
 export type {
+  ChangedJobs,
+  JobDescription,
+  JobPage,
+  JobState,
+  JobSummary,
+  QueuePage,
+  QueueStatus,
+  QueueSummary,
+} from './queues.ts';
+export type {
   ContentSchema,
   FoundRecord,
   NewRecord,
@@ -45,6 +55,7 @@ export type {
   RecordPage,
   RecordSearch,
 } from './records.ts';
+export type { Schedule, ScheduleList } from './schedules.ts';
 export type { Setting, SettingChanges, SettingList } from './settings.ts';
 export type {
   SubjectDescription,

@@ -1,10 +1,15 @@
 import { useSignal } from '@preact/signals';
-import type { FoundRecord, NewRecord, ProducedRecord, RecordBytes } from '@streambus/console/schemas';
+import type { FoundRecord, NewRecord, ProducedRecord, RecordBytes, Topic } from '@streambus/console/schemas';
+import type { ComponentChildren } from 'preact';
 import { send } from '../../api/request.ts';
-import { FormDialog } from '../../parts/dialog.tsx';
+import { useResource } from '../../api/resource.ts';
+import { Dialog, FormDialog } from '../../parts/dialog.tsx';
+import { ErrorText } from '../../parts/error-text.tsx';
 import { Check, Field } from '../../parts/field.tsx';
 import { countOf, formatCount } from '../../parts/format.ts';
 import { notify } from '../../parts/notices.tsx';
+import { linkTo } from '../../shell/router.ts';
+import { type DeadLetter, readDeadLetter } from './dead-letter.ts';
 import { contentBySchema, SchemaChoiceFields, textBySchema, useSchemaChoice } from './record-schema.tsx';
 
 /** Content without a schema. */
@@ -17,18 +22,62 @@ interface HeaderRow {
   readonly content?: RecordBytes;
 }
 
-export function ProduceDialog({
-  topic,
-  partitions,
-  model,
-  onClose,
-}: {
+interface ProduceProperties {
   readonly topic: string;
   readonly partitions: number;
   /** The record that the form is prefilled with. */
   readonly model: FoundRecord | undefined;
   readonly onClose: () => void;
-}) {
+}
+
+/** A dead letter goes back to the topic in which it failed; any other record goes to `topic`. */
+export function ProduceDialog(properties: ProduceProperties) {
+  const letter = properties.model && readDeadLetter(properties.model);
+  if (letter === undefined) return <ProduceForm {...properties} />;
+  return <ReturnDialog letter={letter} onClose={properties.onClose} />;
+}
+
+function ReturnDialog({ letter, onClose }: { readonly letter: DeadLetter; readonly onClose: () => void }) {
+  const { topic, partition, offset, record } = letter;
+  const described = useResource<Topic>(`/topics/${topic}`);
+  const original = linkTo(['topics', topic, 'records', partition, offset]);
+  // Dead letters often omit the value. Sending that back would be a tombstone, which deletes the key.
+  if (record.value === null) {
+    return (
+      <Dialog title="This dead letter has no value" onClose={onClose}>
+        <p>
+          Open{' '}
+          <a href={original} onClick={onClose}>
+            the failed record in {topic}
+          </a>
+          , and produce that one again.
+        </p>
+        <div class="buttons">
+          <button type="button" onClick={onClose}>
+            Close
+          </button>
+        </div>
+      </Dialog>
+    );
+  }
+  return (
+    <ProduceForm topic={topic} partitions={described.value.value?.partitions ?? 0} model={record} onClose={onClose}>
+      <p>
+        This dead letter goes back to the topic in which it failed, without its <code>__dlq.errors</code> headers. All
+        groups that read that topic receive it.
+      </p>
+      <ErrorText error={described.error.value} />
+    </ProduceForm>
+  );
+}
+
+function ProduceForm({
+  topic,
+  partitions,
+  model,
+  onClose,
+  children,
+}: ProduceProperties & { readonly children?: ComponentChildren }) {
   const keySchema = useSchemaChoice(topic, 'key', model?.key);
   const valueSchema = useSchemaChoice(topic, 'value', model?.value);
   const isTombstone = useSignal(model?.value === null);
@@ -65,7 +114,8 @@ export function ProduceDialog({
   // Such a key shows as an empty field, like a null key.
   const isKeyHidden = model !== undefined && model.key !== null && textOf(model.key) === '';
   return (
-    <FormDialog title="Produce a record" submit="Produce" isWide onSubmit={produce} onClose={onClose}>
+    <FormDialog title={`Produce a record to ${topic}`} submit="Produce" isWide onSubmit={produce} onClose={onClose}>
+      {children}
       <div class="fields">
         <Field label="Key" hint={isKeyHidden ? undefined : 'Empty: no key'}>
           <input

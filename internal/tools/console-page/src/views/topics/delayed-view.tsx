@@ -1,89 +1,73 @@
-import { useSignal } from '@preact/signals';
-import type { DelayedList, DelayedRecord, RecordBytes } from '@streambus/console/schemas';
-import { useAction } from '../../api/action.ts';
+import type { DelayedList, DelayedRecord } from '@streambus/console/schemas';
 import { send } from '../../api/request.ts';
 import { useResource } from '../../api/resource.ts';
-import { ConfirmDialog } from '../../parts/confirm-dialog.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
-import { notify } from '../../parts/notices.tsx';
+import { countOf, formatCount } from '../../parts/format.ts';
+import { type RowAction, useRowActions } from '../../parts/row-actions.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { Text } from '../../parts/text.tsx';
-import { Time } from '../../parts/time.tsx';
+import { Time, timeZone } from '../../parts/time.tsx';
 import { TopicHeader } from '../../parts/topic-header.tsx';
-import type { ViewProperties } from '../../shell/router.ts';
+import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { Schedules } from '../queues/schedules.tsx';
+import { Preview } from '../records/preview.tsx';
 
 const refreshMs = 10_000;
 
-/** The records of a topic that are due later. */
+/** The records of a topic that are due later, and its schedules. */
 export function DelayedView({ names }: ViewProperties) {
   const { topic = '' } = names;
   const path = `/topics/${encodeURIComponent(topic)}/delayed-records`;
   const { value, error, refresh } = useResource<DelayedList>(path, {}, refreshMs);
-  const deleted = useSignal<DelayedRecord | undefined>(undefined);
-  const deliver = useAction(async ({ id }: DelayedRecord) => {
-    await send('POST', `${path}/${id}/delivery`);
-    notify('Delivered the record.');
-    refresh();
-  });
+  const actions = useRowActions(refresh);
   const columns: readonly Column<DelayedRecord>[] = [
-    { title: 'Due', cell: ({ dueMs }) => <Time ms={dueMs} /> },
+    { title: `Due (${timeZone})`, cell: ({ dueMs }) => <Time ms={dueMs} /> },
     { title: 'Partition', cell: ({ partition }) => partition },
-    { title: 'Key', cell: ({ key }) => <Content bytes={key} /> },
-    { title: 'Value', cell: ({ value: content }) => <Content bytes={content} /> },
-    {
-      title: '',
-      cell: (record) => (
-        <>
-          <button type="button" disabled={deliver.isBusy.value} onClick={() => deliver.run(record)}>
-            Deliver now
-          </button>{' '}
-          <button
-            type="button"
-            onClick={() => {
-              deleted.value = record;
-            }}
-          >
-            Delete…
-          </button>
-        </>
-      ),
-    },
+    { title: 'Key', cell: ({ key }) => <Preview bytes={key} /> },
+    { title: 'Value', cell: ({ value: content }) => <Preview bytes={content} /> },
+    { title: 'Actions', cell: ({ id }) => actions.buttons(actionsOf(path, id)) },
   ];
-  const records = value.value?.records;
+  const list = value.value;
   return (
     <>
       <TopicHeader topic={topic} current="Delayed" />
-      <ErrorText error={error.value ?? deliver.error.value} />
-      {records?.length === 0 && (
+      <ErrorText error={error.value} />
+      {actions.feedback}
+      {list?.records.length === 0 && (
         <p>
           No delayed records. With the setting <code>streambus.delay.enable</code>, the topic keeps records back that
-          have the header <code>streambus.delay-ms</code>.
+          have the header <code>streambus.delay-ms</code>. Delayed jobs are listed under{' '}
+          <a href={linkTo(['queues'])}>Queues</a>.
         </p>
       )}
-      {records !== undefined && records.length > 0 && (
-        <Table label="Delayed records" columns={columns} rows={records} keyOf={({ id }) => id} />
+      {list !== undefined && list.records.length > 0 && (
+        <>
+          <p>{describeCount(list)}</p>
+          <Table label="Delayed records" columns={columns} rows={list.records} keyOf={({ id }) => id} />
+        </>
       )}
-      {deleted.value !== undefined && (
-        <ConfirmDialog
-          action="Delete record"
-          name={deleted.value.id}
-          onConfirm={async () => {
-            await send('DELETE', `${path}/${deleted.value?.id}`);
-            notify('Deleted the record.');
-            refresh();
-          }}
-          onClose={() => {
-            deleted.value = undefined;
-          }}
-        >
-          It will not be delivered.
-        </ConfirmDialog>
-      )}
+      <Schedules topic={topic} />
     </>
   );
 }
 
-function Content({ bytes }: { readonly bytes: RecordBytes }) {
-  if (bytes === null) return <>–</>;
-  return <Text value={bytes.text ?? `${bytes.size} bytes`} />;
+function describeCount({ records, total }: DelayedList): string {
+  if (total === null) return 'These records are due next.';
+  const rest = total > records.length ? ` These ${formatCount(records.length)} are due next.` : '';
+  return `${countOf(total, 'delayed record')}.${rest}`;
+}
+
+function actionsOf(path: string, id: string): readonly RowAction[] {
+  return [
+    {
+      label: 'Deliver now',
+      target: id,
+      perform: () => send('POST', `${path}/${id}/delivery`).then(() => 'Delivered the record.'),
+    },
+    {
+      label: 'Delete',
+      target: id,
+      confirmation: { action: 'Delete record', consequence: 'It will not be delivered.' },
+      perform: () => send('DELETE', `${path}/${id}`).then(() => 'Deleted the record.'),
+    },
+  ];
 }

@@ -1,0 +1,128 @@
+import type { JobDescription } from '@streambus/console/schemas';
+import { ApiError } from '../../api/request.ts';
+import { useResource } from '../../api/resource.ts';
+import { Badge } from '../../parts/badge.tsx';
+import { EmptyState } from '../../parts/empty-state.tsx';
+import { ErrorText } from '../../parts/error-text.tsx';
+import { PageHead } from '../../parts/page-head.tsx';
+import { useRowActions } from '../../parts/row-actions.tsx';
+import { CopyButton } from '../../parts/snippet.tsx';
+import { Text } from '../../parts/text.tsx';
+import { Time, timeZone } from '../../parts/time.tsx';
+import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { bestFormat, show } from '../records/content.ts';
+import { Preview } from '../records/preview.tsx';
+import { actionsOfJob, pathOfQueue } from './job-actions.ts';
+import { linkToJobs } from './job-states.tsx';
+
+const refreshMs = 2000;
+/** Browsers are slow to lay out a megabyte of text. The copy button copies all of it. */
+const shownCharacters = 20_000;
+const tones = { waiting: '', active: 'good', delayed: 'warn', failed: 'bad' } as const;
+
+/** One job with its data and its error. */
+export function JobView({ names: { queue = '', id = '' } }: ViewProperties) {
+  const path = `${pathOfQueue(queue)}/jobs/${encodeURIComponent(id)}`;
+  const { value, error, refresh } = useResource<JobDescription>(path, {}, refreshMs);
+  const actions = useRowActions(refresh);
+  const isGone = error.value instanceof ApiError && error.value.code === 'JOB_NOT_FOUND';
+  const job = isGone ? undefined : value.value;
+  return (
+    <>
+      <div class="topic-head">
+        <a href={job === undefined ? linkTo(['queues', queue]) : linkToJobs(queue, job.state)}>
+          ← Queue <Text value={queue} />
+        </a>
+        <PageHead
+          title={
+            <>
+              <Text value={value.value?.id ?? id} />{' '}
+              {job !== undefined && <Badge tone={tones[job.state]}>{job.state}</Badge>}
+            </>
+          }
+        >
+          {job !== undefined && actions.buttons(actionsOfJob(queue, job))}
+        </PageHead>
+      </div>
+      <ErrorText error={isGone ? undefined : error.value} />
+      {actions.feedback}
+      {isGone && (
+        <EmptyState title="No such job">
+          <p>A job is removed once it is done, cancelled or deleted.</p>
+        </EmptyState>
+      )}
+      {job !== undefined && <Details job={job} />}
+    </>
+  );
+}
+
+function Details({ job }: { readonly job: JobDescription }) {
+  const times = [
+    ['Added', job.addedMs],
+    ['Due', job.dueMs],
+    ['Failed', job.failedMs],
+  ] as const;
+  return (
+    <>
+      <dl class="facts">
+        <div>
+          <dt>Failed attempts</dt>
+          <dd>{job.attempts}</dd>
+        </div>
+        {times.map(
+          ([title, ms]) =>
+            ms !== null && (
+              <div key={title}>
+                <dt>{title}</dt>
+                <dd>
+                  <Time ms={ms} />
+                </dd>
+              </div>
+            ),
+        )}
+        <div>
+          <dt>Time zone</dt>
+          <dd>{timeZone}</dd>
+        </div>
+      </dl>
+      {job.error !== null && <Block title="Last error" text={errorText(job.error, job.stack)} />}
+      <Block title="Data" text={job.data === null ? 'null' : show(job.data, bestFormat(job.data))} />
+      {job.headers.length > 0 && (
+        <section class="panel">
+          <h2>Headers</h2>
+          <dl class="headers">
+            {job.headers.map(({ name, value }, index) => (
+              <div key={index}>
+                <dt>
+                  <Text value={name} />
+                </dt>
+                <dd>
+                  <Preview bytes={value} />
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      )}
+    </>
+  );
+}
+
+/** The stack of a JavaScript error begins with its message, unless that was changed later. */
+function errorText({ name, message }: NonNullable<JobDescription['error']>, stack: string): string {
+  return stack !== '' && stack.includes(message) ? stack : `${name}: ${message}\n${stack}`.trimEnd();
+}
+
+function Block({ title, text }: { readonly title: string; readonly text: string }) {
+  return (
+    <section class="panel content" aria-label={title}>
+      <div class="content-head">
+        <h2>{title}</h2>
+        <CopyButton text={text} />
+      </div>
+      <pre tabindex={0}>
+        <Text value={text} length={shownCharacters} hasLines />
+      </pre>
+    </section>
+  );
+}

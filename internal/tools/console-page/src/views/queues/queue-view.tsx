@@ -1,0 +1,187 @@
+import { useSignal } from '@preact/signals';
+import type { JobState, QueueStatus } from '@streambus/console/schemas';
+import { useMemo, useRef } from 'preact/hooks';
+import { useAction } from '../../api/action.ts';
+import { send } from '../../api/request.ts';
+import { useResource } from '../../api/resource.ts';
+import { Badge } from '../../parts/badge.tsx';
+import { FormDialog } from '../../parts/dialog.tsx';
+import { ErrorText } from '../../parts/error-text.tsx';
+import { Field } from '../../parts/field.tsx';
+import { countOf, formatBytes, formatCount, formatDuration } from '../../parts/format.ts';
+import { LineChart } from '../../parts/line-chart.tsx';
+import { notify } from '../../parts/notices.tsx';
+import { PageHead } from '../../parts/page-head.tsx';
+import { Text } from '../../parts/text.tsx';
+import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { pathOfQueue } from './job-actions.ts';
+import { JobList } from './job-list.tsx';
+import { jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
+import { Schedules } from './schedules.tsx';
+
+const refreshMs = 2000;
+/** Ten minutes. */
+const maxSamples = 300;
+
+/** One queue: its counts, the jobs in one state, and its schedules. */
+export function QueueView({ names: { queue = '' }, parameters }: ViewProperties) {
+  return <Queue key={queue} queue={queue} chosen={jobStates.find((state) => state === parameters.get('state'))} />;
+}
+
+function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: JobState | undefined }) {
+  const { value, error, refresh } = useResource<QueueStatus>(pathOfQueue(queue), {}, refreshMs);
+  const status = value.value;
+  // The first counts choose the state, which then stays while they change.
+  const initial = useRef<JobState | undefined>(undefined);
+  if (status !== undefined) initial.current ??= jobStates.findLast((each) => status.counts[each] > 0) ?? 'waiting';
+  const state = chosen ?? initial.current;
+  const isLimiting = useSignal(false);
+  const setPaused = useAction(async (isPaused: boolean) => {
+    await send('PATCH', pathOfQueue(queue), { isPaused });
+    notify(isPaused ? 'Paused the queue. Workers finish the jobs that they hold.' : 'Resumed the queue.');
+    refresh();
+  });
+  return (
+    <>
+      <div class="topic-head">
+        <a href={linkTo(['queues'])}>← All queues</a>
+        <PageHead
+          title={
+            <>
+              <Text value={queue} /> {status?.isPaused === true && <Badge tone="warn">paused</Badge>}
+            </>
+          }
+        >
+          {status !== undefined && (
+            <>
+              <button type="button" onClick={() => setPaused.run(!status.isPaused)}>
+                {status.isPaused ? 'Resume queue' : 'Pause queue'}
+              </button>
+              <button
+                type="button"
+                onClick={() => {
+                  isLimiting.value = true;
+                }}
+              >
+                Rate limit…
+              </button>
+              <a class="button" href={linkTo(['topics', queue, 'settings'])}>
+                Settings
+              </a>
+            </>
+          )}
+        </PageHead>
+      </div>
+      <ErrorText error={error.value ?? setPaused.error.value} />
+      {status !== undefined && state !== undefined && (
+        <>
+          <Overview queue={queue} status={status} current={state} />
+          <JobList key={state} queue={queue} state={state} total={status.counts[state]} onChange={refresh} />
+          <Schedules topic={queue} onChange={refresh} />
+          <BacklogChart status={status} />
+          {isLimiting.value && (
+            <RateLimitDialog
+              queue={queue}
+              limit={status.rateLimit}
+              onClose={() => {
+                isLimiting.value = false;
+                refresh();
+              }}
+            />
+          )}
+        </>
+      )}
+    </>
+  );
+}
+
+function Overview({
+  queue,
+  status,
+  current,
+}: {
+  readonly queue: string;
+  readonly status: QueueStatus;
+  readonly current: JobState;
+}) {
+  const { counts, rateLimit } = status;
+  return (
+    <>
+      <nav class="job-counts" aria-label="Jobs by state">
+        {jobStates.map((state) => (
+          <a key={state} href={linkToJobs(queue, state)} aria-current={state === current ? 'page' : undefined}>
+            <span>
+              <StateDot state={state} />
+              {stateTitles[state]}
+            </span>{' '}
+            <strong class={state === 'failed' && counts.failed > 0 ? 'error' : undefined}>
+              {formatCount(counts[state])}
+            </strong>
+          </a>
+        ))}
+      </nav>
+      <StateBar counts={counts} />
+      <dl class="facts">
+        <div>
+          <dt>Longest wait</dt>
+          <dd>{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</dd>
+        </div>
+        <div>
+          <dt>Rate limit</dt>
+          <dd>
+            {rateLimit === null ? 'none' : `${countOf(rateLimit.max, 'job')} per ${formatDuration(rateLimit.perMs)}`}
+          </dd>
+        </div>
+        <div>
+          <dt>Size</dt>
+          <dd>{formatBytes(status.bytes)}</dd>
+        </div>
+      </dl>
+    </>
+  );
+}
+
+function BacklogChart({ status }: { readonly status: QueueStatus }) {
+  const history = useRef<readonly { readonly seconds: number; readonly jobs: number }[]>([]);
+  history.current = useMemo(() => {
+    const sample = { seconds: Date.now() / 1000, jobs: status.counts.waiting + status.counts.active };
+    return [...history.current, sample].slice(-maxSamples);
+  }, [status]);
+  if (history.current.length < 2) return null;
+  return (
+    <LineChart
+      title="Waiting and active jobs, since this page was opened"
+      times={history.current.map(({ seconds }) => seconds)}
+      values={history.current.map(({ jobs }) => jobs)}
+    />
+  );
+}
+
+function RateLimitDialog({
+  queue,
+  limit,
+  onClose,
+}: {
+  readonly queue: string;
+  readonly limit: QueueStatus['rateLimit'];
+  readonly onClose: () => void;
+}) {
+  const save = async (fields: FormData): Promise<void> => {
+    const rateLimit =
+      fields.get('max') === '' ? null : { max: Number(fields.get('max')), perMs: Number(fields.get('perMs')) };
+    await send('PATCH', pathOfQueue(queue), { rateLimit });
+    notify(rateLimit === null ? 'Removed the rate limit.' : 'Set the rate limit.');
+  };
+  return (
+    <FormDialog title="Rate limit for all workers together" submit="Save" onSubmit={save} onClose={onClose}>
+      <div class="fields">
+        <Field label="Jobs" hint="Empty: no limit">
+          <input name="max" type="number" min={1} defaultValue={String(limit?.max ?? '')} />
+        </Field>
+        <Field label="Per milliseconds">
+          <input name="perMs" type="number" min={1} required defaultValue={String(limit?.perMs ?? 1000)} />
+        </Field>
+      </div>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,223 @@
+import { BrokerError } from '@streambus/broker-api';
+import {
+  ClientError,
+  cancelJob,
+  cancelJobs,
+  deleteFailedJob,
+  deleteFailedJobs,
+  describeQueue,
+  getJob,
+  listJobs,
+  listQueues,
+  promoteDelayedJobs,
+  promoteJob,
+  type QueueDescription,
+  retryFailedJobs,
+  retryJob,
+  type StoredJob,
+  setQueuePaused,
+  setQueueRateLimit,
+} from '@streambus/client/admin';
+import { type ClusterClient, withTimeout } from '../cluster/cluster-client.ts';
+import { ConsoleError, failAs } from '../http/console-error.ts';
+import type { ConsoleApp } from '../http/environment.ts';
+import { defineRoute, serve } from '../http/route.ts';
+import { sortedPage } from '../operations/sorted-page.ts';
+import { contentOf } from '../records/content.ts';
+import {
+  changedJobs,
+  clearQuery,
+  type JobSummary,
+  jobDescription,
+  jobPage,
+  jobQuery,
+  type QueueStatus,
+  type QueueSummary,
+  queueChanges,
+  queuePage,
+  queueStatus,
+} from '../schemas/queues.ts';
+import { pageQuery } from '../schemas/topics.ts';
+
+export const queueRoutes = {
+  list: defineRoute({
+    method: 'GET',
+    path: '/queues',
+    query: pageQuery,
+    result: queuePage,
+    summary: 'Lists job queues with their counts, sorted by name.',
+  }),
+  describe: defineRoute({ method: 'GET', path: '/queues/:queue', result: queueStatus, summary: 'Describes a queue.' }),
+  change: defineRoute({
+    method: 'PATCH',
+    path: '/queues/:queue',
+    body: queueChanges,
+    summary: 'Pauses or resumes a queue, or sets its rate limit.',
+  }),
+  jobs: defineRoute({
+    method: 'GET',
+    path: '/queues/:queue/jobs',
+    query: jobQuery,
+    result: jobPage,
+    summary: 'Lists the jobs in one state, with the first 1,000 bytes of their data.',
+  }),
+  clear: defineRoute({
+    method: 'DELETE',
+    path: '/queues/:queue/jobs',
+    query: clearQuery,
+    result: changedJobs,
+    summary: 'Removes all jobs in one state.',
+  }),
+  retryAll: defineRoute({
+    method: 'POST',
+    path: '/queues/:queue/retry',
+    result: changedJobs,
+    summary: 'Retries all failed jobs, except those whose id an unfinished job has.',
+  }),
+  promoteAll: defineRoute({
+    method: 'POST',
+    path: '/queues/:queue/promotion',
+    result: changedJobs,
+    summary: 'Makes all delayed jobs due now.',
+  }),
+  job: defineRoute({
+    method: 'GET',
+    path: '/queues/:queue/jobs/:id',
+    result: jobDescription,
+    summary: 'Describes the unfinished job with an id, or else the one that failed last.',
+  }),
+  cancel: defineRoute({
+    method: 'DELETE',
+    path: '/queues/:queue/jobs/:id',
+    summary: 'Cancels a waiting or delayed job. The status is 409 if a worker has it.',
+  }),
+  retry: defineRoute({
+    method: 'POST',
+    path: '/queues/:queue/jobs/:id/retry',
+    summary: 'Retries a failed job. The status is 409 if an unfinished job has its id.',
+  }),
+  promote: defineRoute({
+    method: 'POST',
+    path: '/queues/:queue/jobs/:id/promotion',
+    summary: 'Makes a delayed job due now.',
+  }),
+  deleteFailed: defineRoute({
+    method: 'DELETE',
+    path: '/queues/:queue/failed-jobs/:id',
+    summary: 'Deletes a failed job.',
+  }),
+} as const;
+
+const previewBytes = 1000;
+/** One leader that hangs must not delay the list of all queues for long. */
+const listTimeoutMs = 3000;
+
+export function addQueueRoutes(app: ConsoleApp): void {
+  serve(
+    app,
+    queueRoutes.list,
+    async ({
+      context: {
+        var: { cluster },
+      },
+      query,
+    }) => {
+      const search = query.search.toLowerCase();
+      const names = (await listQueues(cluster)).filter((name) => name.toLowerCase().includes(search));
+      const { page, next } = sortedPage(names, String, String, { ...query, descending: false });
+      return { queues: await Promise.all(page.map((name) => summarize(cluster, name))), total: names.length, next };
+    },
+  );
+  serve(app, queueRoutes.describe, async ({ context, name }) =>
+    toStatus(await describeQueue(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Describe'))),
+  );
+  serve(app, queueRoutes.change, async ({ context, name, body: { isPaused, rateLimit } }) => {
+    const { cluster } = context.var;
+    const queue = name('queue');
+    const fail = failFor(queue, 'AlterConfigs');
+    if (rateLimit !== undefined) await setQueueRateLimit(cluster, queue, rateLimit ?? undefined).catch(fail);
+    if (isPaused !== undefined) await setQueuePaused(cluster, queue, isPaused).catch(fail);
+  });
+  serve(app, queueRoutes.jobs, async ({ context, name, query: { state, limit, after } }) => {
+    const queue = name('queue');
+    const page = await listJobs(context.var.cluster, queue, { state, limit, cursor: after }).catch(
+      failFor(queue, 'Read'),
+    );
+    return { jobs: page.jobs.map((job) => toSummary(job, previewBytes)), next: page.cursor ?? null };
+  });
+  serve(app, queueRoutes.clear, async ({ context, name, query: { state } }) => {
+    const { cluster } = context.var;
+    const queue = name('queue');
+    const removing = state === 'failed' ? deleteFailedJobs(cluster, queue) : cancelJobs(cluster, queue, state);
+    return { jobs: await removing.catch(failFor(queue, 'Delete')) };
+  });
+  serve(app, queueRoutes.retryAll, async ({ context, name }) => ({
+    jobs: await retryFailedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write')),
+  }));
+  serve(app, queueRoutes.promoteAll, async ({ context, name }) => ({
+    jobs: await promoteDelayedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write')),
+  }));
+  addJobRoutes(app);
+}
+
+function addJobRoutes(app: ConsoleApp): void {
+  serve(app, queueRoutes.job, async ({ context, name }) => {
+    const [queue, id] = [name('queue'), name('id')];
+    const job = await getJob(context.var.cluster, queue, id).catch(failFor(queue, 'Read'));
+    if (job === undefined) throw noJob(queue, 'unfinished or failed', id);
+    const headers = job.headers.map(({ key, value }) => ({ name: key, value: contentOf(value, previewBytes) }));
+    return { ...toSummary(job, Number.POSITIVE_INFINITY), stack: job.error?.stack ?? '', headers };
+  });
+  const changes = [
+    { route: queueRoutes.cancel, change: cancelJob, permission: 'Write', states: 'waiting or delayed' },
+    { route: queueRoutes.retry, change: retryJob, permission: 'Write', states: 'failed' },
+    { route: queueRoutes.promote, change: promoteJob, permission: 'Write', states: 'delayed' },
+    { route: queueRoutes.deleteFailed, change: deleteFailedJob, permission: 'Delete', states: 'failed' },
+  ];
+  for (const { route, change, permission, states } of changes) {
+    serve(app, route, async ({ context, name }) => {
+      const [queue, id] = [name('queue'), name('id')];
+      const result = await change(context.var.cluster, queue, id).catch(failFor(queue, permission));
+      if (result === 'not-found') throw noJob(queue, states, id);
+      if (result === 'active')
+        throw new ConsoleError(409, 'JOB_ACTIVE', `cannot cancel the job ${id}: a worker has it`);
+      if (result === 'id-taken')
+        throw new ConsoleError(409, 'JOB_ID_TAKEN', `cannot retry the job ${id}: an unfinished job has its id`);
+    });
+  }
+}
+
+function failFor(queue: string, permission: string): (thrown: unknown) => never {
+  return failAs(`queue ${queue}`, permission);
+}
+
+function noJob(queue: string, states: string, id: string): ConsoleError {
+  return new ConsoleError(404, 'JOB_NOT_FOUND', `the queue ${queue} has no ${states} job ${id}`);
+}
+
+async function summarize(cluster: ClusterClient, name: string): Promise<QueueSummary> {
+  try {
+    return { name, status: toStatus(await describeQueue(withTimeout(cluster, listTimeoutMs), name)) };
+  } catch (thrown) {
+    if (thrown instanceof ClientError || thrown instanceof BrokerError) return { name, status: null };
+    throw thrown;
+  }
+}
+
+function toStatus(queue: QueueDescription): QueueStatus {
+  return { ...queue, rateLimit: queue.rateLimit ?? null };
+}
+
+function toSummary(job: StoredJob, maxBytes: number): JobSummary {
+  return {
+    id: job.id,
+    ref: job.ref,
+    state: job.state,
+    data: contentOf(job.value, maxBytes),
+    attempts: job.attempts,
+    addedMs: job.addedMs,
+    dueMs: job.dueMs ?? null,
+    failedMs: job.failedMs ?? null,
+    error: job.error === undefined ? null : { name: job.error.name, message: job.error.message },
+  };
+}

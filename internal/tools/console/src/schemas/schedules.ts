@@ -1,0 +1,23 @@
+import { z } from 'zod';
+import { plainBytes } from './records.ts';
+
+export const scheduleQuery = z.strictObject({
+  topic: z.string().optional().describe('only the schedules of this topic or queue'),
+});
+
+const schedule = z.object({
+  name: z.string(),
+  topic: z.string(),
+  cron: z.string().nullable().describe('null for an interval'),
+  everyMs: z.number().nullable(),
+  timeZone: z.string(),
+  value: plainBytes.describe('null without the Read permission on the topic'),
+  isPaused: z.boolean(),
+  nextMs: z.number().nullable().describe('the next run, as Unix time in milliseconds'),
+});
+export type Schedule = z.infer<typeof schedule>;
+
+export const scheduleList = z.object({ schedules: z.array(schedule) });
+export type ScheduleList = z.infer<typeof scheduleList>;
+
+export const scheduleChanges = z.strictObject({ isPaused: z.boolean() });

@@ -1,0 +1,108 @@
+import { connect } from '@streambus/client';
+import { apiRoutes } from '@streambus/console';
+import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
+import { expect, it, onTestFinished } from 'vitest';
+import { callApi } from './console-client.ts';
+
+const { queues, schedules, access } = apiRoutes;
+const test = useBroker({
+  config: {
+    adminListen: { host: '127.0.0.1', port: 0 },
+    authorizerClassName: 'StandardAuthorizer',
+    superUsers: 'User:ANONYMOUS',
+  },
+});
+const later = { delayMs: 3_600_000 };
+
+function openQueue() {
+  const cluster = connect(test.broker.bootstrap);
+  onTestFinished(() => cluster.close());
+  const queue = fresh('mails');
+  return { queue, mails: cluster.queue<string>(queue, { attempts: 1 }) };
+}
+
+it('lists jobs page by page, and changes one or all', async () => {
+  const { queue, mails } = openQueue();
+  for (const id of ['a', 'b/%2F', 'c', 'd']) await mails.add(id.repeat(2000), { id, ...later });
+  const names = { queue };
+  const first = await callApi(test.broker, queues.jobs, { names, query: { state: 'delayed', limit: 3 } });
+  expect(first.jobs.map(({ id, data }) => [id, data?.isCut])).toEqual([
+    ['a', true],
+    ['b/%2F', true],
+    ['c', true],
+  ]);
+  const query = { state: 'delayed', after: first.next ?? '' } as const;
+  expect(await callApi(test.broker, queues.jobs, { names, query })).toMatchObject({ jobs: [{ id: 'd' }], next: null });
+  const whole = await callApi(test.broker, queues.job, { names: { queue, id: 'b/%2F' } });
+  expect(whole).toMatchObject({ state: 'delayed', data: { isCut: false, size: 10_002 } });
+
+  await callApi(test.broker, queues.cancel, { names: { queue, id: whole.ref } });
+  await callApi(test.broker, queues.promote, { names: { queue, id: 'a' } });
+  expect(await callApi(test.broker, queues.list, { query: { search: queue.toUpperCase() } })).toMatchObject({
+    queues: [{ name: queue, status: { counts: { waiting: 1, delayed: 2 } } }],
+  });
+  expect(await callApi(test.broker, queues.promoteAll, { names })).toEqual({ jobs: 2 });
+  expect(await callApi(test.broker, queues.clear, { names, query: { state: 'waiting' } })).toEqual({ jobs: 3 });
+});
+
+it('reports a change that did not happen', async () => {
+  const { queue, mails } = openQueue();
+  const release = Promise.withResolvers<void>();
+  mails.work({ onError() {} }, ({ data }) =>
+    data === 'slow' ? release.promise : Promise.reject(new Error('HTTP 503')),
+  );
+  const names = { queue, id: 'a' };
+  await mails.add('fails', { id: 'a' });
+  await expect.poll(() => mails.counts()).toMatchObject({ failed: 1 });
+  await mails.add('slow', { id: 'a' });
+  await expect.poll(() => mails.counts()).toMatchObject({ active: 1 });
+  const failure = (call: Promise<unknown>) => expect(call).rejects;
+  await failure(callApi(test.broker, queues.retry, { names })).toMatchObject({ status: 409, code: 'JOB_ID_TAKEN' });
+  await failure(callApi(test.broker, queues.cancel, { names })).toMatchObject({ status: 409, code: 'JOB_ACTIVE' });
+  await failure(callApi(test.broker, queues.promote, { names })).toMatchObject({ status: 404 });
+  release.resolve();
+  await callApi(test.broker, queues.deleteFailed, { names });
+  await failure(callApi(test.broker, queues.describe, { names: { queue: 'missing' } })).toMatchObject({ status: 404 });
+  const topic = fresh('plain');
+  await createTopic(test.client, topic, 1);
+  await failure(callApi(test.broker, queues.describe, { names: { queue: topic } })).toThrow('is not a queue');
+});
+
+it('lists, pauses and deletes schedules', async () => {
+  const { queue, mails } = openQueue();
+  await mails.schedule('digest', { cron: '0 3 1 1 *' }, 'all');
+  const list = async () => (await callApi(test.broker, schedules.list, { query: { topic: queue } })).schedules;
+  const names = { schedule: `${queue}/digest` };
+  expect(await list()).toMatchObject([{ name: names.schedule, value: { text: '"all"' }, nextMs: expect.any(Number) }]);
+  await callApi(test.broker, schedules.change, { names, body: { isPaused: true } });
+  expect(await list()).toMatchObject([{ isPaused: true, nextMs: null }]);
+  await callApi(test.broker, schedules.delete, { names });
+  await expect(callApi(test.broker, schedules.delete, { names })).rejects.toMatchObject({ status: 404 });
+});
+
+it('lets a user with Describe count jobs, and nothing more', async () => {
+  const { broker } = test;
+  await using cluster = connect(broker.bootstrap);
+  await cluster.queue('mails').add('secret', { id: 'a' });
+  await cluster.queue('mails').schedule('digest', { cron: '0 3 1 1 *' }, 'secret');
+  await cluster.queue('hidden').add('secret');
+  await callApi(broker, access.setPassword, { names: { user: 'ann' }, body: { password: 'a long password' } });
+  const body = { principal: 'User:ann', resourceType: 'topic', resourceName: 'mails', operation: 'describe' } as const;
+  await callApi(broker, access.addRule, { body });
+  const headers = { authorization: `Basic ${btoa('ann:a long password')}` };
+  expect(await callApi(broker, queues.list, { headers })).toMatchObject({
+    queues: [{ name: 'mails', status: { counts: { waiting: 1 } } }],
+  });
+  expect(await callApi(broker, schedules.list, { headers })).toMatchObject({ schedules: [{ value: null }] });
+  const call = { headers, names: { queue: 'mails', id: 'a', schedule: 'mails/digest' } };
+  const denied = (permission: string): string => `User:ann lacks the permission ${permission}`;
+  await expect(callApi(broker, queues.job, call)).rejects.toThrow(denied('Read'));
+  await expect(callApi(broker, queues.cancel, call)).rejects.toThrow(denied('Write'));
+  await expect(callApi(broker, schedules.run, call)).rejects.toThrow(denied('Write'));
+  await expect(callApi(broker, queues.clear, { ...call, query: { state: 'waiting' } })).rejects.toThrow(
+    denied('Delete'),
+  );
+  await expect(callApi(broker, queues.change, { ...call, body: { isPaused: true } })).rejects.toThrow(
+    denied('AlterConfigs'),
+  );
+});
