@@ -93,7 +93,7 @@ export { ByteRate } from './tools/byte-rate.ts';
 export { Closers } from './tools/closers.ts';
 export { createConnectionPair } from './tools/connection-pair.ts';
 export { countedPartitions } from './tools/counted.ts';
-export { formatExactly, mayBeRounded, parseExactly } from './tools/exact-json.ts';
+export { formatExactly, mayBeRounded, parseExactly, rawJson } from './tools/exact-json.ts';
 export { createLimiter, type Limiter } from './tools/limiter.ts';
 export { Listeners } from './tools/listeners.ts';
 export { type ConnectionObserver, observeConnection } from './tools/observe-connection.ts';

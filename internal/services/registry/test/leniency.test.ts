@@ -45,3 +45,13 @@ it('reports its version', async () => {
   const { send } = await startTestRegistry();
   expect((await send('GET', '/v1/metadata/version')).body).toEqual({ version: 'unknown', commitId: 'unknown' });
 });
+
+it('keeps the decimal point of a default, and finds the schema without it too', async () => {
+  const { send } = await startTestRegistry();
+  const withDefault = (text: string) =>
+    `{"type":"record","name":"Rate","fields":[{"name":"a","type":"double","default":${text}}]}`;
+  await send('POST', '/subjects/rates/versions', { schema: withDefault('1.0') });
+  expect((await send('POST', '/subjects/rates', { schema: withDefault('1') })).body).toMatchObject({
+    schema: withDefault('1.0'),
+  });
+});

@@ -6,11 +6,22 @@ interface SourceJson {
 
 const json = JSON as unknown as SourceJson;
 
-/** Like `JSON.parse`, with a `bigint` for each integer that a `number` would round. It takes several times as long. */
-export function parseExactly(text: string): unknown {
-  return json.parse(text, (_, value, { source = '' }) =>
-    typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value,
-  );
+/**
+ * Like `JSON.parse`, with a `bigint` for each integer that a `number` would round. It takes several times as long.
+ *
+ * @param onNumber - is told how each number is written, with the object or array that contains it
+ */
+export function parseExactly(text: string, onNumber?: (holder: unknown, key: string, source: string) => void): unknown {
+  return json.parse(text, function (this: unknown, key, value, { source = '' }) {
+    if (typeof value !== 'number') return value;
+    onNumber?.(this, key, source);
+    return !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value;
+  });
+}
+
+/** A value that {@link formatExactly} writes as this text, which must be a JSON number, string, boolean or null. */
+export function rawJson(text: string): unknown {
+  return json.rawJSON(text);
 }
 
 /** Whether {@link parseExactly} could return something else than `JSON.parse` for a value. */

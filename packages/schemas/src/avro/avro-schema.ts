@@ -37,11 +37,11 @@ export class AvroSchema implements Schema {
   }
 
   get text(): string {
-    return formatType(this.root, { external: this.external });
+    return formatType(this.root, { external: this.external, keepsDecimals: true });
   }
 
   get identity(): string {
-    return this.text;
+    return formatType(this.root, { external: this.external });
   }
 
   get normalized(): string {

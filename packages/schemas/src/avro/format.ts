@@ -1,4 +1,4 @@
-import { formatExactly } from '@streambus/runtime';
+import { formatExactly, rawJson } from '@streambus/runtime';
 import { type Json, type JsonObject, sortKeys } from '../base/json.ts';
 import { deeper } from '../base/limits.ts';
 import { type AvroType, type Field, isNamed, type NamedType, namespaceOf, simpleName } from './model.ts';
@@ -6,6 +6,8 @@ import { type AvroType, type Field, isNamed, type NamedType, namespaceOf, simple
 export interface FormatOptions {
   /** Sorts attributes that Avro does not define. */
   readonly sorted?: boolean;
+  /** Keeps the decimal point of a default such as `1.0`. */
+  readonly keepsDecimals?: boolean;
   /** Types that are defined elsewhere, by name. */
   readonly external?: ReadonlySet<string>;
 }
@@ -17,10 +19,12 @@ export function formatType(type: AvroType, options: FormatOptions = {}): string 
 
 class Formatter {
   readonly #isSorted: boolean;
+  readonly #keepsDecimals: boolean;
   readonly #written: Set<string>;
 
-  constructor({ sorted = false, external = new Set() }: FormatOptions) {
+  constructor({ sorted = false, keepsDecimals = false, external = new Set() }: FormatOptions) {
     this.#isSorted = sorted;
+    this.#keepsDecimals = keepsDecimals;
     this.#written = new Set(external);
   }
 
@@ -63,6 +67,7 @@ class Formatter {
       type: this.format(field.type, namespace, depth),
       ...(field.doc === undefined ? {} : { doc: field.doc }),
       ...(field.default === undefined ? {} : { default: field.default }),
+      ...(this.#keepsDecimals && field.hasDecimalDefault && { default: rawJson(`${field.default}.0`) as Json }),
       ...(field.order === undefined || field.order === 'ascending' ? {} : { order: field.order }),
       ...(field.aliases.length === 0 ? {} : { aliases: field.aliases }),
       ...this.#properties(field.properties),

@@ -65,6 +65,8 @@ export interface Field extends Described {
   readonly doc?: string;
   /** Undefined if the field has no default. */
   readonly default?: Json;
+  /** Whether the default is written like `1.0`, which Java does not consider equal to `1`. */
+  readonly hasDecimalDefault?: boolean;
   readonly order?: string;
 }
 

@@ -1,3 +1,4 @@
+import { parseExactly } from '@streambus/runtime';
 import { isObject, type Json, type JsonObject, own, parseJson, show } from '../base/json.ts';
 import { deeper } from '../base/limits.ts';
 import type { SchemaReference } from '../base/schema.ts';
@@ -39,8 +40,18 @@ export function parseAvro(text: string, references: readonly SchemaReference[]):
     parser.parse(parseJson(withoutComments(reference.text)), `reference ${reference.name}`);
   }
   const external = new Set(parser.types.keys());
-  const type = parser.parse(parseJson(withoutComments(text)), '');
+  const type = parser.parse(parseText(text, parser.decimalDefaults), '');
   return { type, external, wrongDefaults: findWrongDefaults(parser.fieldsWithDefaults) };
+}
+
+/** @param decimalDefaults - receives the objects whose default is an integer with a decimal point */
+function parseText(text: string, decimalDefaults: Set<Json>): Json {
+  const plain = withoutComments(text);
+  const json = parseJson(plain);
+  if (!/"default"\s*:\s*-?\d+\.0/.test(plain)) return json;
+  return parseExactly(plain, (holder, key, source) => {
+    if (key === 'default' && /^-?\d{1,15}\.0+$/.test(source)) decimalDefaults.add(holder as Json);
+  }) as Json;
 }
 
 /** Java's parser allows comments. They become spaces, so that positions in error messages stay right. */
@@ -68,6 +79,7 @@ interface Place {
 class Parser {
   /** Fields with a default, which is checked once all types are complete. */
   readonly fieldsWithDefaults: { readonly field: Field; readonly path: string }[] = [];
+  readonly decimalDefaults = new Set<Json>();
   readonly types = new Map<string, NamedType>();
 
   parse(json: Json, path: string): AvroType {
@@ -171,6 +183,7 @@ class Parser {
       ...parseDoc(json),
       ...(order === undefined ? {} : { order: String(order) }),
       ...(value === undefined ? {} : { default: value }),
+      ...(this.decimalDefaults.has(json) && { hasDecimalDefault: true }),
     };
     if (value !== undefined) this.fieldsWithDefaults.push({ field, path });
     return field;

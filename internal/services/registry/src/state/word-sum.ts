@@ -11,7 +11,7 @@ const isLetter: Uint8Array = new Uint8Array(0x80);
 for (const letter of letters) isLetter[letter.charCodeAt(0)] = 1;
 
 /** Words that one notation of a schema may have while an equivalent one lacks them. */
-const optional = hashesOf('namespace aliases order ascending syntax proto2 type', new Set());
+const optional = hashesOf('namespace aliases order ascending syntax proto2 type 0', new Set());
 
 /** Reused, because allocating a set for each schema would double the run time. */
 const words = new Set<number>();
