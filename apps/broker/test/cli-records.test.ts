@@ -80,6 +80,7 @@ describe('files and expressions', () => {
     writeFileSync(broken, '{"value":"a"}\n{');
     const refused = await run(['produce', 'customers', broken, '--from-json']);
     expect(refused.stderr).toContain(`${broken}, line 2 is not valid JSON`);
+    expect(await read('customers', '--format', '%o\\n')).toBe('0\n1\n');
   });
 
   it('a group continues behind the last record that was printed', async () => {

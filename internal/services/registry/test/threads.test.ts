@@ -31,7 +31,7 @@ it('serves others while one owner has slow tasks, and ends these at the timeout'
   await vi.waitUntil(() => timeouts.size === 1, { timeout: 60_000 });
   expect(errors).toEqual([]);
   for (const expire of [...timeouts]) expire();
-  await vi.waitUntil(() => errors.length > 0);
+  await vi.waitUntil(() => errors.length > 0, { timeout: 60_000 });
   expect(errors).toMatchObject([{ code: 'SCHEMA_TOO_COMPLEX', message: expect.stringContaining('1.234 seconds') }]);
 });
 

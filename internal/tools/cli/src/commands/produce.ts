@@ -1,5 +1,3 @@
-import { isUtf8 } from 'node:buffer';
-import { toError } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -16,21 +14,17 @@ import type { EncodeRecord, EncodingOptions } from '../client/schemas/encode-rec
 import { explain } from '../client/unknown-topic.ts';
 import { addAliases } from '../options/kafka-options.ts';
 import { countOption, pairsOption } from '../options/options.ts';
-import { addReaderOptions, type TextOptions, toNotation } from '../options/text-options.ts';
+import { addReaderOptions } from '../options/text-options.ts';
 import { addTopicArgument, type TopicOption, theTopic } from '../options/topic-argument.ts';
-import { createCsvReader } from '../records/csv-notation.ts';
 import { type Input, openInputs } from '../records/input.ts';
-import { parseJsonLine } from '../records/json-notation.ts';
-import { readLines } from '../records/lines.ts';
 import { createProgress, formatProgress, type Progress } from '../records/progress.ts';
-import type { RecordContent } from '../records/record.ts';
-import { withKeyField } from '../records/record-key.ts';
-import { decodeInput } from '../records/text-file.ts';
-import { createTextReader } from '../records/text-notation.ts';
+import { createRecordReader, type ReadOptions, type RecordOptions, readRecords } from './produce-input.ts';
 
 const examples = `
 Each line of stdin, or of the files, is the value of one record. Input may be
-UTF-8, or UTF-16 with a byte-order mark, and its lines may end in LF or CRLF.
+UTF-8, or UTF-16 with a byte-order mark, and its lines may end in LF, CRLF or CR.
+An indented JSON document is one record, and so is each element of an indented
+array. Files are checked completely before the first record is sent.
 Records without a key are spread over the partitions.
 
 Examples:
@@ -52,21 +46,13 @@ Examples:
 
 const typingHint = 'each line that you type becomes a record; Ctrl-D ends\n';
 
-const maxLineBytes = 64 * 1024 * 1024;
 /** How long a record may wait for its partition: longer than an election takes after a broker has crashed. */
 const timeoutMs = 15_000;
 
-interface ProduceOptions extends TextOptions, TopicOption, ConnectionOptions, EncodingOptions {
-  readonly fromJson?: true;
-  readonly binary?: true;
+interface ProduceOptions extends RecordOptions, TopicOption, ConnectionOptions, EncodingOptions {
   readonly compression: 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd';
   readonly acks: '0' | '1' | 'all';
-  readonly partition?: number;
-  readonly header?: readonly (readonly [string, string])[];
   readonly json?: true;
-  readonly key?: string;
-  readonly keyField?: string;
-  readonly csv?: true;
 }
 
 /** `streambus produce TOPIC`: lines of stdin become records. */
@@ -142,6 +128,8 @@ async function produce(
   const countPartitions = (): number => cluster.view.topic(topic)?.partitions.length ?? 0;
   const sender = createRecordSender(producer, topic, countPartitions, progress.add);
   try {
+    // A file is produced completely or not at all, as far as its content decides that.
+    for (const input of inputs) if (input.isFile) await readRecords(input, { ...options, encode }, { stop });
     await findTopic(cluster, topic, { mayCreate: true, partition });
     if (isTyped(files, context) && context.stderr.isTTY === true) context.stderr.write(typingHint);
     await sendAll(inputs, { ...options, encode }, sender, context, stop);
@@ -186,23 +174,19 @@ function isTyped(files: readonly string[], { stdin }: CliContext): boolean {
   return stdin.isTTY === true && (files.length === 0 || files.includes('-'));
 }
 
-/** Options that apply to each line. */
-interface SendOptions extends ProduceOptions {
-  readonly encode: EncodeRecord | undefined;
-}
-
 async function sendAll(
   inputs: readonly Input[],
-  options: SendOptions,
+  options: ReadOptions,
   sender: RecordSender,
   context: CliContext,
   stop: AbortSignal,
 ): Promise<void> {
   // Closing stdin stops reading; lines that were already read are still sent.
   stop.addEventListener('abort', () => context.stdin.destroy(), { once: true });
-  const warn = createEncodingWarning(options, context);
   try {
-    for (const input of inputs) if (!stop.aborted) await sendLines(input, options, sender, warn, stop);
+    const warn = createWarner(context);
+    for (const input of inputs)
+      await readRecords(input, options, { onRecord: (record) => sender.add(record), warn, stop });
   } catch (thrown) {
     // Reading a destroyed stdin throws, which is ignored. A send failure is reported again by the sender.
     if (!stop.aborted) throw thrown;
@@ -211,99 +195,13 @@ async function sendAll(
   }
 }
 
-async function sendLines(
-  { name, chunks }: Input,
-  options: SendOptions,
-  sender: RecordSender,
-  warn: (text: Buffer, place: string) => void,
-  stop: AbortSignal,
-): Promise<void> {
-  const { read, end } = createRecordReader(options, options.encode);
-  const keepsBytes = options.binary === true;
-  const bytes = keepsBytes ? chunks : decodeInput(chunks, name === '' ? 'stdin' : `the file ${name}`);
-  const placeOf = (line: number): string => `${name === '' ? '' : `${name}, `}line ${line}`;
-  let line = 0;
-  for await (const lines of readLines(bytes, { maxLineBytes, keepsCarriageReturn: keepsBytes })) {
-    for (const text of lines) {
-      line += 1;
-      warn(text, placeOf(line));
-      const record = atLine(placeOf(line), () => read(text));
-      if (record !== undefined) await sender.add({ ...record, line });
-    }
-    if (stop.aborted) return;
-  }
-  atLine(placeOf(line), end);
-}
-
-/** Warns once about text in another encoding: clients that expect UTF-8 would misread it. */
-function createEncodingWarning(
-  { binary }: ProduceOptions,
-  { stderr }: CliContext,
-): (text: Buffer, place: string) => void {
-  let isDone = binary === true;
-  return (text, place) => {
-    if (isDone || (isUtf8(text) && !text.includes(0))) return;
-    isDone = true;
-    stderr.write(
-      `streambus: ${place} is not UTF-8 text, and is sent as it is; convert the input with iconv, or add --binary\n`,
-    );
+/** Prints only the first warning. */
+function createWarner({ stderr }: CliContext): (text: string) => void {
+  let hasWarned = false;
+  return (text) => {
+    if (!hasWarned) stderr.write(`streambus: ${text}\n`);
+    hasWarned = true;
   };
-}
-
-function atLine<Result>(place: string, read: () => Result): Result {
-  try {
-    return read();
-  } catch (thrown) {
-    throw new CliError('CLI_FAILED', `${place} ${toError(thrown).message}`);
-  }
-}
-
-/** Reads the lines of one input. */
-interface RecordReader {
-  /** @returns undefined for a line that is not a record */
-  readonly read: (line: Buffer) => RecordContent | undefined;
-  readonly end: () => void;
-}
-
-function createRecordReader(options: ProduceOptions, encode: EncodeRecord = (record) => record): RecordReader {
-  const { fromJson, csv, key, keyField, keySeparator, partition } = options;
-  requireOne([
-    fromJson && '--from-json',
-    csv && '--csv',
-    (keySeparator || options.property) && '--key-separator or --property',
-  ]);
-  requireOne([
-    fromJson && '--from-json',
-    (keySeparator || options.property) && '--key-separator or --property',
-    key !== undefined && '--key',
-    keyField && '--key-field',
-  ]);
-  if (options.null !== undefined && (fromJson || csv)) requireOne([fromJson ? '--from-json' : '--csv', '--null']);
-  const csvReader = csv === true ? createCsvReader() : undefined;
-  const text = csvReader?.read ?? (fromJson === true ? readJsonLine : createTextReader(toNotation(options)));
-  const keyed = keyField === undefined ? text : withKeyField(text, keyField);
-  const common = (options.header ?? []).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);
-  return {
-    read(line) {
-      const record = keyed(line);
-      if (record === undefined) return undefined;
-      const headers = [...record.headers, ...common];
-      const chosen = key === undefined ? {} : { key: Buffer.from(key) };
-      return encode({ ...record, ...chosen, headers, ...(partition === undefined ? {} : { partition }) });
-    },
-    end: csvReader?.end ?? (() => {}),
-  };
-}
-
-function readJsonLine(line: Buffer): RecordContent | undefined {
-  return line.length === 0 ? undefined : parseJsonLine(line);
-}
-
-/** @throws CliError if more than one of these is given */
-function requireOne(flags: readonly (string | false | undefined)[]): void {
-  const given = flags.filter(Boolean);
-  if (given.length > 1)
-    throw new CliError('CLI_USAGE', `${given.join(' and ')} cannot be combined; allowed: one of them`);
 }
 
 function report(topic: string, options: ProduceOptions, progress: Progress, context: CliContext): void {

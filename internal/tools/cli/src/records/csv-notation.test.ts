@@ -17,6 +17,8 @@ it.each([
   ['commas', 'id,note\n0012,"a, b"\n202201180000000014,"say ""hi""\nbye"'],
   ['semicolons, and blank lines', '\nid;note\n\n0012;a, b\n;\n202201180000000014;"say ""hi""\nbye"\n'],
   ['tabs, and columns without a name', 'id\tnote\t\t\n0012\ta, b\n202201180000000014\t"say ""hi""\nbye"\t\t'],
+  ['bars', 'id|note\n0012|a, b\n202201180000000014|"say ""hi""\nbye"'],
+  ['spaces after commas', 'id, note\n 0012, "a, b" \n202201180000000014 , "say ""hi""\nbye"'],
   ['a line for spreadsheets', 'sep=;\nid;note\n0012;a, b\n202201180000000014;"say ""hi""\nbye"'],
 ])('reads rows with %s', (_, text) => expect(readAll(text)).toEqual(rows));
 
@@ -25,7 +27,6 @@ it.each([
   ['id\n1,2', 'has "2" in column 2, which has no name in the header'],
   ['id\n"1" 2', 'has text after a quoted field: " 2"'],
   ['id\n"1\n2', 'ends within quotes'],
-  ['id,name\r1,Ann\r', 'ends in CR alone'],
 ])('refuses %j', (text, message) => expect(() => readAll(text)).toThrow(message));
 
 it('refuses text in another encoding', () => {

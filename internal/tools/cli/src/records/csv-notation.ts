@@ -1,6 +1,6 @@
 import type { RecordContent } from './record.ts';
 
-const separators = [',', ';', '\t'] as const;
+const separators = [',', ';', '\t', '|'] as const;
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Reads the lines of a CSV file, one after the other. */
@@ -13,11 +13,13 @@ export interface CsvReader {
 
 /**
  * Makes a JSON object of each row, with the fields of the header. Every value is text, so that `0012` and long ids stay as they are. Spreadsheets separate
- * columns by commas, semicolons or tabs, depending on the language; the header shows which.
+ * columns by commas, semicolons, tabs or bars; the header shows which.
  */
 export function createCsvReader(): CsvReader {
   let pending: string | undefined;
   let separator: string | undefined;
+  /** Whether the header has a space after its separators, which is then not part of a value. */
+  let isPadded = false;
   let names: readonly string[] | undefined;
   return {
     read(line) {
@@ -30,15 +32,13 @@ export function createCsvReader(): CsvReader {
         separator = named ?? separatorOf(text);
         if (named !== undefined) return undefined;
       }
-      const fields = splitRow(text, separator);
+      const fields = splitRow(text, separator, isPadded);
       if (fields === undefined) {
         pending = text;
         return undefined;
       }
       if (names === undefined) {
-        // Without this, the whole file would be the header.
-        if (fields.some((field) => field.includes('\r')))
-          throw new Error('ends in CR alone; save the file with LF or CRLF');
+        isPadded = text.replace(/"[^"]*"/g, 'x').includes(`${separator} `);
         names = readHeader(fields);
         return undefined;
       }
@@ -68,24 +68,31 @@ function separatorOf(header: string): string {
 }
 
 /** @returns undefined if the row ends within quotes */
-function splitRow(text: string, separator: string): readonly string[] | undefined {
+function splitRow(text: string, separator: string, isPadded: boolean): readonly string[] | undefined {
   const fields: string[] = [];
+  const skipSpaces = (from: number): number => {
+    let at = from;
+    while (text[at] === ' ' && separator !== ' ') at++;
+    return at;
+  };
   for (let at = 0; at <= text.length; ) {
-    if (text[at] !== '"') {
+    const start = skipSpaces(at);
+    if (text[start] !== '"') {
       const found = text.indexOf(separator, at);
       const end = found < 0 ? text.length : found;
-      fields.push(text.slice(at, end));
+      fields.push(isPadded ? text.slice(at, end).trim() : text.slice(at, end));
       at = end + 1;
       continue;
     }
-    let end = text.indexOf('"', at + 1);
+    let end = text.indexOf('"', start + 1);
     while (end >= 0 && text[end + 1] === '"') end = text.indexOf('"', end + 2);
     if (end < 0) return undefined;
-    if (end + 1 < text.length && text[end + 1] !== separator) {
+    const next = skipSpaces(end + 1);
+    if (next < text.length && text[next] !== separator) {
       throw new Error(`has text after a quoted field: ${JSON.stringify(text.slice(end + 1, end + 21))}`);
     }
-    fields.push(text.slice(at + 1, end).replaceAll('""', '"'));
-    at = end + 2;
+    fields.push(text.slice(start + 1, end).replaceAll('""', '"'));
+    at = next + 1;
   }
   return fields;
 }

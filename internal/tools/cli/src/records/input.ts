@@ -6,25 +6,30 @@ import { CliError } from '../base/errors.ts';
 export interface Input {
   /** The beginning of messages about a line: empty for stdin. */
   readonly name: string;
-  readonly chunks: AsyncIterable<Buffer>;
+  /** Whether it is a regular file, which {@link read} can read more than once. */
+  readonly isFile: boolean;
+  read(): AsyncIterable<Buffer>;
 }
 
 const chunkBytes = 256 * 1024;
 
 /** Opens files, or stdin for `-` and without names. @throws CliError for a file that cannot be read, before the first one is used */
 export async function openInputs({ disk, stdin }: CliContext, files: readonly string[]): Promise<readonly Input[]> {
-  if (files.length === 0) return [{ name: '', chunks: stdin }];
-  for (const path of files) if (path !== '-') await requireFile(disk, path);
-  return files.map((path) =>
-    path === '-' ? { name: '', chunks: stdin } : { name: path, chunks: readChunks(disk, path) },
-  );
+  const inputs: Input[] = [];
+  for (const path of files.length === 0 ? ['-'] : files) {
+    if (path === '-') inputs.push({ name: '', isFile: false, read: () => stdin });
+    else inputs.push({ name: path, isFile: await requireFile(disk, path), read: () => readChunks(disk, path) });
+  }
+  return inputs;
 }
 
-async function requireFile(disk: Disk, path: string): Promise<void> {
+/** @returns whether it is a regular file */
+async function requireFile(disk: Disk, path: string): Promise<boolean> {
   const found = await disk.stat(path).catch(() => undefined);
   if (found?.kind === 'directory') throw new CliError('CLI_FAILED', `the file ${path} is a directory`);
   try {
     await (await disk.open(path, 'read')).close();
+    return found?.kind === 'file';
   } catch (thrown) {
     const isMissing = thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND';
     const reason = isMissing ? 'does not exist' : `cannot be read: ${toError(thrown).message}`;

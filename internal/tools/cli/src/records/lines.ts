@@ -46,3 +46,28 @@ export async function* readLines(
   }
   if (parts.length > 0) yield [toLine(Buffer.alloc(0))];
 }
+
+/** A text with a CR but no LF in this many bytes has the line ends of old Macs, which spreadsheets still write. */
+const lineEndProbeBytes = 64 * 1024;
+
+/** Replaces CR by LF in a text whose lines end in CR alone. */
+export async function* withLineFeeds(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let head: Buffer | undefined = Buffer.alloc(0);
+  let convert = (chunk: Buffer): Buffer => chunk;
+  const decide = (start: Buffer): Buffer => {
+    // A CR at the very end may be the first half of a CRLF.
+    if (!start.includes(newline) && start.subarray(0, -1).includes(carriageReturn))
+      convert = (chunk) => Buffer.from(chunk.toString('latin1').replaceAll('\r', '\n'), 'latin1');
+    return convert(start);
+  };
+  for await (const chunk of chunks) {
+    if (head === undefined) yield convert(chunk);
+    else {
+      head = Buffer.concat([head, chunk]);
+      if (!chunk.includes(newline) && head.length < lineEndProbeBytes) continue;
+      yield decide(head);
+      head = undefined;
+    }
+  }
+  if (head !== undefined) yield decide(head);
+}

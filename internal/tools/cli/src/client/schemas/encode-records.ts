@@ -4,6 +4,7 @@ import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import type { RecordContent } from '../../records/record.ts';
 import type { ClientConnection } from '../connection.ts';
+import { createRowConverter } from './convert-rows.ts';
 import { openRegistry } from './open-registry.ts';
 import { subjectPath } from './registered-versions.ts';
 
@@ -13,6 +14,8 @@ export interface EncodingOptions {
   readonly keySchema?: string;
   readonly message?: string;
   readonly registry?: string;
+  /** Whether the values are rows with a string in every field. */
+  readonly csv?: true;
 }
 
 /** @throws Error whose message the caller appends to the name of the line */
@@ -26,7 +29,7 @@ type EncodePart = (text: Buffer) => Buffer;
  * @param what - the operation, for the error message
  */
 export async function readEncoder(
-  { schema: subject, keySchema: keySubject, message, registry: url }: EncodingOptions,
+  { schema: subject, keySchema: keySubject, message, registry: url, csv }: EncodingOptions,
   connection: ClientConnection,
   what: string,
 ): Promise<EncodeRecord> {
@@ -49,7 +52,8 @@ export async function readEncoder(
   };
   try {
     const encodeKey = await open(keySubject, readKey);
-    const encodeValue = await open(subject, parseRecord, message === undefined ? {} : { message });
+    const options = message === undefined ? {} : { message };
+    const encodeValue = await open(subject, csv ? createRowConverter(options) : parseRecord, options);
     return (record) => encode(encode(record, 'key', encodeKey), 'value', encodeValue);
   } catch (thrown) {
     if (thrown instanceof CliError) throw thrown;

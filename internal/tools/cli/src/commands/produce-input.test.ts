@@ -1,0 +1,45 @@
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import { type RecordOptions, readRecords } from './produce-input.ts';
+
+async function read(name: string, text: string, options: RecordOptions = {}) {
+  const [values, warnings]: [string[], string[]] = [[], []];
+  const chunks = Array.from(Buffer.from(text), (byte) => Buffer.of(byte));
+  await readRecords(
+    { name, isFile: true, read: () => Readable.from(chunks) },
+    { ...options, encode: undefined },
+    {
+      onRecord: ({ value }) => void values.push(String(value)),
+      warn: (warning) => warnings.push(warning),
+      stop: new AbortController().signal,
+    },
+  );
+  return { values, warnings };
+}
+
+const jobs = ['{"to":"Änn, [1]","id":9007199254740993}', '{"tags":[1,2]}'];
+const indented = ['{\n  "to": "Änn, [1]",\n  "id": 9007199254740993\n}', '{\n  "tags": [\n    1,\n    2\n  ]\n}'];
+
+it.each([
+  ['JSON Lines with blank lines', '', `${jobs.join('\n \n')}\n\n`],
+  ['a blank first line', 'a.jsonl', `\n${jobs.join('\r\n')}`],
+  ['lines that end in CR', '', `${jobs.join('\r')}\r`],
+  ['indented documents', '', indented.join('\n')],
+  ['an indented array', '', `[\n${indented.join(',\n')}\n]\n`],
+  ['an array with an element on each line', 'a.json', `[${jobs.join(',\n')}]`],
+])('reads %s', async (_name, file, text) => expect(await read(file, text)).toEqual({ values: jobs, warnings: [] }));
+
+it('keeps the blank lines of a text, and a CR within a line', async () => {
+  expect((await read('', '[INFO] a\rb\n\n{\n')).values).toEqual(['[INFO] a\rb', '', '{']);
+});
+
+it.each([
+  ['{\n"a": 1,\n}', 'a.json, line 3 ends a document that is not JSON'],
+  ['[\n1 2\n]', 'line 3 ends a document that is not JSON'],
+  ['[\n{"a": 1}', 'line 2 ends within a JSON document'],
+])('rejects %j', (text, message) => expect(read('a.json', text)).rejects.toThrow(message));
+
+it('reads CSV with lines that end in CR, and points to --csv', async () => {
+  expect((await read('a.csv', 'id\r1\r', { csv: true })).values).toEqual(['{"id":"1"}']);
+  expect((await read('a.csv', 'id\n1\n')).warnings).toEqual([expect.stringContaining('--csv')]);
+});

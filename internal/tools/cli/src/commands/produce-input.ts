@@ -1,0 +1,134 @@
+import { isUtf8 } from 'node:buffer';
+import { toError } from '@streambus/runtime';
+import { CliError } from '../base/errors.ts';
+import type { EncodeRecord } from '../client/schemas/encode-records.ts';
+import { type TextOptions, toNotation } from '../options/text-options.ts';
+import { createCsvReader } from '../records/csv-notation.ts';
+import type { Input } from '../records/input.ts';
+import { createJsonJoiner, type LineJoiner } from '../records/json-documents.ts';
+import { parseJsonLine } from '../records/json-notation.ts';
+import { readLines, withLineFeeds } from '../records/lines.ts';
+import type { RecordContent } from '../records/record.ts';
+import { withKeyField } from '../records/record-key.ts';
+import { decodeInput } from '../records/text-file.ts';
+import { createTextReader } from '../records/text-notation.ts';
+
+const maxLineBytes = 64 * 1024 * 1024;
+
+/** The options that say how lines become records. */
+export interface RecordOptions extends TextOptions {
+  readonly fromJson?: true;
+  readonly binary?: true;
+  readonly csv?: true;
+  readonly partition?: number;
+  readonly header?: readonly (readonly [string, string])[];
+  readonly key?: string;
+  readonly keyField?: string;
+  readonly schema?: string;
+}
+
+export interface ReadOptions extends RecordOptions {
+  readonly encode: EncodeRecord | undefined;
+}
+
+interface Reading {
+  /** Without it, the input is only checked. */
+  readonly onRecord?: (record: RecordContent & { readonly line: number }) => Promise<void> | void;
+  readonly warn?: (text: string) => void;
+  readonly stop: AbortSignal;
+}
+
+/** Reads the records of one input. @throws CliError that names the line */
+export async function readRecords(
+  input: Input,
+  options: ReadOptions,
+  { onRecord, warn, stop }: Reading,
+): Promise<void> {
+  if (stop.aborted) return;
+  const { name } = input;
+  const { read, end } = createRecordReader(options, options.encode);
+  const joiner = joinerFor(name, options);
+  const keepsBytes = options.binary === true;
+  const source = name === '' ? 'stdin' : `the file ${name}`;
+  const bytes = keepsBytes ? input.read() : withLineFeeds(decodeInput(input.read(), source));
+  const passesText = !keepsBytes && options.csv !== true;
+  if (passesText && /\.[ct]sv$/i.test(name))
+    warn?.(`each line of ${name} is sent as it is, also the header; --csv sends rows as JSON`);
+  let line = 0;
+  const place = (): string => `${name === '' ? '' : `${name}, `}line ${line}`;
+  for await (const lines of readLines(bytes, { maxLineBytes, keepsCarriageReturn: keepsBytes })) {
+    for (const text of lines) {
+      line += 1;
+      const records = atLine(place, () => joiner.add(text).flatMap((each) => read(each) ?? []));
+      if (passesText && (!isUtf8(text) || text.includes(0)))
+        warn?.(`${place()} is not UTF-8 text, and is sent as it is; convert the input with iconv, or add --binary`);
+      for (const record of onRecord === undefined ? [] : records) await onRecord?.({ ...record, line });
+    }
+    if (stop.aborted) return;
+  }
+  atLine(place, () => [joiner.end(), end()]);
+}
+
+function joinerFor(name: string, options: RecordOptions): LineJoiner {
+  const { binary, csv, keySeparator, property, fromJson, keyField, schema } = options;
+  if (binary || csv || keySeparator || property || options.null !== undefined)
+    return { add: (line) => [line], end: () => {} };
+  return createJsonJoiner(Boolean(fromJson || keyField || schema) || /\.(?:jsonl?|ndjson)$/i.test(name), maxLineBytes);
+}
+
+function atLine<Result>(place: () => string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (thrown) {
+    throw new CliError('CLI_FAILED', `${place()} ${toError(thrown).message}`);
+  }
+}
+
+/** Reads the lines of one input. */
+interface RecordReader {
+  /** @returns undefined for a line that is not a record */
+  readonly read: (line: Buffer) => RecordContent | undefined;
+  readonly end: () => void;
+}
+
+/** @throws CliError for options that cannot be combined */
+export function createRecordReader(options: RecordOptions, encode: EncodeRecord = (record) => record): RecordReader {
+  const { fromJson, csv, key, keyField, keySeparator, partition } = options;
+  requireOne([
+    fromJson && '--from-json',
+    csv && '--csv',
+    (keySeparator || options.property) && '--key-separator or --property',
+  ]);
+  requireOne([
+    fromJson && '--from-json',
+    (keySeparator || options.property) && '--key-separator or --property',
+    key !== undefined && '--key',
+    keyField && '--key-field',
+  ]);
+  if (options.null !== undefined && (fromJson || csv)) requireOne([fromJson ? '--from-json' : '--csv', '--null']);
+  const csvReader = csv === true ? createCsvReader() : undefined;
+  const text = csvReader?.read ?? (fromJson === true ? readJsonLine : createTextReader(toNotation(options)));
+  const keyed = keyField === undefined ? text : withKeyField(text, keyField);
+  const common = (options.header ?? []).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);
+  return {
+    read(line) {
+      const record = keyed(line);
+      if (record === undefined) return undefined;
+      const headers = [...record.headers, ...common];
+      const chosen = key === undefined ? {} : { key: Buffer.from(key) };
+      return encode({ ...record, ...chosen, headers, ...(partition === undefined ? {} : { partition }) });
+    },
+    end: csvReader?.end ?? (() => {}),
+  };
+}
+
+function readJsonLine(line: Buffer): RecordContent | undefined {
+  return line.length === 0 ? undefined : parseJsonLine(line);
+}
+
+/** @throws CliError if more than one of these is given */
+function requireOne(flags: readonly (string | false | undefined)[]): void {
+  const given = flags.filter(Boolean);
+  if (given.length > 1)
+    throw new CliError('CLI_USAGE', `${given.join(' and ')} cannot be combined; allowed: one of them`);
+}
