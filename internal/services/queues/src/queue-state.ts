@@ -222,22 +222,24 @@ export class QueueState {
   }
 
   *#applyState(batch: Uint8Array): Generator<void, void> {
-    const decoded = decodeStateBatch(batch);
-    if (decoded === undefined) return;
-    const { checkpoint, moved } = decoded;
+    const { checkpoint, moved = [] } = decodeStateBatch(batch) ?? {};
     const batchOffset = batchBaseOffset(batch);
+    if (checkpoint !== undefined) yield* this.#applyCheckpoint(checkpoint, batchOffset, batchMaxTimestamp(batch));
+    for (const [offset, job] of moved) this.#move(job, offset, batchOffset);
+  }
+
+  *#applyCheckpoint(checkpoint: Checkpoint, batchOffset: number, writtenMs: number): Generator<void, void> {
     if (this.#resumeFrom !== undefined) this.#applyDrops(checkpoint);
     this.#drops = this.#drops.filter(({ causeOffset }) => causeOffset >= checkpoint.appliedOffset);
     let count = 0;
     for (const change of checkpoint.changes) {
-      if (change.type === changeTypes.started) this.onStarted?.(change.count, batchMaxTimestamp(batch));
+      if (change.type === changeTypes.started) this.onStarted?.(change.count, writtenMs);
       for (let offset = change.offset; offset < change.offset + change.count; offset++) {
         const row = this.table.rows.at(offset);
         if (row !== undefined) this.#change(row, change, batchOffset);
         if (++count % jobsPerStep === 0) yield;
       }
     }
-    for (const [index, job] of moved.entries()) this.#move(job, batchOffset + 1 + index, batchOffset);
     this.#floorOffset = Math.max(this.#floorOffset, checkpoint.floorOffset);
     this.#checkpointOffset = batchOffset;
   }

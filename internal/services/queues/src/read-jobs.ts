@@ -29,7 +29,7 @@ export async function readJobs({ state: { table }, reader }: QueueLog, rows: rea
     facts: {
       row,
       state: table.rows.stateOf(row),
-      origin: table.get(row, 'origin'),
+      origin: table.originOf(row),
       attempts: table.get(row, 'attempts'),
       timeMs: table.get(row, 'timeMs'),
       isSuspect: table.has(row, rowFlags.suspect),

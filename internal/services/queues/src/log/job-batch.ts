@@ -39,7 +39,7 @@ export class JobBatch {
   records(offsets: readonly number[]): KafkaRecord[] {
     if (this.#state !== undefined) {
       return offsets.flatMap((offset) => {
-        const job = this.#state?.moved[offset - this.baseOffset - 1];
+        const job = this.#state?.moved.get(offset);
         return job ? { offset, timestamp: job.addedMs, key: job.key, value: job.value, headers: job.headers } : [];
       });
     }
@@ -64,8 +64,8 @@ export class JobBatch {
 
   /** The error that this batch has stored for the job at an offset; empty if there is none. */
   failureOf(offset: number): string {
-    const { checkpoint, moved = [] } = this.#state ?? {};
-    if (offset > this.baseOffset) return moved[offset - this.baseOffset - 1]?.failure ?? '';
+    const { checkpoint, moved } = this.#state ?? {};
+    if (offset >= this.baseOffset) return moved?.get(offset)?.failure ?? '';
     const change = checkpoint?.changes.findLast(
       (each) => each.failure !== '' && offset >= each.offset && offset < each.offset + each.count,
     );
@@ -92,7 +92,7 @@ export class JobBatch {
 
   /** A worker derives the id of a job without one from its offset, which a move has changed. */
   #withRef(record: KafkaRecord, partition: number): KafkaRecord {
-    const origin = this.#state?.moved[record.offset - this.baseOffset - 1]?.origin;
+    const origin = this.#state?.moved.get(record.offset)?.origin;
     if (origin === undefined || record.headers.some(({ key }) => key === jobHeaders.id)) return record;
     const header = { key: jobRefHeader, value: Buffer.from(jobRef(partition, origin)) };
     return { ...record, headers: [...record.headers, header] };

@@ -48,7 +48,7 @@ export class LogReader {
       for (let offset = start; offset < end; ) {
         signal.throwIfAborted();
         const { batches, nextOffset, release } = await this.read(offset);
-        const last = batches.findLast((batch) => decodeStateBatch(batch) !== undefined);
+        const last = batches.findLast((batch) => decodeStateBatch(batch)?.checkpoint !== undefined);
         if (last !== undefined) found = Buffer.from(last);
         release();
         offset = nextOffset;

@@ -173,7 +173,7 @@ export class QueueLog {
     for (;;) {
       while (this.state.isInBatch) await this.whenApplied(this.state.appliedOffset + 1);
       if (this.isOver) throw notLeader(partition);
-      const batch = encodeStateBatch({ checkpoint: this.state.checkpoint(changes), moved }, clock.wallTimeMs());
+      const batch = encodeStateBatch(this.state.checkpoint(changes), moved, clock.wallTimeMs());
       const result = partition.append(batch, { acks: 'all' });
       if (result.kind !== 'refused') return result.endOffset;
       await delay(clock, retryMs, signal);

@@ -10,8 +10,9 @@ import {
 } from '@streambus/kafka';
 import type { CheckedBatch } from '@streambus/replication';
 
-/** The key of our control records: the version, and a type that Apache Kafka does not use. Consumers skip them. */
-const controlKey = Uint8Array.of(0, 0, 0x53, 0x51);
+/** The keys of our control records: the version, and types that Apache Kafka does not use. Consumers skip them. */
+const checkpointKey = Uint8Array.of(0, 0, 0x53, 0x51);
+const movedJobKey = Uint8Array.of(0, 0, 0x53, 0x52);
 const version = 0;
 
 export const changeTypes = { started: 0, finished: 1, waiting: 2, delayed: 3, failed: 4 } as const;
@@ -80,16 +81,17 @@ export type MovedJob = MessageOf<typeof movedJobSchema>;
 
 /** The content of a control batch that a queue has written: a checkpoint, and then one record for each moved job. */
 export interface StateBatch {
-  readonly checkpoint: Checkpoint;
-  readonly moved: readonly MovedJob[];
+  /** A restore may have cut it off. */
+  readonly checkpoint: Checkpoint | undefined;
+  /** By their offsets. */
+  readonly moved: ReadonlyMap<number, MovedJob>;
 }
 
-export function encodeStateBatch({ checkpoint, moved }: StateBatch, timestamp: number): CheckedBatch {
-  const values = [
-    encodeMessage(checkpointSchema, version, checkpoint, true),
-    ...moved.map((job) => encodeMessage(movedJobSchema, version, job, true)),
+export function encodeStateBatch(checkpoint: Checkpoint, moved: readonly MovedJob[], timestamp: number): CheckedBatch {
+  const records = [
+    { key: checkpointKey, value: encodeMessage(checkpointSchema, version, checkpoint, true) },
+    ...moved.map((job) => ({ key: movedJobKey, value: encodeMessage(movedJobSchema, version, job, true) })),
   ];
-  const records = values.map((value) => ({ key: controlKey, value }));
   return {
     kind: 'checked',
     bytes: encodeRecordBatch(records, { timestamp, isControl: true }),
@@ -106,19 +108,18 @@ export function encodeStateBatch({ checkpoint, moved }: StateBatch, timestamp: n
 /** @returns undefined for every other batch @throws KafkaError */
 export function decodeStateBatch(batch: Uint8Array): StateBatch | undefined {
   if (!batchIsControl(batch) || batchIsTransactional(batch)) return undefined;
-  const values: Uint8Array[] = [];
-  for (const { key, value } of decodeRecords(batch)) {
-    if (key === null || value === null || Buffer.compare(key, controlKey) !== 0) return undefined;
+  let checkpoint: Checkpoint | undefined;
+  const moved = new Map<number, MovedJob>();
+  for (const { offset, key, value } of decodeRecords(batch)) {
+    if (key === null || value === null) return undefined;
+    const isCheckpoint = Buffer.compare(key, checkpointKey) === 0;
+    if (!isCheckpoint && Buffer.compare(key, movedJobKey) !== 0) return undefined;
     if (value[0] !== 0 || value[1] !== version)
       throw new KafkaError('KAFKA_CORRUPT_BATCH', `the state of a queue has version ${value[1]}; expected ${version}`);
-    values.push(value);
+    if (isCheckpoint) checkpoint = decodeMessage(checkpointSchema, version, value, 2, false);
+    else moved.set(offset, decodeMessage(movedJobSchema, version, value, 2, false));
   }
-  const [first, ...others] = values;
-  if (first === undefined) return undefined;
-  return {
-    checkpoint: decodeMessage(checkpointSchema, version, first, 2, false),
-    moved: others.map((value) => decodeMessage(movedJobSchema, version, value, 2, false)),
-  };
+  return { checkpoint, moved };
 }
 
 /** The approximate size of a moved job in the log. */

@@ -12,14 +12,10 @@ export class Page {
   readonly offset: Float64Array = new Float64Array(pageRows);
   /** The offset minus the base offset of its batch. */
   readonly offsetDelta: Uint32Array = new Uint32Array(pageRows);
-  /** The offset at which the job was added, which differs from `offset` once it has been moved. */
-  readonly origin: Float64Array = new Float64Array(pageRows);
   /** When the job is or was due, or when it failed. */
   readonly timeMs: Float64Array = new Float64Array(pageRows);
   /** The bytes of the log before the job's batch, counted from an arbitrary start. */
   readonly logBytes: Float64Array = new Float64Array(pageRows);
-  /** The base offset of the batch with the job's last error; 0 for none. */
-  readonly failureOffset: Float64Array = new Float64Array(pageRows);
   readonly sizeBytes: Uint32Array = new Uint32Array(pageRows);
   /** The row's index in the heap of its state, plus 1; 0 while it is in none. */
   readonly heapPosition: Uint32Array = new Uint32Array(pageRows);
@@ -28,10 +24,19 @@ export class Page {
   readonly maxAttempts: Uint16Array = new Uint16Array(pageRows);
   readonly state: Uint8Array = new Uint8Array(pageRows);
   readonly flags: Uint8Array = new Uint8Array(pageRows);
+  /** By how many offsets the job has been moved since it was added. This column and the next are allocated on demand. */
+  movedBy: Float64Array | undefined;
+  /** The base offset of the batch with the job's last error; 0 for none. */
+  failureOffset: Float64Array | undefined;
   /** The number of rows that are not gone. */
   live = 0;
   readonly #idEnds = new Uint32Array(pageRows + 1);
   #ids = noId;
+
+  store(column: 'movedBy' | 'failureOffset', slot: number, value: number): void {
+    this[column] ??= new Float64Array(pageRows);
+    this[column][slot] = value;
+  }
 
   /** Empty for a job without an id. */
   idAt(slot: number): Uint8Array {

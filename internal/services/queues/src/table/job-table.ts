@@ -17,7 +17,7 @@ export const rowFlags = {
 type Column =
   | 'offset'
   | 'offsetDelta'
-  | 'origin'
+  | 'movedBy'
   | 'timeMs'
   | 'logBytes'
   | 'failureOffset'
@@ -81,11 +81,18 @@ export class JobTable {
   }
 
   get(row: number, column: Column): number {
-    return this.rows.page(row)[column][slotOf(row)] ?? 0;
+    return this.rows.page(row)[column]?.[slotOf(row)] ?? 0;
   }
 
   set(row: number, column: 'attempts' | 'failureOffset', value: number): void {
-    this.rows.page(row)[column][slotOf(row)] = value;
+    const page = this.rows.page(row);
+    if (column === 'attempts') page.attempts[slotOf(row)] = value;
+    else page.store(column, slotOf(row), value);
+  }
+
+  /** The offset at which the job was added. */
+  originOf(row: number): number {
+    return this.offsetOf(row) - this.get(row, 'movedBy');
   }
 
   offsetOf(row: number): number {
@@ -116,7 +123,7 @@ export class JobTable {
     const page = this.rows.page(row);
     const slot = slotOf(row);
     page.offsetDelta[slot] = job.offset - job.batchOffset;
-    page.origin[slot] = job.origin;
+    if (job.origin !== job.offset) page.store('movedBy', slot, job.offset - job.origin);
     page.timeMs[slot] = job.timeMs;
     page.logBytes[slot] = job.logBytes;
     page.sizeBytes[slot] = job.sizeBytes;
@@ -147,7 +154,7 @@ export class JobTable {
     this.setState(row, rowStates.gone);
     this.#size--;
     this.#bytes -= this.get(row, 'sizeBytes');
-    const origin = this.get(row, 'origin');
+    const origin = this.originOf(row);
     if (origin !== this.offsetOf(row)) this.#movedOrigins.remove(hashNumber(origin, this.#seed), row);
     this.rows.remove(row);
   }
@@ -194,7 +201,7 @@ export class JobTable {
   addedAt(origin: number): number | undefined {
     const row = this.rows.at(origin);
     const candidates = row === undefined ? this.#movedOrigins.find(hashNumber(origin, this.#seed)) : [row];
-    return candidates.find((each) => this.get(each, 'origin') === origin);
+    return candidates.find((each) => this.originOf(each) === origin);
   }
 
   #find(index: RowIndex, id: Uint8Array): readonly number[] {

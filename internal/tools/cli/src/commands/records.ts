@@ -72,7 +72,7 @@ async function run(names: readonly string[], options: DeleteOptions, context: Cl
   const plan = await planDeletion(transport, [...names, ...listed], target, (text) =>
     context.stderr.write(`streambus: ${text}\n`),
   );
-  await noteDelayedRecords(transport, plan, context);
+  await notePendingRecords(transport, plan, context);
   const changes = plan.filter(({ startOffset, beforeOffset }) => startOffset < beforeOffset);
   if (options.dryRun === true || changes.length === 0) return printResult(context, options, plan, formatPlan(plan));
   context.stderr.write(formatPlan(plan));
@@ -85,24 +85,29 @@ async function run(names: readonly string[], options: DeleteOptions, context: Cl
   return printResult(context, options, plan, `deleted records of ${countedPartitions(changes.length)}\n`);
 }
 
-/** A delayed record has an offset, but waits elsewhere. A user who may not read the settings gets no note. */
-async function noteDelayedRecords(
+/** The plan shows neither delayed records, which wait elsewhere, nor unfinished jobs. A user who may not read the settings gets no note. */
+async function notePendingRecords(
   transport: AdminTransport,
   plan: readonly PlannedDeletion[],
   context: CliContext,
 ): Promise<void> {
-  const keys = ['streambus.delay.enable'];
+  const keys = ['streambus.delay.enable', 'streambus.queue.enable'];
   const { values } = await describeConfigs(
     transport,
     'topic',
     plan.map(({ topic }) => topic),
     { keys },
   );
-  for (const [topic, [setting]] of values) {
-    if (setting?.value !== 'true') continue;
-    context.stderr.write(
-      `streambus: pending delayed records of ${topic} are counted, but not deleted; see "streambus delayed list ${topic}"\n`,
-    );
+  for (const [topic, settings] of values) {
+    const [isDelaying, isQueue] = keys.map((key) => settings.find(({ name }) => name === key)?.value === 'true');
+    if (isQueue)
+      context.stderr.write(
+        `streambus: ${topic} is a job queue; its unfinished and failed jobs at these offsets are deleted too\n`,
+      );
+    else if (isDelaying)
+      context.stderr.write(
+        `streambus: pending delayed records of ${topic} are counted, but not deleted; see "streambus delayed list ${topic}"\n`,
+      );
   }
 }
 

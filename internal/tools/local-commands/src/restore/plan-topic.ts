@@ -83,6 +83,11 @@ export async function planTopic(
     notes.push(`${name} inherits ${key}=${now} from the target cluster; ${topic} had ${before}`);
   }
   if (saved.get('mirror.name')?.isSet) notes.push(`${name} is an ordinary topic; ${topic} was written by a mirror`);
+  if (saved.get('streambus.queue.enable')?.value === 'true') {
+    notes.push(
+      `${name} is an ordinary topic; ${topic} was a job queue. The states of its jobs are not copied, and old jobs can be missing; restore with --data-dir to keep the queue`,
+    );
+  }
   // Records stay pending after the setting is disabled.
   if ('streambus.delay.enable' in settings)
     notes.push(`the schedules of ${topic}, and its delayed records that were not due, are not copied`);
@@ -112,11 +117,11 @@ function retentionOf(setting: (key: string) => string): TopicPlan['retention'] {
   return { ms: limit('retention.ms'), bytes: limit('retention.bytes') };
 }
 
-/** Omits the mirror settings, because the copy has different offsets and no mirror writes to it. */
+/** Omits the settings of mirrors and queues, whose state refers to offsets. As a queue, the copy would run finished jobs. */
 function ownSettings(saved: ReadonlyMap<string, ConfigValue>): Record<string, string> {
   const settings: Record<string, string> = {};
   for (const [key, { isSet, value }] of saved) {
-    if (isSet && value !== null && key !== 'mirror.name' && !key.startsWith('streambus.mirror.')) settings[key] = value;
+    if (isSet && value !== null && !/^(mirror\.name$|streambus\.(mirror|queue)\.)/.test(key)) settings[key] = value;
   }
   return settings;
 }

@@ -1,0 +1,63 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect, NonRetryableError } from '@streambus/client';
+import { makeFolder, runCommand, useBroker } from '@streambus-testing/broker';
+import { startBroker } from 'streambus';
+import { expect, it } from 'vitest';
+import { mirrorCalls } from './mirror-calls.ts';
+
+const target = useBroker();
+
+/** Leaves a job of each kind in the queue `mails`: done, failed, cancelled, delayed and waiting. */
+async function fillQueue(bootstrap: string): Promise<void> {
+  await using cluster = connect(bootstrap);
+  const queue = cluster.queue('mails');
+  for (const id of ['done', 'failed']) await queue.add(id, { id });
+  const worker = queue.work({ onError() {} }, ({ id }) => {
+    if (id === 'failed') throw new NonRetryableError('HTTP 503');
+  });
+  await expect.poll(() => queue.counts()).toEqual({ waiting: 0, active: 0, delayed: 0, failed: 1 });
+  await worker.close();
+  for (const id of ['cancelled', 'waiting']) await queue.add(id, { id });
+  await queue.add('delayed', { id: 'delayed', delayMs: 3_600_000 });
+  await queue.cancel('cancelled');
+}
+
+async function expectSameQueue(bootstrap: string): Promise<void> {
+  await using cluster = connect(bootstrap);
+  const queue = cluster.queue('mails');
+  expect(await queue.counts()).toEqual({ waiting: 1, active: 0, delayed: 1, failed: 1 });
+  expect(await queue.get('failed')).toMatchObject({ error: { message: 'HTTP 503' } });
+  for (const id of ['delayed', 'done']) await queue.add(`${id} again`, { id });
+  const seen: unknown[] = [];
+  await using _worker = queue.work(({ data }) => seen.push(data));
+  await expect.poll(() => seen).toEqual(['waiting', 'done again']);
+}
+
+it('a mirror and a backup carry the state of a queue, and a copy of its records runs no job', async () => {
+  using folder = makeFolder();
+  const [backup, restored] = [join(folder.path, 'backup'), join(folder.path, 'restored')];
+  mkdirSync(backup);
+  {
+    const config = { backupLocation: `file:${backup}`, offsetsTopicNumPartitions: 1 };
+    await using source = await startBroker({ storage: { dir: join(folder.path, 'data') }, config });
+    await fillQueue(source.bootstrap);
+    const mirror = mirrorCalls(target.client, 'mails');
+    await mirror.create(source.bootstrap, 'mails');
+    await mirror.whenMissing();
+    await using cluster = connect(target.broker.bootstrap);
+    await expect(cluster.queue('mails').cancel('waiting')).rejects.toThrow('read-only');
+    expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+  }
+  await expectSameQueue(target.broker.bootstrap);
+
+  const restore = ['restore', '--from', `file:${backup}`];
+  expect(await runCommand([...restore, '--data-dir', restored])).toMatchObject({ code: 0 });
+  await using broker = await startBroker({ storage: { dir: restored } });
+  await expectSameQueue(broker.bootstrap);
+
+  const copy = await runCommand([...restore, '--bootstrap', broker.bootstrap, '--topic', 'mails', '--as', 'copy']);
+  expect(copy.stdout + copy.stderr).toContain('copy is an ordinary topic; mails was a job queue');
+  await using cluster = connect(broker.bootstrap);
+  await expect(cluster.queue('copy').counts()).rejects.toThrow('is not a queue');
+});

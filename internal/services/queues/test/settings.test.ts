@@ -1,0 +1,53 @@
+import { connect } from '@streambus/client';
+import { apis, errorCodes, manageQueue, type QueueAction, queueActions } from '@streambus/kafka';
+import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
+import { startBroker } from 'streambus';
+import { expect, it } from 'vitest';
+
+const queue = { 'streambus.queue.enable': 'true' };
+const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
+
+it.each([
+  ['Describe', 8, ['describe', 'sync']],
+  ['Read', 3, ['describe', 'list', 'get', 'sync']],
+  ['Write', 4, ['describe', 'cancel', 'retry', 'promote', 'sync']],
+  ['Delete', 6, ['describe', 'delete', 'sync', 'cancel all']],
+])('lets a user with %s on a queue do no more than that', async (_name, operation, expected) => {
+  const topic = fresh('jobs');
+  await createTopic(test.client, topic, 1, queue);
+  const acl = { resourceType: 2, resourceName: topic, resourcePatternType: 3, principal: 'User:*', host: '*' };
+  await test.client.call(apis.createAcls, 2, { creations: [{ ...acl, operation, permissionType: 3 }] });
+  const errorOf = async (action: QueueAction, id: string | null): Promise<number> =>
+    (await test.client.call(manageQueue, 0, { action: queueActions.indexOf(action), topic, partition: 0, id }))
+      .errorCode;
+  const errors = new Map<string, number>();
+  for (const action of queueActions) errors.set(action, await errorOf(action, 'a'));
+  errors.set('cancel all', await errorOf('cancel', null));
+  expect([...errors.keys()].filter((action) => errors.get(action) === 0)).toEqual(expected);
+  expect(new Set(errors.values())).toEqual(new Set([0, errorCodes.TOPIC_AUTHORIZATION_FAILED]));
+});
+
+it.each([
+  ['streambus.queue.enable', 'false', 'must stay true'],
+  ['cleanup.policy', 'compact', 'for a queue it must be delete'],
+  ['message.timestamp.type', 'CreateTime', 'for a queue it must be LogAppendTime'],
+])('refuses %s=%s on a queue', async (name, value, reason) => {
+  const resourceName = fresh('jobs');
+  await createTopic(test.client, resourceName, 1, queue);
+  const resources = [{ resourceType: 2, resourceName, configs: [{ name, configOperation: 0, value }] }];
+  const { responses } = await test.client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+  expect(responses[0]?.errorMessage).toContain(reason);
+});
+
+it('does not take an ordinary topic for a queue', async () => {
+  await createTopic(test.client, 'orders');
+  await using cluster = connect(test.broker.bootstrap);
+  await expect(cluster.queue('orders').add(1)).rejects.toMatchObject({ code: 'CLIENT_INVALID' });
+});
+
+it('says at the first call that a cluster at an older metadata level has no queues', async () => {
+  await using broker = await startBroker({ config: { HOLD } });
+  await using cluster = connect(broker.bootstrap);
+  const error = { code: 'CLIENT_UNSUPPORTED', message: expect.stringContaining('the cluster is at level 13') };
+  await expect(cluster.queue('mails').add(1)).rejects.toMatchObject(error);
+});
