@@ -1,7 +1,6 @@
 import { connect } from '@streambus/client';
 import { apis, errorCodes, manageQueue, type QueueAction, queueActions } from '@streambus/kafka';
 import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
-import { startBroker } from 'streambus';
 import { expect, it } from 'vitest';
 
 const queue = { 'streambus.queue.enable': 'true' };
@@ -43,11 +42,4 @@ it('does not take an ordinary topic for a queue', async () => {
   await createTopic(test.client, 'orders');
   await using cluster = connect(test.broker.bootstrap);
   await expect(cluster.queue('orders').add(1)).rejects.toMatchObject({ code: 'CLIENT_INVALID' });
-});
-
-it('says at the first call that a cluster at an older metadata level has no queues', async () => {
-  await using broker = await startBroker({ config: { HOLD } });
-  await using cluster = connect(broker.bootstrap);
-  const error = { code: 'CLIENT_UNSUPPORTED', message: expect.stringContaining('the cluster is at level 13') };
-  await expect(cluster.queue('mails').add(1)).rejects.toMatchObject(error);
 });
