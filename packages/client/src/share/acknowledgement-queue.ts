@@ -24,11 +24,10 @@ export class AcknowledgementQueue {
     return [...this.#added.keys(), ...this.#again.keys()];
   }
 
-  /** Whether there are acknowledgements, and nothing waits for the response to any of them. */
-  get hasOnlyAcceptances(): boolean {
+  /** Whether there are acknowledgements, and all are results of jobs, for whose confirmation nothing waits. */
+  get hasOnlyResults(): boolean {
     if (this.#added.size === 0 || this.#again.size > 0) return false;
-    for (const group of this.#added.values())
-      if (group.some(({ type, delivery }) => type !== acknowledgeTypes.accept || delivery?.isSuspect)) return false;
+    for (const group of this.#added.values()) if (!group.every(isResult)) return false;
     return true;
   }
 
@@ -77,4 +76,8 @@ export class AcknowledgementQueue {
     this.#added.clear();
     return all;
   }
+}
+
+function isResult({ type, failure, delivery }: PendingAcknowledgement): boolean {
+  return (type === acknowledgeTypes.accept || failure !== undefined) && delivery?.isSuspect === false;
 }

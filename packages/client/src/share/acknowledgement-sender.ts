@@ -30,7 +30,7 @@ export interface AcknowledgementSenderOptions {
 
 const retryBounds = { minMs: 50, maxMs: 2000 };
 
-/** How long acceptances wait for the open fetch to return, so that the next one can carry them. */
+/** How long the results of jobs wait for the open fetch to return, so that the next one can carry them. */
 const lingerMs = 5;
 
 export type Groups = ReadonlyMap<SharedPartition, AcknowledgementGroup>;
@@ -74,9 +74,9 @@ export class AcknowledgementSender {
     if (!this.#queue.isEmpty) this.sendEvenIfEmpty();
   }
 
-  /** Like {@link send}, but acceptances wait a moment for {@link takeForFetch}. */
+  /** Like {@link send}, but the results of jobs wait a moment for {@link takeForFetch}. */
   sendSoon(): void {
-    if (!this.#queue.hasOnlyAcceptances) this.send();
+    if (!this.#queue.hasOnlyResults) this.send();
     else
       this.#lingerTimer ??= this.#options.clock.setTimer(lingerMs, () => {
         this.#lingerTimer = undefined;
@@ -85,11 +85,11 @@ export class AcknowledgementSender {
   }
 
   /**
-   * Removes the acceptances that a fetch can carry. A broker handles a connection's requests in turn, so in a request of
+   * Removes the results that a fetch can carry. A broker handles a connection's requests in turn, so in a request of
    * their own they would hold up the next fetch for a disk write. Call {@link confirm} or {@link abandon} with them.
    */
   takeForFetch(fetched: ReadonlySet<SharedPartition>): Groups | undefined {
-    if (this.#sending !== undefined || !this.#queue.hasOnlyAcceptances) return undefined;
+    if (this.#sending !== undefined || !this.#queue.hasOnlyResults) return undefined;
     // Naming another partition would add it to the broker's session.
     if (this.#queue.partitions.some((partition) => !fetched.has(partition))) return undefined;
     this.#stopLingering();

@@ -44,6 +44,7 @@ it('renews each lock once while the broker does not answer', async () => {
       reserve: () => ({ count: 10, isScarce: false }),
       unreserve() {},
       onDeliveries: (added) => deliveries.push(...added),
+      onLimits() {},
       onLost() {},
       onUnacknowledged() {},
       onRemoved() {},

@@ -99,7 +99,7 @@ export class ShareSession implements Acknowledger {
     return this.#failure;
   }
 
-  /** Fetches carry acceptances only for a queue: elsewhere, a handler may wait for the confirmation. */
+  /** Fetches carry acknowledgements only for a queue: elsewhere, a handler may wait for the confirmation. */
   get #isQueue(): boolean {
     return this.#options.maxAttempts !== undefined;
   }

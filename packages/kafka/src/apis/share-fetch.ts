@@ -36,6 +36,10 @@ export const shareFetch = {
                 firstOffset: { type: 'int64', versions: '0+' },
                 lastOffset: { type: 'int64', versions: '0+' },
                 acknowledgeTypes: { type: 'array', versions: '0+', items: 'int8' },
+                /** StreamBus extensions, as in ShareAcknowledge. */
+                releaseDelayMs: { type: 'int32', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
+                longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
+                failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
               },
             },
           },
