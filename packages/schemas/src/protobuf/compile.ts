@@ -50,7 +50,8 @@ export function compile(text: string, references: readonly SchemaReference[], is
     if (!isFromDescriptor) checkSourceRules(compiled.file);
   }
   // protoc removes this option from descriptors, and refuses the text without it.
-  const style = isFromDescriptor && !hasNamingStyle(compiled.file) ? legacyStyle : '';
+  const mayBeRemoved = isFromDescriptor && !compiled.proto.options?.features?.enforceNamingStyle;
+  const style = mayBeRemoved && !hasNamingStyle(compiled.file) ? legacyStyle : '';
   return { ...compiled, source: `${source}${style}`, isFromDescriptor };
 }
 
