@@ -37,7 +37,7 @@ export interface Admin {
 
   /** For each partition of a topic: the earliest offset, the log end offset, or the first offset at or after a time. */
   offsets(topic: TopicRef, position: Position): Promise<readonly PartitionOffset[]>;
-  /** Deletes the records before these offsets. */
+  /** Deletes the records before these offsets. As in Kafka, the offset -1 deletes all records of a partition. */
   deleteRecords(offsets: readonly WithTopicRef<PartitionOffset>[]): Promise<void>;
 
   /**

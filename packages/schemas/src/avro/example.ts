@@ -1,5 +1,6 @@
 import { ExampleBudget } from '../base/example-budget.ts';
 import { setOwn } from '../base/json.ts';
+import { deeper } from '../base/limits.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { createDecoder } from './decode.ts';
 import { encodeDefault } from './defaults.ts';
@@ -28,12 +29,14 @@ const primitives: Readonly<Record<string, unknown>> = {
 
 class ExampleFactory {
   readonly #budget = new ExampleBudget();
+  #depth = 0;
   readonly #open = new Set<RecordType>();
 
   create(type: AvroType): Example {
     this.#budget.spend();
-    if (type.kind === 'union') return this.#createBranch(type);
-    const value = this.#createPlain(type);
+    this.#depth = deeper(this.#depth);
+    const value = type.kind === 'union' ? this.#createBranch(type) : this.#createPlain(type);
+    this.#depth--;
     return value === undefined ? undefined : (logicalTypeOf(type)?.format(value) ?? value);
   }
 
@@ -52,6 +55,7 @@ class ExampleFactory {
       case 'enum':
         return type.default ?? type.symbols[0];
       case 'fixed':
+        this.#budget.spend(type.size / 100);
         return new Uint8Array(type.size);
       case 'bytes':
         // A decimal has at least one byte.

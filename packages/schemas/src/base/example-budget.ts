@@ -7,8 +7,9 @@ export class ExampleBudget {
   #left = maxParts;
 
   /** @throws SchemaError SCHEMA_TOO_COMPLEX */
-  spend(): void {
-    if (--this.#left < 0)
+  spend(parts = 1): void {
+    this.#left -= parts;
+    if (this.#left < 0)
       throw new SchemaError('SCHEMA_TOO_COMPLEX', `an example of the schema has more than ${maxParts} parts`);
   }
 }

@@ -1,5 +1,6 @@
 import { ExampleBudget } from '../base/example-budget.ts';
 import { type Json, setOwn } from '../base/json.ts';
+import { deeper } from '../base/limits.ts';
 import { conjunctionOf } from './conjunction.ts';
 import type { JsonKind, JsonNode } from './model.ts';
 
@@ -13,6 +14,7 @@ export function createJsonExample(node: JsonNode): unknown {
 
 function createValue(node: JsonNode, budget: ExampleBudget, open: ReadonlySet<JsonNode>): unknown {
   budget.spend();
+  deeper(open.size);
   const bases = basesOf(node);
   const within = new Set([...open, node]);
   const allowed = bases.find((base) => base.enum !== undefined)?.enum;

@@ -68,6 +68,10 @@ it('validates a changed record exactly as it decodes it', () => {
   expect(errors.size).toBeGreaterThan(20);
 });
 
+it('creates no huge example', () => {
+  expect(() => parse({ type: 'fixed', name: 'F', size: 2 ** 30 }).createExample()).toThrow('parts');
+});
+
 it('counts the size of all defaults together', () => {
   const inner = doubling(14, { default: {} });
   const fields = Array.from({ length: 100 }, (_, at) => ({

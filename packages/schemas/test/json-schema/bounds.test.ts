@@ -137,6 +137,10 @@ describe('cost', () => {
     expect(parse(lists).formatTypes().length).toBeLessThan(100_000);
   });
 
+  it('is bounded in an example of deeply nested arrays', () => {
+    expect(() => parse(doubling(3000, (items) => ({ items }))).createExample()).toThrow('levels of nested types');
+  });
+
   it('is small for an unchanged schema', () => {
     const copy = parse({ ...choices, description: 'another' });
     expect(checkCompatibility('FULL', copy, [parse(choices)], { maxSteps: 20 })).toEqual([]);

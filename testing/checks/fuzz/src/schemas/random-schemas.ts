@@ -35,6 +35,7 @@ function avroSchema(dice: Dice): string {
     dice.pick<unknown>([
       ...['null', 'null', 'boolean', 'int', 'long', 'double', 'string', 'bytes'],
       { type: 'bytes', logicalType: 'decimal', precision: 2 ** dice.below(31), scale: 2 ** dice.below(31) },
+      { type: 'fixed', name: `F${dice.below(2 ** 30)}`, size: 2 ** dice.below(31) - 1 },
       { type: 'long', logicalType: dice.pick(['timestamp-nanos', 'time-micros']) },
     ]);
   const wrappers = [
