@@ -1,5 +1,5 @@
 import { apis, createCompression, encodeRecordBatch, type ShareAcknowledgeResponse } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
+import { type Clock, defer } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
@@ -8,6 +8,33 @@ import { ShareSession } from './share-session.ts';
 
 const topicId = '11111111-2222-3333-4444-555555555555';
 const healthy = { throttleTimeMs: 0, errorCode: 0, errorMessage: null };
+
+/** Starts a session on a fake connection. @returns the records that it passes on */
+function openSession(clock: Clock, connection: object, maxAttempts?: number): readonly Delivery[] {
+  const deliveries: Delivery[] = [];
+  const session = new ShareSession({
+    groupId: 'workers',
+    memberId: 'worker',
+    maxAttempts,
+    clock,
+    random: createSeededRandom(1),
+    connection: connection as unknown as BrokerConnection,
+    compression: createCompression(),
+    taker: {
+      maxReleaseDelayMs: 0,
+      reserve: () => ({ count: 10, isScarce: false }),
+      unreserve() {},
+      onDeliveries: (added) => deliveries.push(...added),
+      onLimits() {},
+      onLost() {},
+      onUnacknowledged() {},
+      onRemoved() {},
+      onFailure() {},
+    },
+  });
+  session.assign(new Set([{ topicId, topic: 'orders', partition: 0 }]));
+  return deliveries;
+}
 
 it('renews each lock once while the broker does not answer', async () => {
   const clock = createManualClock();
@@ -31,27 +58,7 @@ it('renews each lock once while the broker does not answer', async () => {
       return new Promise(() => {});
     },
   };
-  const deliveries: Delivery[] = [];
-  const session = new ShareSession({
-    groupId: 'workers',
-    memberId: 'worker',
-    clock,
-    random: createSeededRandom(1),
-    connection: connection as unknown as BrokerConnection,
-    compression: createCompression(),
-    taker: {
-      maxReleaseDelayMs: 0,
-      reserve: () => ({ count: 10, isScarce: false }),
-      unreserve() {},
-      onDeliveries: (added) => deliveries.push(...added),
-      onLimits() {},
-      onLost() {},
-      onUnacknowledged() {},
-      onRemoved() {},
-      onFailure() {},
-    },
-  });
-  session.assign(new Set([{ topicId, topic: 'orders', partition: 0 }]));
+  const deliveries = openSession(clock, connection);
   await clock.advance(10);
   void deliveries[0]?.accept();
   for (let passedMs = 0; passedMs < 900; passedMs += 50) await clock.advance(50);
@@ -68,4 +75,22 @@ it('renews each lock once while the broker does not answer', async () => {
     [{ firstOffset: 0, lastOffset: 0, acknowledgeTypes: [1] }],
     [{ firstOffset: 1, lastOffset: 1, acknowledgeTypes: [4] }],
   ]);
+});
+
+it.each([
+  [999, 1],
+  [1000, 0],
+])('starts no job whose lock may have expired before it arrived: after %i ms, %i', async (lateMs, started) => {
+  const clock = createManualClock();
+  const acquiredRecords = [{ firstOffset: 0, lastOffset: 0, deliveryCount: 1 }];
+  const fetched = { partitionIndex: 0, errorCode: 0, records: encodeRecordBatch([{ value: '1' }]), acquiredRecords };
+  const late = defer<object>();
+  const responses = [late.promise];
+  const call = (): Promise<object> => responses.pop() ?? new Promise(() => {});
+  const deliveries = openSession(clock, { isClosed: false, closed: new Promise(() => {}), call }, 5);
+  await clock.advance(0);
+  await clock.advance(lateMs);
+  late.resolve({ ...healthy, acquisitionLockTimeoutMs: 1000, responses: [{ topicId, partitions: [fetched] }] });
+  await clock.advance(0);
+  expect(deliveries).toHaveLength(started);
 });

@@ -332,7 +332,10 @@ export class ShareSession implements Acknowledger {
     });
     this.#known.endFetch();
     for (const delivery of added) this.#held.add(delivery);
-    this.#options.taker.onDeliveries(added);
+    // After a long stall the locks have expired, and the jobs may have been cancelled since.
+    const isStale = this.#isQueue && added[0] !== undefined && !this.#held.isLocked(added[0]);
+    if (isStale) for (const delivery of added) delivery.handBack();
+    else this.#options.taker.onDeliveries(added);
     return isHealthy;
   }
 
