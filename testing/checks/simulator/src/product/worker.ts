@@ -9,6 +9,10 @@ import type { ProductWorkerSettings, TracedReport } from './product-swarm.ts';
 const { planted, wantsTrace } = workerData as ProductWorkerSettings;
 // Refusals are part of every run, and their stacks cost time; a replay with a trace has them.
 Error.stackTraceLimit = wantsTrace ? 10 : 0;
+// Workers report lost locks and unreachable brokers as process warnings, and every run has those.
+process.removeAllListeners('warning').on('warning', (warning) => {
+  if (warning.name !== 'ClientError') console.warn(warning);
+});
 let loaded: string[] = [];
 replaceAdapters((url) => loaded.push(url));
 if (planted !== undefined) {

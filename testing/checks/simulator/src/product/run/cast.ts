@@ -1,9 +1,11 @@
 import type { FaultClients } from '../../faults/fault-context.ts';
 import { TopicKeeper } from '../../kafka/topic-keeper.ts';
 import { readAndCheck, workInGroup } from '../clients/consumers.ts';
+import { addJobs, auditJobs, workOnJobs } from '../clients/jobs.ts';
 import { produce, produceImitations, produceInTransactions } from '../clients/producers.ts';
 import { Program } from '../clients/program.ts';
 import { registerSchemas } from '../clients/schemas.ts';
+import { JobLedger } from '../model/job-ledger.ts';
 import { Ledger, type Topic } from '../model/ledger.ts';
 import { BackupOperator } from '../operator/backup-operator.ts';
 import { MirrorOperator } from '../operator/mirror-operator.ts';
@@ -17,6 +19,7 @@ import { auditTopics, findTrouble, until } from './audit.ts';
 export class Cast {
   readonly ledger: Ledger;
   readonly #stage: Stage;
+  readonly #jobs: JobLedger;
   /** Those that end by themselves. */
   readonly #ending: Program[] = [];
   readonly #mirror: { readonly program: Program; readonly operator: MirrorOperator } | undefined;
@@ -28,6 +31,7 @@ export class Cast {
     const [first, second] = stage.sites;
     this.#stage = stage;
     this.ledger = new Ledger(stage);
+    this.#jobs = new JobLedger(stage);
     if (second !== undefined) {
       const program = this.#create('mirrors');
       const operator = new MirrorOperator(program, first, second);
@@ -50,6 +54,10 @@ export class Cast {
     }
     if (features.has('consumer groups')) this.#create('consumer').start((one) => workInGroup(one, 'consumers'));
     if (features.has('share groups')) this.#create('worker').start((one) => workInGroup(one, 'workers'));
+    if (features.has('job queues')) {
+      this.#start(this.#create('jobs'), (program) => addJobs(program, this.#jobs));
+      for (const name of ['jobs-1', 'jobs-2']) this.#create(name).start((program) => workOnJobs(program, this.#jobs));
+    }
   }
 
   /** Those that have not ended yet. */
@@ -93,6 +101,7 @@ export class Cast {
     yield this.#start(this.#create('auditor'), async (program) => {
       for (const site of sites) await until(program, () => findTrouble(site));
       await auditTopics(program, isUndisturbed);
+      if (this.#stage.traits.features.has('job queues')) await until(program, () => auditJobs(program, this.#jobs));
     });
     const [mirror, backup] = [this.#mirror, this.#backup];
     if (mirror?.operator.state === 'running') {

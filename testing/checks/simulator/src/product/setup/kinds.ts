@@ -13,6 +13,7 @@ export const features = [
   'mirrors',
   'balancing',
   'journal imitations',
+  'job queues',
 ] as const;
 
 export type Feature = (typeof features)[number];
@@ -97,6 +98,10 @@ export const outcomes = [
   'compacted records',
   'delayed records delivered',
   'records handled by groups',
+  'jobs succeeded',
+  'jobs failed',
+  'jobs cancelled',
+  'workers crashed',
   'schemas registered',
   'mirror stops complete',
   'mirror stops incomplete',

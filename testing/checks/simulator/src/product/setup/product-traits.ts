@@ -51,13 +51,13 @@ export function chance(random: SeededRandom, percent: number): boolean {
 /** Draws a subset of everything: some faults show only while other things do not happen (swarm testing). */
 export function drawProductTraits(seed: number): ProductTraits {
   const random = createSeededRandom(seed).fork();
-  const used = drawFeatures(random);
+  const used = drawFeatures(random, seed);
   const first = used.has('balancing') ? 4 : chance(random, 15) ? 3 : 1;
   const second = used.has('mirrors') && first === 1 && chance(random, 8) ? 3 : 1;
   const variations = drawVariations(random, used, first + second > 2);
   const siteFaults = subset(random, siteFaultKinds, pick(random, [0, 10, 30, 100]));
   // A record would be up to an hour late, and no broker would be wrong.
-  if (used.has('delayed records')) siteFaults.delete('wall clock jump');
+  if (used.has('delayed records') || used.has('job queues')) siteFaults.delete('wall clock jump');
   if (used.has('journal imitations')) siteFaults.add(pick(random, ['kill', 'power loss']));
   const traits = {
     seed,
@@ -93,14 +93,20 @@ export function drawnBy(seed: number): ReadonlySet<Counted> {
   return new Set<Counted>([...used, ...variations, ...siteFaults, ...stageFaults, ...actions]);
 }
 
-function drawFeatures(random: SeededRandom): ReadonlySet<Feature> {
+function drawFeatures(random: SeededRandom, seed: number): ReadonlySet<Feature> {
   const percent = pick(random, [15, 30, 30, 70]);
-  const used = subset(random, features, percent);
+  const used = subset<Feature>(
+    random,
+    features.filter((feature) => feature !== 'job queues'),
+    percent,
+  );
   // What needs more brokers costs most, and what meets other features has had most faults.
   if (!chance(random, 15)) used.delete('balancing');
   for (const feature of ['transactions', 'remote storage', 'mirrors'] as const)
     if (chance(random, 20)) used.add(feature);
   if (used.has('remote storage')) used.add('backup');
+  // Not drawn, so that the seeds which show planted bugs keep their runs. The model of jobs does not follow a mirror.
+  if (seed % 4 === 3 && !used.has('mirrors')) used.add('job queues');
   return used;
 }
 
