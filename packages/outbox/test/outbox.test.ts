@@ -177,6 +177,31 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     expect(errors).toMatchObject([{ code: 'CLIENT_INVALID' }]);
   });
 
+  it('adds the jobs of committed transactions, with their ids and delays', async () => {
+    const { pool, cluster } = servers;
+    const { outbox, startRelay, relayed, errors } = await setUp('timed');
+    const mails = cluster.queue<{ to: string }>('timed-mails');
+    await inTransaction(pool, 'rollback', (transaction) => outbox.add(transaction, mails, { to: 'undone' }));
+    const id = await inTransaction(pool, 'commit', async (transaction) => {
+      await outbox.add(transaction, 'timed-mails', { to: 'old' }, { id: 'tips', delayMs: 3_600_000 });
+      const runAt = new Date(Date.now() + 3_600_000);
+      await outbox.add(transaction, mails, { to: 'new' }, { id: 'tips', runAt, replace: true });
+      await outbox.add(transaction, mails, { to: 'later' }, { delayMs: 3_600_000 });
+      return await outbox.add(transaction, mails, { to: 'ann' });
+    });
+    // A relay that crashed before the deletion sends the row again.
+    await pool.query(
+      'insert into timed (id, topic, key, value, options) select id, topic, key, value, options from timed where id = $1',
+      [id],
+    );
+    startRelay();
+    await relayed();
+    expect(errors).toEqual([]);
+    await expect.poll(() => mails.counts()).toEqual({ waiting: 1, active: 0, delayed: 2, failed: 0 });
+    expect(await mails.get(id)).toMatchObject({ state: 'waiting', data: { to: 'ann' } });
+    expect(await mails.get('tips')).toMatchObject({ state: 'delayed', data: { to: 'new' } });
+  });
+
   it('passes on the options of jobs, in the order of their id', async () => {
     const { pool } = servers;
     const { outbox, startRelay, relayed } = await setUp('options');
