@@ -43,3 +43,15 @@ it('does not take an ordinary topic for a queue', async () => {
   await using cluster = connect(test.broker.bootstrap);
   await expect(cluster.queue('orders').add(1)).rejects.toMatchObject({ code: 'CLIENT_INVALID' });
 });
+
+it("refuses to reset the offsets of a queue's group, which would have no effect", async () => {
+  await createTopic(test.client, 'reset', 1, queue);
+  await test.client.call(apis.findCoordinator, 3, { key: 'reset', keyType: 0 });
+  const request = {
+    groupId: 'reset',
+    topics: [{ topicName: 'reset', partitions: [{ partitionIndex: 0, startOffset: 0 }] }],
+  };
+  await expect
+    .poll(() => test.client.call(apis.alterShareGroupOffsets, 0, request))
+    .toMatchObject({ responses: [{ partitions: [{ errorMessage: expect.stringContaining('is a job queue') }] }] });
+});

@@ -58,6 +58,7 @@ export async function acquireForMember(
 ): Promise<readonly AcquiredPartition[]> {
   const { clock, stopping } = services;
   const deadlineMs = clock.monotonicMs() + Math.max(0, request.maxWaitMs);
+  forgetEnded(session);
   let hurry: AbortSignal | undefined;
   for (;;) {
     const pass = await load(services, session, request, context);
@@ -95,6 +96,11 @@ export async function acquireForMember(
     const waitMs = isLoading ? Math.min(retryMs, remainingMs) : remainingMs;
     await waitForRecords(shares, services, waitMs, [hurry, context.signal, stopping]);
   }
+}
+
+/** A session must not keep the state of earlier leader epochs in memory. */
+function forgetEnded({ held }: ShareSession): void {
+  for (const share of held) if (share.isOver) held.delete(share);
 }
 
 function addRemovals(readable: readonly Acquired[]): void {

@@ -1,5 +1,6 @@
 import type { ShareGroupTopic } from '@streambus/coordinator';
 import { type AlterShareGroupOffsetsRequest, apis, type ErrorName, errorCode } from '@streambus/kafka';
+import { isQueue } from '@streambus/metadata';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
 import { noTopicId } from '../responses/topic-id.ts';
@@ -27,7 +28,7 @@ export function alterShareGroupOffsetsHandler(services: Services): Handler<typeo
         partitions: partitions.map((partition) => ({
           ...partition,
           refusal: authorizer.allows(context, 'read', 'topic', topicName)
-            ? refusalOfPartition(services, topicName, partition)
+            ? refusalOfPartition(services, groupId, topicName, partition)
             : forbiddenTopic(topicName),
         })),
       }));
@@ -99,14 +100,18 @@ function refusalOf(
 
 function refusalOfPartition(
   { store }: Services,
+  groupId: string,
   topicName: string,
   { partitionIndex, startOffset }: AlteredPartition,
 ): Refusal | undefined {
-  if (store.state.topics.get(topicName)?.partitions[partitionIndex] === undefined)
+  const topic = store.state.topics.get(topicName);
+  if (topic?.partitions[partitionIndex] === undefined)
     return {
       error: 'UNKNOWN_TOPIC_OR_PARTITION',
       errorMessage: `partition ${topicName}-${partitionIndex} does not exist`,
     };
+  if (groupId === topicName && isQueue(topic.configs))
+    return { error: 'INVALID_REQUEST', errorMessage: `${topicName} is a job queue, whose group has no offsets` };
   if (startOffset >= -1) return undefined;
   return {
     error: 'INVALID_REQUEST',

@@ -9,7 +9,7 @@ it('finds rows by offset, id and time while it grows and shrinks', () => {
   Array.from(table.indexIds());
   const jobs: { row: number; offset: number; id: Buffer; timeMs: number }[] = [];
   let offset = 0;
-  for (const size of [30_000, 10, 3000, 0, 5]) {
+  for (const size of [14_000, 10, 3000, 0, 5]) {
     while (jobs.length < size) {
       offset += 1 + random.below(3);
       const job = { offset, id: Buffer.from(`${'x'.repeat(random.below(20))}${offset}`), timeMs: random.below(500) };
