@@ -15,6 +15,7 @@ export { protocolError } from './errors/protocol-error.ts';
 export { edges, type FetchedBatch, type PartitionFetch, type StartAt } from './fetching/core/partition-fetch.ts';
 export { Fetcher } from './fetching/fetcher.ts';
 export { ClassicProtocol } from './groups/classic-protocol.ts';
+export { isOutdated } from './groups/group-offsets.ts';
 export { withinDeadline } from './options/callbacks.ts';
 export { readOptions } from './options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './options/connect-options.ts';

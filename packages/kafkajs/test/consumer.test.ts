@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   type Consumer,
   type ConsumerConfig,
@@ -262,4 +262,66 @@ it('crashes and restarts if an assigner never returns', async () => {
   const crashes = payloadsOf(consumer, 'CRASH');
   await consumer.run({ eachMessage: async () => {} });
   expect(crashes).toMatchObject([{ restart: true, error: { message: expect.stringContaining('partition assigner') } }]);
+});
+
+describe('a topic that is recreated while a handler runs', () => {
+  /** Replaces the topic with one that has the values f to l, while the handler has the value e. */
+  async function recreate(autoCommit: boolean, handle: (message: KafkaMessage) => unknown = () => {}) {
+    const kafka = clients.kafka();
+    const testTopic = await clients.broker.topic();
+    const topic = testTopic.name;
+    await testTopic.send(...'abcde');
+    const consumer = await clients.consumer(topic, { retry: { initialRetryTime: 1 } }, kafka);
+    const admin = clients.admin();
+    const [isAtLast, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    let received = '';
+    await consumer.run({
+      autoCommit,
+      async eachMessage({ message }) {
+        received += String(message.value);
+        if (received === 'abcde') {
+          isAtLast.resolve();
+          await released.promise;
+        }
+        await handle(message);
+      },
+    });
+    onTestFinished(() => released.resolve());
+    await isAtLast.promise;
+    await admin.deleteTopics({ topics: [topic] });
+    await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
+    await testTopic.send(...'fghijkl');
+    const committed = async () =>
+      (await admin.fetchOffsets({ groupId: topic, topics: [topic] }))[0]?.partitions[0]?.offset;
+    return { kafka, topic, consumer, committed, release: released.resolve, received: () => received };
+  }
+
+  it('gets no automatic commit of the old offsets', async () => {
+    const { consumer, release, committed } = await recreate(true);
+    const stopped = consumer.stop();
+    release();
+    await stopped;
+    expect(await committed()).toBe('-1');
+  });
+
+  it('rejects the old offsets in commitOffsets and sendOffsets', async () => {
+    const { kafka, topic, consumer, committed } = await recreate(false);
+    const partitions = [{ partition: 0, offset: '5' }];
+    await expect(consumer.commitOffsets([{ topic, partition: 0, offset: '5' }])).rejects.toThrow('was deleted');
+    const transaction = await (await clients.producer({ transactionalId: topic }, kafka)).transaction();
+    const sent = transaction.sendOffsets({ consumerGroupId: topic, topics: [{ topic, partitions }] });
+    await expect(sent).rejects.toThrow('was deleted');
+    await transaction.abort();
+    expect(await committed()).toBe('-1');
+  });
+
+  it('is read from its beginning after the handler has thrown', async () => {
+    const failing = new Set('ef');
+    const { release, received, committed } = await recreate(true, ({ value }) => {
+      if (failing.delete(String(value))) throw new Error('the database is down');
+    });
+    release();
+    await expect.poll(received).toBe('abcdeffghijkl');
+    await expect.poll(committed).toBe('7');
+  });
 });

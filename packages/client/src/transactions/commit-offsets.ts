@@ -1,4 +1,5 @@
 import { apis, errorCodes } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { ProducerIdentity } from '../producer/core/partition-queue.ts';
@@ -81,6 +82,9 @@ export async function commitOffsets(
     // Without topic ids, the coordinator would store the offsets for a recreated topic of the same name.
     const isUnverified = usedVersion <= lastVersions.implicit && withIds.length > 0;
     if (isUnverified || codes.includes(errorCodes.UNKNOWN_TOPIC_ID)) {
+      // The records may have been read by another client, whose topics this one does not track.
+      for (const topic of new Set(withIds.map(({ topic }) => topic)))
+        if (link.view.topic(topic) === undefined) await link.topic(topic).catch(fallbackTo(undefined));
       await link.refresh();
       recreated = withIds.find(({ topic, topicId }) => (link.view.topic(topic)?.id ?? topicId) !== topicId);
       if (recreated !== undefined) return;

@@ -9,6 +9,8 @@ export class AssignedPartition {
   fetch: PartitionFetch | undefined;
   /** The offset of the next message to process; undefined until it is known. */
   position: number | undefined;
+  /** The topic that `position` refers to, which a new topic of the same name may have replaced. */
+  topicId: string | undefined;
   /** The group's committed offset; undefined if there is none. */
   committed: number | undefined;
   /** Whether a handler is processing its messages. */

@@ -1,3 +1,5 @@
+import { protocolError } from '@streambus/client/parts';
+import { errorCodes } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import type { ConsumerRunConfig } from '../types/consumer.ts';
 import type { TopicOffsets } from '../types/topics.ts';
@@ -44,15 +46,19 @@ export class Committer {
     return uncommittedOffsets(partitions);
   }
 
-  /** @param topics - default: the offsets that are processed but not committed @throws ClientError */
-  async commit(
-    partitions: readonly AssignedPartition[],
-    topics: TopicCommits = this.uncommitted(partitions),
-  ): Promise<void> {
+  /** @param requested - default: the offsets that are processed but not committed @throws ClientError */
+  async commit(partitions: readonly AssignedPartition[], requested?: TopicCommits): Promise<void> {
+    const topics = requested ?? this.uncommitted(partitions);
     if (topics.length > 0) {
-      await this.#offsets.commit(topics);
+      const deleted = await this.#offsets.commit(partitions, topics);
+      if (requested !== undefined && deleted.size > 0) {
+        const what = `cannot commit offsets of ${[...deleted].join(', ')}, which was deleted after it was read`;
+        throw protocolError(what, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+      }
+      // Offsets of a deleted topic are noted too, so that they are not tried again.
       this.note(partitions, topics);
-      this.#onCommit(topics);
+      const committed = topics.filter(({ topic }) => !deleted.has(topic));
+      if (committed.length > 0) this.#onCommit(committed);
     }
     this.#lastMs = this.#clock.monotonicMs();
   }

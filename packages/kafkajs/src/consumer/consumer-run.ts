@@ -85,6 +85,10 @@ export class ConsumerRun implements RunningMember {
     return this.#generation?.partitions.has(partitionName(topic, partition)) === true;
   }
 
+  topicIdOf(topic: string, partition: number): string | undefined {
+    return this.#generation?.partitions.get(partitionName(topic, partition))?.topicId;
+  }
+
   reads(topic: string): boolean {
     return this.#parts.topics.has(topic);
   }
@@ -140,7 +144,7 @@ export class ConsumerRun implements RunningMember {
   }
 
   /** @throws a kafkajs error */
-  async commit(topics: Parameters<GroupOffsets['commit']>[0]): Promise<void> {
+  async commit(topics: Parameters<GroupOffsets['commit']>[1]): Promise<void> {
     const generation = this.#generation;
     try {
       await this.#committer.commit(this.assigned, topics);

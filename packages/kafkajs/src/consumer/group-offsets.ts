@@ -1,5 +1,6 @@
 import { commitOffsets, fetchGroupOffsets, throwIfAny, withRetries } from '@streambus/client/admin';
-import type { ClusterLink } from '@streambus/client/parts';
+import { type ClusterLink, isOutdated } from '@streambus/client/parts';
+import { errorCodes } from '@streambus/kafka';
 import type { TopicOffsets } from '../types/topics.ts';
 import { type AssignedPartition, partitionName } from './assigned-partition.ts';
 import { findEdge } from './find-edge.ts';
@@ -16,7 +17,7 @@ export class GroupOffsets {
   readonly #link: ClusterLink;
   readonly #membership: GroupMembership;
   /** The start offsets that this consumer chose for partitions without a committed offset. */
-  readonly #startOffsets = new Map<string, number>();
+  readonly #startOffsets = new Map<string, { readonly offset: number; readonly topicId: string | undefined }>();
 
   constructor(link: ClusterLink, membership: GroupMembership) {
     this.#link = link;
@@ -37,32 +38,55 @@ export class GroupOffsets {
 
   /**
    * The start offset for a partition without a committed offset. The first result is cached, so that messages that
-   * arrive in the meantime are not skipped after a rebalance.
+   * arrive in the meantime are not skipped after a rebalance. For the same reason, a recreated topic is read from its
+   * beginning.
    */
   async startOf(partition: AssignedPartition, isCommittedOnly: boolean): Promise<number> {
-    const offset =
-      this.#startOffsets.get(partition.name) ??
-      (await findEdge(this.#link, partition, partition.fromBeginning ? 'earliest' : 'latest', isCommittedOnly));
-    this.#startOffsets.set(partition.name, offset);
+    const { name, topicId, fromBeginning } = partition;
+    const known = this.#startOffsets.get(name);
+    if (known !== undefined && known.topicId === topicId) return known.offset;
+    const edge = fromBeginning || known !== undefined ? 'earliest' : 'latest';
+    const offset = await findEdge(this.#link, partition, edge, isCommittedOnly);
+    this.#startOffsets.set(name, { offset, topicId });
     return offset;
   }
 
-  /** @throws ClientError if an offset was rejected; the others may still be committed */
+  /**
+   * @returns the topics whose offsets were not committed, because they were deleted after they were read
+   * @throws ClientError if an offset was rejected; the others may still be committed
+   */
   async commit(
+    assigned: readonly AssignedPartition[],
     topics: readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[],
-  ): Promise<void> {
+  ): Promise<ReadonlySet<string>> {
     const { groupId: group, ...member } = this.#membership.identity;
+    const topicIds = new Map(assigned.map(({ name, topicId }) => [name, topicId]));
     const offsets = topics.flatMap(({ topic, partitions }) =>
       partitions.map(({ partition, offset, metadata }) => ({
         topic,
         partition: Number(partition),
         offset: Number(offset),
         metadata,
+        topicId: topicIds.get(partitionName(topic, Number(partition))),
       })),
     );
-    await withRetries(this.#link, `commit offsets of the group ${group}`, async (transport) =>
-      throwIfAny(await commitOffsets(transport, { group, member }, offsets)),
-    );
+    return withRetries(this.#link, `commit offsets of the group ${group}`, async (transport) => {
+      const deleted = new Set(offsets.filter(({ topic, topicId }) => isOutdated(this.#link.view, topic, topicId)));
+      const current = offsets.filter((offset) => !deleted.has(offset));
+      const refused = new Map(current.length > 0 ? await commitOffsets(transport, { group, member }, current) : []);
+      for (const [offset, { kafkaError }] of refused) {
+        if (kafkaError === undefined || errorCodes[kafkaError] !== errorCodes.UNKNOWN_TOPIC_ID) continue;
+        // A coordinator that has not learned of a new topic yet responds in the same way.
+        await this.#link.refresh();
+        const { topic, topicId } = offset;
+        const isGone = this.#link.view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+        if (!isGone && !isOutdated(this.#link.view, topic, topicId)) break;
+        deleted.add(offset);
+        refused.delete(offset);
+      }
+      throwIfAny(refused);
+      return new Set(Array.from(deleted, ({ topic }) => topic));
+    });
   }
 }
 

@@ -43,6 +43,7 @@ export class PartitionReader {
     this.#drop(partition);
     if (this.#isOver) return;
     const fetch = this.#fetcher.add(partition, { offset: partition.position ?? 0 });
+    fetch.topicId = partition.topicId;
     partition.fetch = fetch;
     this.#partitions.set(fetch, partition);
     if (this.#paused.has(partition.topic, partition.partition)) this.#fetcher.pause(fetch);
@@ -62,6 +63,7 @@ export class PartitionReader {
     const position = offset >= 0 ? offset : await findEdge(this.#link, partition, edge, this.#settings.isCommittedOnly);
     if (partition.seekCount !== seekCount || this.#isOver) return false;
     partition.position = position;
+    partition.topicId = this.#link.view.topic(partition.topic)?.id;
     this.begin(partition);
     return true;
   }
@@ -122,6 +124,7 @@ export class PartitionReader {
   async #collect(first: FetchedBatch, partition: AssignedPartition): Promise<TakenBatch> {
     const messages: KafkaMessage[] = [];
     const { source } = first;
+    followTopic(partition, first);
     let last = first;
     let bytes = 0;
     for (let next: FetchedBatch | undefined = first; next !== undefined; ) {
@@ -133,7 +136,8 @@ export class PartitionReader {
         break;
       }
       for (const message of await readMessages(next)) messages.push(message);
-      next = bytes < this.#settings.maxBytesPerPartition ? this.#fetcher.take((fetch) => fetch === source) : undefined;
+      const hasMore = bytes < this.#settings.maxBytesPerPartition && source.nextBatch?.topicId === first.topicId;
+      next = hasMore ? this.#fetcher.take((fetch) => fetch === source) : undefined;
     }
     const startOffset = partition.position ?? first.fromOffset;
     const offsets = { startOffset, nextOffset: last.nextOffset, endOffset: source.endOffset };
@@ -145,6 +149,15 @@ export class PartitionReader {
     const { reason, from, to } = missing;
     this.#link.ports.logger.warn({ topic, partition, from, to }, `messages were ${reason} before they were read`);
   }
+}
+
+/** Moves the position to the start of a batch that comes from a recreated topic. */
+function followTopic(partition: AssignedPartition, { topicId, missing, fromOffset, nextOffset }: FetchedBatch): void {
+  if (partition.topicId !== undefined && partition.topicId !== topicId) {
+    partition.position = missing === undefined ? fromOffset : nextOffset;
+    partition.committed = undefined;
+  }
+  partition.topicId = topicId;
 }
 
 /** Whether the position was beyond the end of the log. A truncation after a leader change has a leader epoch instead. */

@@ -29,6 +29,7 @@ export async function prepareGeneration(parts: GenerationDependencies): Promise<
   for (const [topic, indexes] of Object.entries(joined.assignment))
     if (topics.has(topic) && (await exists(link, topic, Math.max(0, ...indexes))))
       partitions.push(...indexes.map((index) => new AssignedPartition(topic, index, topics.get(topic) === true)));
+  for (const partition of partitions) partition.topicId = link.view.topic(partition.topic)?.id;
   await offsets.load(partitions);
   for (const partition of partitions) partition.position = partition.committed ?? (await begin(parts, partition));
   const reader = new PartitionReader(link, parts.reader, parts.paused);

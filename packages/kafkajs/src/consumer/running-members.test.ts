@@ -4,6 +4,7 @@ import { type RunningMember, RunningMembers } from './running-members.ts';
 const member = (memberId: string, partitions: readonly number[]): RunningMember => ({
   identity: { groupId: 'shipping', memberId, generation: 3 },
   owns: (topic, partition) => topic === 'orders' && partitions.includes(partition),
+  topicIdOf: () => undefined,
   reads: (topic) => topic === 'orders',
   noteCommitted() {},
 });

@@ -7,6 +7,8 @@ import type { Offsets } from '../types/topics.ts';
 export interface RunningMember {
   readonly identity: GroupMember;
   owns(topic: string, partition: number): boolean;
+  /** The id of the topic that the member's messages of this partition came from. */
+  topicIdOf(topic: string, partition: number): string | undefined;
   reads(topic: string): boolean;
   /** Records offsets that a transaction has committed. */
   noteCommitted(offsets: Offsets): void;

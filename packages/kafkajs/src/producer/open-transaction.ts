@@ -69,7 +69,8 @@ export class OpenTransaction {
     try {
       const member = findMember();
       this.#afterCommit.push(() => member?.noteCommitted({ topics }));
-      await this.#transaction.commitOffsets(member?.identity ?? { groupId }, offsets);
+      const withIds = offsets.map((each) => ({ ...each, topicId: member?.topicIdOf(each.topic, each.partition) }));
+      await this.#transaction.commitOffsets(member?.identity ?? { groupId }, withIds);
     } catch (thrown) {
       this.#refusal ??= thrown;
       throw convertError(thrown);
