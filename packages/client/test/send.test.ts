@@ -135,6 +135,16 @@ it.each(['timeoutMs', 'patienceMs'])('closes after %s although the cluster is un
   await expect(cluster.send('orders', { value: '2' })).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
 });
 
+it('leaves no timer behind when close abandons a record', async () => {
+  const { clock, broker, cluster } = await startFake();
+  await clock.until(cluster.ping());
+  broker.override(apis.initProducerId, () => 'drop');
+  cluster.send('orders', { value: '1' }).catch(() => {});
+  await expect(clock.until(cluster.close({ timeoutMs: 1000 }))).rejects.toThrow('close abandoned 1 unsent record');
+  await clock.advance(5000);
+  expect(clock.pendingTimers).toBe(0);
+});
+
 it('does not take a record without a value for one that deletes', async () => {
   const { cluster } = await startFake();
   const record = { vlaue: 'typo' } as unknown as { value: string };

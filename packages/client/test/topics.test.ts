@@ -84,3 +84,12 @@ it('waits for a topic that it has created when the brokers are slow to learn of 
   broker.override(apis.metadata, () => (clock.monotonicMs() < knownAtMs ? unknown : undefined));
   await expect(clock.until(cluster.admin.createTopic('orders'))).resolves.toBeUndefined();
 });
+
+it('rejects a promise as a JSON value', async () => {
+  const { clock, cluster } = await startFake();
+  const sent = cluster.send(topic('orders', { value: json() }), { value: Promise.resolve({ item: 'tea' }) });
+  await expect(clock.until(sent)).rejects.toMatchObject({
+    code: 'CLIENT_SCHEMA',
+    message: expect.stringContaining('await it first'),
+  });
+});

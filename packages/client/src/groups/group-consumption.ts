@@ -50,7 +50,8 @@ export class GroupConsumption implements Consumption {
     const lag = isKnown ? partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0) : undefined;
     if (state === 'running' && contactError !== undefined)
       return { state: 'disconnected', partitions, lag, lastError: contactError };
-    return { state, partitions, lag, lastError: lastError ?? contactError };
+    const failing = Array.from(this.#consumer.partitions).find(({ source }) => source?.lastError !== undefined);
+    return { state, partitions, lag, lastError: lastError ?? contactError ?? failing?.source?.lastError };
   }
 
   setPaused(partitions: readonly PartitionSelector[] | undefined, isPaused: boolean): void {

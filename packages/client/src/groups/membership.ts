@@ -16,7 +16,7 @@ export interface PartitionOwner {
   revoke(partitions: readonly TopicPartition[]): Promise<void>;
   /** Called when all partitions may already belong to other members. */
   loseAll(): void;
-  /** Called with the error while the coordinator is unreachable, and without one when it has responded. */
+  /** Called with the error while the coordinator is unreachable or makes the member wait, and without one after that. */
   onContact(error?: ClientError): void;
 }
 

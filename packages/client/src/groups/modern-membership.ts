@@ -177,9 +177,11 @@ export class ModernMembership implements Membership {
     const { clock } = this.#link.ports;
     if (errorCode === errorCodes.UNRELEASED_INSTANCE_ID) {
       this.#unreleasedSinceMs ??= clock.monotonicMs();
-      if (clock.monotonicMs() - this.#unreleasedSinceMs < unreleasedMs) return this.#backoff.next();
       const message = `another member of the group ${groupId} uses the instance id ${instanceId}; give each process its own`;
-      throw new ClientError('CLIENT_FENCED', message, { kafkaCode: errorCode });
+      const error = new ClientError('CLIENT_FENCED', message, { kafkaCode: errorCode });
+      if (clock.monotonicMs() - this.#unreleasedSinceMs >= unreleasedMs) throw error;
+      this.#owner.onContact(error);
+      return this.#backoff.next();
     }
     throw protocolError(`cannot take part in the group ${groupId}`, errorCode, errorMessage);
   }

@@ -30,7 +30,10 @@ export interface ConsumerStatus {
   readonly partitions: readonly PartitionStatus[];
   /** The total lag of the partitions. Undefined if any partition's lag is unknown. */
   readonly lag: number | undefined;
-  /** The latest error of a handler, a hook or the consumer itself. It stays after the consumer has recovered. */
+  /**
+   * The latest error of a handler, a hook or the consumer itself, which stays after the consumer has recovered. Without
+   * one, the error of a join or a fetch that is being retried.
+   */
   readonly lastError: unknown;
 }
 

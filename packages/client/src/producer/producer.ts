@@ -264,7 +264,8 @@ export class Producer {
     if (plan.needsMetadata) void this.#refresh();
     this.#timer?.cancel();
     this.#timer = undefined;
-    if (plan.wakeAtMs < Number.POSITIVE_INFINITY) {
+    // The deadline of a record that `close` has abandoned must not keep the process alive.
+    if (plan.wakeAtMs < Number.POSITIVE_INFINITY && !(this.#isClosed && this.#isIdle)) {
       const waitMs = Math.min(Math.max(1, plan.wakeAtMs - clock.monotonicMs()), 60_000);
       this.#timer = clock.setTimer(waitMs, () => this.#schedule());
     }

@@ -61,6 +61,8 @@ function check<Output>(result: StandardResult<Output>): { readonly value: Output
 }
 
 function stringify(value: unknown): string {
+  // JSON.stringify would turn it into `{}`.
+  if (value instanceof Promise) throw new TypeError('it is a promise; await it first');
   const encoded: string | undefined = JSON.stringify(value);
   if (encoded === undefined) throw new TypeError(`it is ${describe(value)}, which JSON cannot contain`);
   return encoded;

@@ -168,3 +168,35 @@ it('dead-letters the record whose handler did not await a send that was refused'
   await expect.poll(() => real.values(output)).toEqual(['0', '1', '3', '4']);
   expect(await real.values(deadLetterTopic)).toEqual(['2']);
 });
+
+it('reports an instance id that is in use while it waits for it, and then fails', async () => {
+  const [clock, broker] = [createSkippingClock(), new Interceptor()];
+  broker.on(apis.consumerGroupHeartbeat, (response) => ({ ...response, errorCode: errorCodes.UNRELEASED_INSTANCE_ID }));
+  const cluster = real.connect({}, { clock, dial: broker.dial });
+  const consumer = cluster.run(await real.topic(), { group: unique('g'), instanceId: 'pod-1' }, ignore);
+  const ended = consumer.catch((thrown) => thrown.code);
+  await expect.poll(() => consumer.status().state === 'running' || consumer.status().lastError).toBeTruthy();
+  // A broker with only the classic protocol fences the older member instead.
+  if (consumer.status().state === 'running') return;
+  expect(consumer.status()).toMatchObject({ state: 'joining', lastError: { code: 'CLIENT_FENCED' } });
+  await expect.poll(clock.skipping(20_000, () => consumer.status().state)).toBe('failed');
+  expect(await ended).toBe('CLIENT_FENCED');
+});
+
+it('reports the error of a fetch for as long as it is retried', async () => {
+  const broker = new Interceptor();
+  let errorCode: number = errorCodes.NOT_LEADER_OR_FOLLOWER;
+  broker.on(apis.fetch, (response) => ({
+    ...response,
+    responses: response.responses.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((partition) => ({ ...partition, errorCode })),
+    })),
+  }));
+  const [name, cluster] = [await real.topic(), real.connect({}, { dial: broker.dial })];
+  await cluster.send(name, { value: 'coffee' });
+  const consumer = cluster.run(name, { group: unique('g') }, ignore);
+  await expect.poll(() => consumer.status().lastError).toMatchObject({ kafkaError: 'NOT_LEADER_OR_FOLLOWER' });
+  errorCode = 0;
+  await expect.poll(() => consumer.status()).toMatchObject({ lag: 0, lastError: undefined });
+});
