@@ -73,3 +73,10 @@ it('neither delivers nor acknowledges the offsets of a corrupt batch', async () 
     '3=b x1',
   ]);
 });
+
+it.each([1, 20, 65])('ignores a last batch that the size limit has cut off after %i bytes', async (length) => {
+  const [whole, next] = [0, 1].map((baseOffset) => encodeRecordBatch([{ value: 'a' }], { baseOffset }));
+  const bytes = Buffer.concat([whole as Uint8Array, (next as Uint8Array).subarray(0, length)]);
+  expect(await read(bytes, [{ firstOffset: 0, lastOffset: 0, deliveryCount: 1 }])).toEqual(['0=a x1']);
+  expect(await read(bytes, [{ firstOffset: 0, lastOffset: 1, deliveryCount: 1 }])).toEqual(['0=a x1', 'missing 1-1']);
+});

@@ -10,6 +10,7 @@ import {
   type KafkaRecord,
   nextBatch,
 } from '@streambus/kafka';
+import { isCutOff } from '../fetching/core/readable-batches.ts';
 
 /** Consecutive offsets, both inclusive. */
 export interface OffsetRange {
@@ -41,7 +42,7 @@ export interface AcquiredHandlers {
 }
 
 /**
- * Finds the acquired records among those of a response, which contains whole batches.
+ * Finds the acquired records among those of a response, which contains whole batches and may end with part of one.
  *
  * @param ranges - with ascending offsets
  * @throws KafkaError for a malformed batch
@@ -54,13 +55,13 @@ export async function readAcquiredRecords(
 ): Promise<void> {
   const walk = new RangeWalk(ranges);
   let coveredOffset = -1;
-  for (let place = 0, next = 0; place < bytes.length; place = next) {
+  for (let place = 0, next = 0; !isCutOff(bytes, place); place = next) {
     next = nextBatch(bytes, place);
     if (checkCrcs && computeBatchCrc(bytes, place) !== batchCrc(bytes, place)) {
       handlers.onCorrupt(batchBaseOffset(bytes, place));
       walk.skipTo(coveredOffset + 1, handlers.onGap);
       // The batch's own last offset may be the corrupt part.
-      walk.skipTo(next < bytes.length ? batchBaseOffset(bytes, next) : Number.MAX_SAFE_INTEGER, (range) =>
+      walk.skipTo(isCutOff(bytes, next) ? Number.MAX_SAFE_INTEGER : batchBaseOffset(bytes, next), (range) =>
         handlers.onUnreadable?.(range),
       );
       continue;

@@ -59,7 +59,8 @@ export function readableBatches(
   return { batches, nextOffset, leaderEpoch, corruptOffset: undefined };
 }
 
-function isCutOff(records: Uint8Array, at: number): boolean {
+/** Whether no whole batch begins at `at`. Brokers cut the log at a byte limit, but never within the first batch. */
+export function isCutOff(records: Uint8Array, at: number): boolean {
   const left = records.length - at;
   return left === 0 || (left < batchHeaderBytes ? at > 0 : at > 0 && batchBytes(records, at) > left);
 }
