@@ -256,3 +256,10 @@ it('fetches nothing more after a corrupt batch, so that other partitions cannot 
   core.answerFetch(fetch(0), new Map([[first, answer({ records })]]), 1);
   expect([core.failure?.code, first.offset, core.plan(1000).fetches]).toEqual(['CLIENT_CORRUPT', 5, []]);
 });
+
+it('refreshes the metadata and backs off when the preferred replica is a broker that it does not know', () => {
+  const { core, first, second, fetch } = start();
+  const near = answer({ preferredReadReplica: 3 });
+  core.answerFetch(fetch(0), new Map([[first, near]]), 1);
+  expect(core.plan(1)).toMatchObject({ needsMetadata: true, fetches: [{ broker: 1, partitions: [second] }] });
+});

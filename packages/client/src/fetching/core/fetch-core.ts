@@ -267,9 +267,13 @@ export class FetchCore {
     else this.fail(error);
   }
 
-  #awaitLeader(partition: PartitionFetch, nowMs: number): void {
+  #awaitMetadata(partition: PartitionFetch, nowMs: number): void {
     this.#needsMetadata = true;
     this.#postpone(partition, nowMs);
+  }
+
+  #awaitLeader(partition: PartitionFetch, nowMs: number): void {
+    this.#awaitMetadata(partition, nowMs);
     // A known partition may have no leader for long, and one broker that does not know its topic proves nothing then.
     if (this.#view.topic(partition.topic) === undefined && this.#isDeleted(partition))
       this.fail(protocolError(`cannot read ${partition.topic}`, errorCodes.UNKNOWN_TOPIC_OR_PARTITION));
@@ -348,6 +352,8 @@ export class FetchCore {
       this.refuse(partition, error, nowMs);
     } else if (preferredReadReplica >= 0 && preferredReadReplica !== broker) {
       partition.closest = { broker: preferredReadReplica, untilMs: nowMs + closestMs };
+      // The leader returns no records while it prefers another replica, so a broker that has just started must be found.
+      if (!this.#view.brokers.has(preferredReadReplica)) this.#awaitMetadata(partition, nowMs);
     } else {
       this.#receive(partition, answer);
     }
