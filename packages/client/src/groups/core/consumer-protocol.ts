@@ -38,11 +38,11 @@ export function readMembers(
     readonly metadata: Uint8Array;
   }[],
 ): readonly AssignableMember[] {
-  const read = members.map(({ memberId, groupInstanceId, metadata }) => {
-    const known = Math.min(versionOf(metadata), version);
-    const message = decodeMessage(consumerProtocolSubscription, known, metadata, versionBytes, false);
-    return { id: memberId, instanceId: groupInstanceId, ...message };
-  });
+  const read = members.map(({ memberId, groupInstanceId, metadata }) => ({
+    id: memberId,
+    instanceId: groupInstanceId,
+    ...decodeSubscription(metadata),
+  }));
   const newest = new Map<string, number>();
   for (const { ownedPartitions, generationId } of read.toSorted((one, other) => one.generationId - other.generationId))
     for (const partition of fromTopics(ownedPartitions)) newest.set(partitionName(partition), generationId);
@@ -52,6 +52,17 @@ export function readMembers(
     topics,
     owned: fromTopics(ownedPartitions).filter((partition) => newest.get(partitionName(partition)) === generationId),
   }));
+}
+
+/** Older releases of kafkajs write the layout of version 0 and call it version 1. */
+function decodeSubscription(metadata: Uint8Array) {
+  const known = Math.min(versionOf(metadata), version);
+  try {
+    return decodeMessage(consumerProtocolSubscription, known, metadata, versionBytes, false);
+  } catch (thrown) {
+    if (!(thrown instanceof KafkaError)) throw thrown;
+    return decodeMessage(consumerProtocolSubscription, 0, metadata, versionBytes, false);
+  }
 }
 
 export function encodeAssignment(partitions: readonly TopicPartition[]): Uint8Array {

@@ -134,3 +134,8 @@ it('asks an assignor of the application for each topic, and refuses one that for
   const twice = assignByTopic((readers, own) => new Map(readers.map(({ id }) => [id, own])));
   expect(() => twice(members, all)).toThrow('assign gave partition 0 of orders to "c"; it must give each');
 });
+
+it('reads a subscription that has the layout of version 0 but claims version 1, as those of older kafkajs do', () => {
+  const metadata = Buffer.concat([Buffer.from([0, 1, 0, 0, 0, 1, 0, 6]), Buffer.from('orders'), Buffer.alloc(4)]);
+  expect(readMembers([{ memberId: 'old', groupInstanceId: null, metadata }])).toEqual([member('old', [])]);
+});
