@@ -156,3 +156,9 @@ it('gets another epoch when a broker has forgotten the sequence number', async (
   await clock.until(cluster.transaction('shipping', sendOne));
   expect(broker.partitions[0]).toEqual(['a']);
 });
+
+it('sends nothing for a commit of no offsets, which would not begin a transaction on Kafka 4', async () => {
+  const { clock, broker, cluster } = await startFake();
+  await clock.until(cluster.transaction('shipping', (transaction) => transaction.commitOffsets('bakery', [])));
+  expect(broker.requests.filter(({ api }) => api.includes('Txn'))).toEqual([]);
+});

@@ -134,10 +134,12 @@ export class TransactionalProducer {
     const transaction: Transaction = {
       send: (topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord) =>
         track(() => this.#sender.send(topic, record)),
-      commitOffsets: (group, offsets) =>
-        track(() =>
-          this.#commitOffsets(typeof group === 'string' ? { groupId: group } : group, offsets, aborted.signal),
-        ),
+      commitOffsets: (group, offsets) => {
+        // Without offsets, Kafka 4 would begin no transaction, and then refuse to commit it.
+        if (isOpen && offsets?.length === 0) return Promise.resolve();
+        const member = typeof group === 'string' ? { groupId: group } : group;
+        return track(() => this.#commitOffsets(member, offsets, aborted.signal));
+      },
     };
     let result: T;
     try {
