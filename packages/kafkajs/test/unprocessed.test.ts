@@ -1,3 +1,5 @@
+import { ClusterLink, nodePorts, parseBrokers, readOptions } from '@streambus/client/parts';
+import { apis } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import type { EachBatchPayload, EachMessagePayload } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
@@ -67,4 +69,29 @@ it('crashes when the group refuses its heartbeats', async () => {
   await expect
     .poll(() => crashes)
     .toMatchObject([{ restart: false, error: { cause: { type: 'GROUP_AUTHORIZATION_FAILED' } } }]);
+});
+
+it('rejects the transactional offsets of a member that its group has removed', async () => {
+  const testTopic = await clients.broker.topic();
+  await testTopic.send('a');
+  const [topic, kafka] = [testTopic.name, clients.kafka()];
+  const consumer = await clients.consumer(topic, { heartbeatInterval: 20 }, kafka);
+  const producer = await clients.producer({ transactionalId: topic }, kafka);
+  const [joins, outcome] = [payloadsOf(consumer, 'GROUP_JOIN'), Promise.withResolvers<unknown>()];
+  const eachBatch = async ({ isRunning }: EachBatchPayload): Promise<void> => {
+    if (joins.length > 1) return;
+    // The coordinator does the same when the session expires.
+    const link = new ClusterLink(parseBrokers(clients.broker.bootstrap), readOptions({}), nodePorts(undefined));
+    const members = [{ memberId: (joins[0] as { memberId: string }).memberId }];
+    await link.call({ coordinator: 'group', key: topic }, apis.leaveGroup, { groupId: topic, members });
+    link.close();
+    await expect.poll(isRunning).toBe(false);
+    const transaction = await producer.transaction();
+    const topics = [{ topic, partitions: [{ partition: 0, offset: '1' }] }];
+    outcome.resolve(await transaction.sendOffsets({ consumerGroupId: topic, topics }).catch((thrown) => thrown));
+    await transaction.abort();
+  };
+  await consumer.run({ eachBatch, autoCommit: false });
+  expect(await outcome.promise).toMatchObject({ type: expect.stringMatching(/UNKNOWN_MEMBER_ID|ILLEGAL_GENERATION/) });
+  await expect.poll(() => joins).toHaveLength(2);
 });

@@ -37,6 +37,7 @@ export class GroupMembership {
   readonly #lane;
   readonly #settings: MembershipSettings;
   readonly #protocol: ClassicProtocol;
+  #joinedAs: ClassicProtocol['identity'] | undefined;
 
   constructor(link: ClusterLink, settings: MembershipSettings) {
     this.#link = link;
@@ -45,8 +46,12 @@ export class GroupMembership {
     this.#protocol = new ClassicProtocol(link, this.#lane, { ...settings, instanceId: null });
   }
 
+  /**
+   * The identity of the last completed join, even if the group has removed the member since. The coordinator does not
+   * fence a commit that has no member id.
+   */
   get identity(): Required<Omit<GroupMember, 'instanceId'>> {
-    return { groupId: this.#settings.groupId, ...this.#protocol.identity };
+    return { groupId: this.#settings.groupId, ...(this.#joinedAs ?? this.#protocol.identity) };
   }
 
   /** Joins the group and waits for the rebalance to complete. @throws ClientError if the member is rejected */
@@ -66,7 +71,7 @@ export class GroupMembership {
     }
   }
 
-  /** Resets the identity after the group has removed this member. */
+  /** Makes the next join ask for a new member id, after the group has removed this member. */
   forget(): void {
     this.#protocol.forgetMember();
   }
@@ -89,6 +94,7 @@ export class GroupMembership {
       assign: (response) => this.#assign(response),
       signal,
     });
+    this.#joinedAs = this.#protocol.identity;
     return {
       leaderId: joined.leader,
       isLeader: joined.leader === joined.memberId,
