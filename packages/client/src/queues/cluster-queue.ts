@@ -16,9 +16,8 @@ import type { AdminTransport } from '../admin/operations/transport.ts';
 import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
-import type { WorkHandle } from '../handlers/consumer-handle.ts';
+import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
 import { show } from '../options/option-rules.ts';
-import type { Readings } from '../readings.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import { ShareConsumption } from '../share/share-consumption.ts';
 import type { StandardSchema } from '../topics/standard-schema.ts';
@@ -50,9 +49,19 @@ import {
   checkTiming,
 } from './queue-options.ts';
 
+/** Starts consumers that the client closes. */
+export interface ConsumerStarter {
+  start(
+    method: string,
+    options: QueueWorkOptions,
+    handler: unknown,
+    create: (link: ClusterLink) => Consumption,
+  ): WorkHandle;
+}
+
 export interface ClusterQueueDependencies {
   readonly link: ClusterLink;
-  readonly readings: Readings;
+  readonly readings: ConsumerStarter;
   readonly sender: JobSender;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
   ensure(): Promise<void> | undefined;

@@ -3,10 +3,9 @@ import { withRetries } from '../admin/with-retries.ts';
 import type { Deadline } from '../closing/deadline.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { asNeverSent, ClientError } from '../errors/client-error.ts';
-import type { Readings } from '../readings.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { checkTopicName } from '../topics/topic.ts';
-import { ClusterQueue } from './cluster-queue.ts';
+import { ClusterQueue, type ConsumerStarter } from './cluster-queue.ts';
 import { JobSender } from './job-sender.ts';
 import type { Queue, QueueOptions } from './queue.ts';
 import { checkQueueOptions } from './queue-options.ts';
@@ -25,11 +24,11 @@ interface SharedQueue {
 /** The queues that one client uses. */
 export class Queues {
   readonly #link: ClusterLink;
-  readonly #readings: Readings;
+  readonly #readings: ConsumerStarter;
   readonly #send: Send;
   readonly #shared = new Map<string, SharedQueue>();
 
-  constructor(link: ClusterLink, readings: Readings, send: Send) {
+  constructor(link: ClusterLink, readings: ConsumerStarter, send: Send) {
     this.#link = link;
     this.#readings = readings;
     this.#send = send;

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClientError, connect, type Queue } from '@streambus/client';
 import { type RunningCluster, startCluster } from 'streambus';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFailed, vi } from 'vitest';
 import { runScript, type ScriptProcess } from '../src/index.ts';
 import { type JobPlan, queueOptions } from '../src/job-plan.ts';
 import { createSeededRandom, type SeededRandom, seedOfThisRun } from '../src/seeded-random.ts';
@@ -134,7 +134,9 @@ function faultsOf(cluster: RunningCluster, workers: Workers, load: Load, random:
 it('loses no job, fails no innocent one, and runs none early or after its cancellation', async () => {
   const seed = seedOfThisRun();
   const random = createSeededRandom(seed);
-  await using cluster = await startCluster({ brokers: 3 });
+  const log: string[] = [];
+  onTestFailed(() => console.error(`TEST_SEED=${seed}; the last faults and log lines:\n${log.slice(-40).join('\n')}`));
+  await using cluster = await startCluster({ brokers: 3, onLine: (id, line) => log.push(`${id} ${line}`) });
   await using client = connect(cluster.bootstrap, { timeoutMs: 120_000 });
   const queue = client.queue<JobPlan>(name, { partitions, replicationFactor: 3 });
   await queue.counts();
@@ -142,14 +144,16 @@ it('loses no job, fails no innocent one, and runs none early or after its cancel
   await Promise.all(workers.running.map((worker) => worker.until('its start', (lines) => lines.length > 0)));
 
   const load = new Load(queue, random);
-  const round = Object.values(faultsOf(cluster, workers, load, random));
+  const round = Object.entries(faultsOf(cluster, workers, load, random));
   const beganMs = Date.now();
   let faults = 0;
   const elapsed = (): number => (Date.now() - beganMs) / durationMs;
   const injectFaults = async (): Promise<void> => {
     for (; faults < round.length || elapsed() < 1; faults++) {
       await sleep(random.below(Math.min(durationMs / 10, 4000)));
-      await round[faults % round.length]?.();
+      const [kind, inject] = round[faults % round.length] ?? [];
+      log.push(`${new Date().toISOString()} ${kind}`);
+      await inject?.();
     }
   };
   // Even a short run has jobs left for each kind of fault.
