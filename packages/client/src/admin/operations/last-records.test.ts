@@ -55,3 +55,14 @@ it.each([
     0,
   ],
 ])('%s', async (_, log, count, offset) => expect(await findLastRecords(log, count)).toBe(offset));
+
+it.each([
+  [1, 3],
+  [3, 2],
+  [4, 2],
+])('finds the last %i records of a log that starts inside a batch', async (count, offset) => {
+  const { end, fetch } = logOf([['deleted', 'deleted', 'c', 'd']]);
+  const start = 2;
+  const fetchInRange = (at: number) => (at < start ? Promise.reject(new Error('OFFSET_OUT_OF_RANGE')) : fetch(at));
+  expect(await findLastRecords({ start, end, fetch: fetchInRange }, count)).toBe(offset);
+});

@@ -51,9 +51,9 @@ export async function findLastRecords({ start, end, fetch }: LogRange, count: nu
     const from = Math.max(start, to - step);
     const { first, batches } = await countRecords(fetch, from, to);
     for (const { baseOffset, records } of batches.reverse()) {
-      if (records > missing) return offsetInBatch(fetch, baseOffset, records - missing);
+      if (records > missing) return offsetInBatch({ start, fetch }, baseOffset, records - missing);
       missing -= records;
-      if (missing === 0) return baseOffset;
+      if (missing === 0) return Math.max(start, baseOffset);
     }
     to = Math.min(from, first);
   }
@@ -101,9 +101,15 @@ function committedBatches({ bytes, abortedTransactions }: FetchedBatches): reado
     .map((batch) => ({ baseOffset: batchBaseOffset(batch), records: batchRecordCount(batch) }));
 }
 
-/** The offset of the record at an index of a batch. */
-async function offsetInBatch(fetch: LogRange['fetch'], baseOffset: number, index: number): Promise<number> {
-  return (await firstBatchRecords(await fetch(baseOffset)))[index]?.offset ?? baseOffset + index;
+/** The offset of the record at an index of a batch, or the log start offset if that record is deleted. */
+async function offsetInBatch(
+  { start, fetch }: Omit<LogRange, 'end'>,
+  baseOffset: number,
+  index: number,
+): Promise<number> {
+  // After DeleteRecords the log may start inside a batch, whose base offset is then out of range.
+  const records = await firstBatchRecords(await fetch(Math.max(start, baseOffset)));
+  return Math.max(start, records[index]?.offset ?? baseOffset + index);
 }
 
 async function firstBatchRecords({ bytes }: FetchedBatches) {

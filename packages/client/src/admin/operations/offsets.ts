@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { byTopic } from '../../transactions/by-topic.ts';
-import { callLeaders, indexPartitions, type LedPartition } from './partitions.ts';
-import type { Errors, Results } from './results.ts';
+import { callLeaders, indexPartitions, type LedPartition, partitionName } from './partitions.ts';
+import { type Errors, indexBy, type Results } from './results.ts';
 import { type AdminTransport, type ChangeOptions, defaultTimeoutMs } from './transport.ts';
 
 /** The protocol's timestamps for the two ends of a log. */
@@ -46,5 +46,11 @@ export async function deleteRecords(
     const topics = byTopic(led, ({ partition, offset }) => ({ partitionIndex: partition, offset }));
     return indexPartitions((await transport.call({ broker }, apis.deleteRecords, { topics, timeoutMs })).topics);
   };
-  return (await callLeaders(partitions, 'cannot delete records', request, () => true)).errors;
+  // A broker applies only the last entry for a partition, so send the one that includes the others.
+  const extent = ({ offset }: { readonly offset: number }) => (offset === logEnd ? Number.MAX_SAFE_INTEGER : offset);
+  const furthest = indexBy(
+    partitions.toSorted((one, other) => extent(one) - extent(other)),
+    partitionName,
+  );
+  return (await callLeaders([...furthest.values()], 'cannot delete records', request, () => true)).errors;
 }
