@@ -100,6 +100,19 @@ it.runIf(hasTerminals)('asks on a terminal', async () => {
   }
 });
 
+it('does not mistake a partition in a file for a topic of the same name', async () => {
+  await fill('twin');
+  await run(['topics', 'create', 'twin-0', 'lone-0']);
+  const file = join(folder.path, 'twin.json');
+  const deleteIn = (topic: string): Promise<Ended> => {
+    writeFileSync(file, JSON.stringify({ partitions: [{ topic, partition: 0, offset: 2 }] }));
+    return run(['records', 'delete', '--from-file', file, '--yes']);
+  };
+  expect(await deleteIn('twin')).toMatchObject({ code: 0 });
+  expect(await startOffsets('twin')).toEqual([2, 0]);
+  expect(await deleteIn('lone')).toMatchObject({ code: 1, stderr: expect.stringContaining('no partition lone-0') });
+});
+
 it('names what is wrong, before it asks', async () => {
   await fill('kept');
   await run(['topics', 'create', 'state', '--config', 'cleanup.policy=compact']);

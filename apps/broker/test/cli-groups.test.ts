@@ -223,6 +223,21 @@ it('restores saved offsets, of its own output or of Kafka', async () => {
   expect(await restore('other,orders,0,9\nsaved,orders,0,4\n')).toEqual([4, 0]);
 });
 
+it('does not mistake a partition of a file or of --topic for a topic of the same name', async () => {
+  await run(['topics', 'create', 'twin', 'twin-0', 'lone-0']);
+  const file = join(folder.path, 'twin');
+  writeFileSync(file, 'twin,0,0\n');
+  for (const args of [
+    ['--topic', 'twin:0', '--to-end', '--yes'],
+    ['--from-file', file, '--dry-run'],
+  ]) {
+    const { stdout } = await groups('reset', 'twins', '--json', ...args);
+    expect(JSON.parse(stdout).partitions).toMatchObject([{ topic: 'twin', partition: 0 }]);
+  }
+  const absent = await groups('reset', 'twins', '--topic', 'lone:0', '--to-end', '--yes');
+  expect(absent).toMatchObject({ code: 1, stderr: expect.stringContaining('no partition lone-0') });
+});
+
 it('names what is wrong', async () => {
   await commit('billing', { 0: 6 });
   const file = join(folder.path, 'wrong');

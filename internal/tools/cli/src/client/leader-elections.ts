@@ -4,7 +4,9 @@ import {
   inBatches,
   kafkaErrorOf,
   type LedPartition,
+  type OffsetTarget,
   readMetadata,
+  type TopicPartition,
 } from '@streambus/client/admin';
 import { errorCodes } from '@streambus/kafka';
 import { didYouMean } from '@streambus/settings';
@@ -28,18 +30,38 @@ export interface ElectedPartition {
   readonly outcome: string;
 }
 
+/** An argument such as `orders` or `orders-3`, or a partition that cannot be mistaken for a topic of that name. */
+export type PartitionSelector = string | TopicPartition;
+
+/** The partitions that a file lists; none for other targets. */
+export function listedPartitions(target: OffsetTarget): readonly TopicPartition[] {
+  return Array.from(target.kind === 'listed' ? target.offsets.keys() : [], (name) => {
+    const separator = name.lastIndexOf('-');
+    return { topic: name.slice(0, separator), partition: Number(name.slice(separator + 1)) };
+  });
+}
+
 /**
  * Resolves names such as `orders` (all its partitions) and `orders-3`. Without names, returns all partitions. @throws
  * CliError for an unknown or ambiguous name
  */
 export async function findPartitions(
   transport: CommandTransport,
-  names: readonly string[],
+  names: readonly PartitionSelector[],
 ): Promise<readonly LedPartition[]> {
   const { topics, partitions: all } = await readMetadata(transport);
   if (names.length === 0) return all;
   const wanted = new Set(
     names.flatMap((name) => {
+      if (typeof name !== 'string') {
+        const own = topics.get(name.topic)?.partitions ?? [];
+        const found = own.find(({ partition }) => partition === name.partition);
+        if (found !== undefined) return [found];
+        throw new CliError(
+          'CLI_FAILED',
+          describeUnknownPartition(name.topic, name.partition, own.length, [...topics.keys()]),
+        );
+      }
       const ofTopic = all.filter(({ topic }) => topic === name);
       const single = all.filter(({ topic, partition }) => `${topic}-${partition}` === name);
       if (ofTopic.length > 0 && single.length > 0) {

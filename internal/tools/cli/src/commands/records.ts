@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
+import { listedPartitions } from '../client/leader-elections.ts';
 import { applyDeletion, type PlannedDeletion, planDeletion } from '../client/records/deletion.ts';
 import { readDeletionFile } from '../client/records/deletion-file.ts';
 import { offsetOption, timeOption } from '../client/start-position.ts';
@@ -63,7 +64,7 @@ function defineDelete(command: Command, context: CliContext): void {
 
 async function run(names: readonly string[], options: DeleteOptions, context: CliContext): Promise<void> {
   const target = await readTarget(options, context);
-  const listed = target.kind === 'listed' ? [...target.offsets.keys()] : [];
+  const listed = listedPartitions(target);
   if (names.length + listed.length === 0) throw new CliError('CLI_USAGE', "missing required argument 'PARTITION'");
   if (names.length > 0 && listed.length > 0) {
     throw new CliError('CLI_USAGE', '--from-file names the partitions itself; leave out the arguments');

@@ -14,7 +14,7 @@ import {
   readProgress,
 } from '@streambus/client/admin';
 import { CliError } from '../../base/errors.ts';
-import { findPartitions } from '../leader-elections.ts';
+import { findPartitions, listedPartitions, type PartitionSelector } from '../leader-elections.ts';
 import { describeFailure } from '../refusals.ts';
 import type { CommandTransport } from '../transport.ts';
 
@@ -22,7 +22,7 @@ import type { CommandTransport } from '../transport.ts';
 export async function planGroupReset(
   transport: CommandTransport,
   group: ListedGroup,
-  names: readonly string[],
+  names: readonly PartitionSelector[],
   target: OffsetTarget,
 ): Promise<ResetPlan> {
   const what = `cannot reset ${JSON.stringify(group.group)}`;
@@ -40,10 +40,10 @@ export async function planGroupReset(
 async function selectPartitions(
   transport: CommandTransport,
   progress: readonly PartitionProgress[],
-  names: readonly string[],
+  names: readonly PartitionSelector[],
   target: OffsetTarget,
 ): Promise<readonly LedPartition[]> {
-  const listed = names.length === 0 && target.kind === 'listed' ? [...target.offsets.keys()] : names;
+  const listed = names.length === 0 && target.kind === 'listed' ? listedPartitions(target) : names;
   const partitions = (await findPartitions(transport, listed)).toSorted(comparePartitions);
   if (target.kind === 'listed') return partitions.filter((each) => target.offsets.has(partitionName(each)));
   if (target.kind !== 'byRecords' && target.kind !== 'byTime') {

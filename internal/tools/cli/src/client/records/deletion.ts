@@ -16,7 +16,7 @@ import { isInternalTopic } from '@streambus/kafka';
 import { CliError } from '../../base/errors.ts';
 import { isGone } from '../groups/found-groups.ts';
 import { explainPlanError } from '../groups/reset-offsets.ts';
-import { findPartitions } from '../leader-elections.ts';
+import { findPartitions, type PartitionSelector } from '../leader-elections.ts';
 import { describeFailure, describeFailures } from '../refusals.ts';
 import { readOwnSettings } from '../setting-plan.ts';
 import type { CommandTransport } from '../transport.ts';
@@ -45,7 +45,7 @@ const reasons: Readonly<Record<string, string>> = {
  */
 export async function planDeletion(
   transport: CommandTransport,
-  names: readonly string[],
+  names: readonly PartitionSelector[],
   target: OffsetTarget,
   warn: (text: string) => void,
 ): Promise<readonly PlannedDeletion[]> {

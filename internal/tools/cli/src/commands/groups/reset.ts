@@ -14,6 +14,7 @@ import { addConnectionOptions, type ConnectionOptions, readConnection } from '..
 import { describeMembers, findGroups, requireGroups } from '../../client/groups/found-groups.ts';
 import { applyReset, planGroupReset } from '../../client/groups/reset-offsets.ts';
 import { changeOption, parseOffsets } from '../../client/groups/reset-target.ts';
+import type { PartitionSelector } from '../../client/leader-elections.ts';
 import { offsetOption, timeOption } from '../../client/start-position.ts';
 import { createTransport } from '../../client/transport.ts';
 import { addGroupOption, type GroupOption } from '../../options/group-argument.ts';
@@ -37,7 +38,7 @@ Examples:
   streambus groups reset billing --from-file before.json`;
 
 interface ResetOptions extends ResultOptions, ConnectionOptions, GroupOption {
-  readonly topic?: readonly string[];
+  readonly topic?: readonly PartitionSelector[];
   readonly toBeginning?: true;
   readonly toEnd?: true;
   readonly toOffset?: OffsetTarget;
@@ -93,14 +94,17 @@ export function defineReset(command: Command, context: CliContext): void {
 }
 
 /** Kafka's tool names partitions as `orders:0,3`. */
-function partitionsOption(text: string, earlier: readonly string[] = []): readonly string[] {
-  const [, topic = text, partitions] = /^(.+):([\d,]+)$/.exec(text) ?? [];
-  return [...earlier, ...(partitions?.split(',').map((partition) => `${topic}-${partition}`) ?? [topic])];
+function partitionsOption(text: string, earlier: readonly PartitionSelector[] = []): readonly PartitionSelector[] {
+  const [, topic = text, partitions] = /^(.+):(\d+(?:,\d+)*)$/.exec(text) ?? [];
+  return [
+    ...earlier,
+    ...(partitions?.split(',').map((partition) => ({ topic, partition: Number(partition) })) ?? [topic]),
+  ];
 }
 
 async function reset(
   name: string,
-  names: readonly string[],
+  names: readonly PartitionSelector[],
   options: ResetOptions,
   context: CliContext,
 ): Promise<void> {
@@ -160,7 +164,7 @@ async function readFile(path: string, context: CliContext): Promise<string> {
 async function requireIdle(
   transport: AdminTransport,
   name: string,
-  names: readonly string[],
+  names: readonly PartitionSelector[],
   what: string,
 ): Promise<ListedGroup> {
   const found = await findGroups(transport, [name]);
