@@ -22,7 +22,8 @@ import { createRecordReader, type ReadOptions, type RecordOptions, readRecords }
 
 const examples = `
 Each line of stdin, or of the files, is the value of one record. Input may be
-UTF-8, or UTF-16 with a byte-order mark, and its lines may end in LF, CRLF or CR.
+UTF-8, or UTF-16 with a byte-order mark, and its lines may end in LF, CRLF
+or CR.
 An indented JSON document is one record, and so is each element of an indented
 array. Files are checked completely before the first record is sent.
 Records without a key are spread over the partitions.
