@@ -1,6 +1,7 @@
 import { scheduleActions } from '@streambus/broker-api';
 import { decodeMessage, encodeMessage, encodeRecordBatch, errorCodes } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
+import { manageSchedulesApi } from '../src/manage-schedules.ts';
 import { QueueLog } from '../src/queue/queue-log.ts';
 import { scheduleValue } from '../src/records/schemas.ts';
 import { decodeStoredRecord, scheduleRecord } from '../src/records/stored-records.ts';
@@ -116,6 +117,23 @@ describe('a schedule', () => {
     await ask(world, 'resume');
     await world.clock.advance(1000);
     expect(await timesOf(world)).toHaveLength(6);
+    await world.clock.until(world.close());
+  });
+
+  it('can be replaced by several clients at once before it exists', async () => {
+    const world = await createWorld(1);
+    await world.clock.advance(100);
+    const times = { cron: '@daily', timeZone: 'UTC', sendsMissed: true };
+    const record = { topic: 'jobs', partition: -1, key: null, value: null };
+    const request = { action: scheduleActions.indexOf('replace'), name: 'report', ...times, ...record };
+    const context = { authorizer: { isEnabled: false }, store: { state: { topics: new Map() } } };
+    const call = { allows: () => true, client: { signal }, context, load: async () => world.delays };
+    const all = [1, 2, 3].map(() => manageSchedulesApi.handle(request as never, call as never));
+    expect(await world.clock.until(Promise.all(all))).toMatchObject([
+      { errorCode: 0 },
+      { errorCode: 0 },
+      { errorCode: 0 },
+    ]);
     await world.clock.until(world.close());
   });
 

@@ -1,8 +1,8 @@
 import { createRecordCursor, headersOf, jobHeaders, queueSettings } from '@streambus/kafka';
 import type { RecordError, RefusedBatch } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
+import type { QueueSettings } from './delivery/queue-settings.ts';
 import { readJobOptions } from './log/job-options.ts';
-import type { QueueSettings } from './queue-settings.ts';
 import type { JobTable } from './table/job-table.ts';
 
 const recordsPerClockRead = 256;

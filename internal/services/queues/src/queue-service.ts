@@ -6,11 +6,11 @@ import { defer } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 import { every } from '@streambus/service/tasks';
 import { checkJobs, checkRoom } from './check-jobs.ts';
+import { readQueueSettings } from './delivery/queue-settings.ts';
 import { executeRequest, type QueueResult } from './job-requests.ts';
 import type { JobChange } from './log/queue-log.ts';
 import { changeTypes } from './log/state-batch.ts';
 import { type LoadedQueue, Queue } from './queue.ts';
-import { readQueueSettings } from './queue-settings.ts';
 import { rowStates } from './table/job-rows.ts';
 
 const tickMs = 1000;

@@ -4,10 +4,10 @@ import { partitionErrorName } from '@streambus/partitions';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
 import { Dispatcher } from './delivery/dispatcher.ts';
+import type { QueueSettings } from './delivery/queue-settings.ts';
 import { RateLimiter } from './delivery/rate-limiter.ts';
 import { expireFailedJobs, moveOldJobs } from './housekeeping.ts';
 import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
-import type { QueueSettings } from './queue-settings.ts';
 import { rowStates } from './table/job-rows.ts';
 import { rowFlags } from './table/job-table.ts';
 

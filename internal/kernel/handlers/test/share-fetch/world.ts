@@ -8,9 +8,9 @@ import { createMemoryShareStateStore } from '@streambus/coordinator/testing';
 import {
   apis,
   encodeRecordBatch,
-  type ShareAcknowledgeRequest,
+  type ShareAcknowledgeRequestInput,
   type ShareAcknowledgeResponseInput,
-  type ShareFetchRequest,
+  type ShareFetchRequestInput,
   type ShareFetchResponseInput,
 } from '@streambus/kafka';
 import type { Partition, PartitionFetchRequest } from '@streambus/replication';
@@ -79,7 +79,7 @@ export class World {
     this.#tell();
   }
 
-  fetch(member: MemberConnection, request: Partial<ShareFetchRequest>): Promise<ShareFetchResponseInput> {
+  fetch(member: MemberConnection, request: Partial<ShareFetchRequestInput>): Promise<ShareFetchResponseInput> {
     return this.#call(apis.shareFetch.key, member, {
       maxWaitMs: 500,
       minBytes: 1,
@@ -96,7 +96,7 @@ export class World {
 
   acknowledge(
     member: MemberConnection,
-    request: Partial<ShareAcknowledgeRequest>,
+    request: Partial<ShareAcknowledgeRequestInput>,
   ): Promise<ShareAcknowledgeResponseInput> {
     return this.#call(apis.shareAcknowledge.key, member, { isRenewAck: false, topics: [], ...request });
   }

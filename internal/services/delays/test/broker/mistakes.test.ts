@@ -1,4 +1,3 @@
-import { manageSchedules, scheduleActions } from '@streambus/broker-api';
 import { createCompression } from '@streambus/kafka';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { createTopic, fresh, produce, useBroker } from '@streambus-testing/broker';
@@ -37,20 +36,4 @@ it('warns of a due time in seconds', async () => {
     { headers: [{ key: 'streambus.deliver-at', value: '1900000000' }] },
   ]);
   expect(warningsOf('seconds')).toMatchObject([{ fields: { reason: expect.stringContaining('looks like seconds') } }]);
-});
-
-it('lets several clients replace a new schedule at once', async () => {
-  await createTopic(test.client, 'jobs');
-  const request = { action: scheduleActions.indexOf('replace'), topic: 'jobs', cron: '@every 1d' };
-  await expect
-    .poll(() => test.client.call(manageSchedules, 0, { ...request, name: 'first' }))
-    .toMatchObject({ errorCode: 0 });
-  await expect
-    .poll(() => test.client.call(manageSchedules, 0, { action: 0, name: '' }))
-    .toMatchObject({ errorCode: 0 });
-  const clients = await Promise.all(Array.from({ length: 6 }, () => test.connect()));
-  const responses = await Promise.all(
-    clients.map((client) => client.call(manageSchedules, 0, { ...request, name: 'report' })),
-  );
-  expect(responses.map(({ errorMessage }) => errorMessage)).toEqual(clients.map(() => null));
 });

@@ -5,11 +5,11 @@ import type { Clock, Timer } from '@streambus/runtime';
 import { toJobBatch } from '../log/log-reader.ts';
 import type { JobChange, LogListener, QueueLog } from '../log/queue-log.ts';
 import { changeTypes } from '../log/state-batch.ts';
-import type { QueueSettings } from '../queue-settings.ts';
 import { rowStates } from '../table/job-rows.ts';
 import { type JobTable, rowFlags } from '../table/job-table.ts';
 import { BatchCache, maxCachedBytes } from './batch-cache.ts';
 import { Leases } from './leases.ts';
+import type { QueueSettings } from './queue-settings.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
 /** The number of delayed jobs that become waiting in one turn of the event loop. */

@@ -11,8 +11,8 @@ import {
   type Random,
   type Turns,
 } from '@streambus/runtime';
-import { QueueState } from '../queue-state.ts';
 import { LogReader } from './log-reader.ts';
+import { QueueState } from './queue-state.ts';
 import { type Change, encodeStateBatch, type MovedJob } from './state-batch.ts';
 
 const retryMs = 100;

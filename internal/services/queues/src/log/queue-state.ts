@@ -10,7 +10,9 @@ import {
   decodeTransactionMarker,
   headersOf,
 } from '@streambus/kafka';
-import { readJobOptions } from './log/job-options.ts';
+import { rowStates } from '../table/job-rows.ts';
+import { JobTable, rowFlags } from '../table/job-table.ts';
+import { readJobOptions } from './job-options.ts';
 import {
   type Change,
   type Checkpoint,
@@ -18,9 +20,7 @@ import {
   decodeStateBatch,
   type MovedJob,
   sizeOfMoved,
-} from './log/state-batch.ts';
-import { rowStates } from './table/job-rows.ts';
-import { JobTable, rowFlags } from './table/job-table.ts';
+} from './state-batch.ts';
 
 /** The number of duplicates that are remembered for producers that wait for their response, or send a batch again. */
 const maxRecentDuplicates = 100_000;

@@ -1,6 +1,6 @@
 import { queueSettings } from '@streambus/kafka';
 import { effectiveTopicConfig, type MetadataState, type Topic } from '@streambus/metadata';
-import type { RateLimit } from './delivery/rate-limiter.ts';
+import type { RateLimit } from './rate-limiter.ts';
 
 /** Limits that are off are infinite. */
 export interface QueueSettings {
