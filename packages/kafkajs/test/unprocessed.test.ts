@@ -1,5 +1,3 @@
-import { ClusterLink, nodePorts, parseBrokers, readOptions } from '@streambus/client/parts';
-import { apis } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import type { EachBatchPayload, EachMessagePayload } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
@@ -80,11 +78,7 @@ it('rejects the transactional offsets of a member that its group has removed', a
   const [joins, outcome] = [payloadsOf(consumer, 'GROUP_JOIN'), Promise.withResolvers<unknown>()];
   const eachBatch = async ({ isRunning }: EachBatchPayload): Promise<void> => {
     if (joins.length > 1) return;
-    // The coordinator does the same when the session expires.
-    const link = new ClusterLink(parseBrokers(clients.broker.bootstrap), readOptions({}), nodePorts(undefined));
-    const members = [{ memberId: (joins[0] as { memberId: string }).memberId }];
-    await link.call({ coordinator: 'group', key: topic }, apis.leaveGroup, { groupId: topic, members });
-    link.close();
+    await clients.broker.expireSession(topic);
     await expect.poll(isRunning).toBe(false);
     const transaction = await producer.transaction();
     const topics = [{ topic, partitions: [{ partition: 0, offset: '1' }] }];
@@ -94,4 +88,19 @@ it('rejects the transactional offsets of a member that its group has removed', a
   await consumer.run({ eachBatch, autoCommit: false });
   expect(await outcome.promise).toMatchObject({ type: expect.stringMatching(/UNKNOWN_MEMBER_ID|ILLEGAL_GENERATION/) });
   await expect.poll(() => joins).toHaveLength(2);
+});
+
+it('rejects transactional offsets of the previous generation while the member starts the next one', async () => {
+  const { name: topic } = await clients.broker.topic();
+  const kafka = clients.kafka();
+  const consumer = await clients.consumer(topic, { heartbeatInterval: 20 }, kafka);
+  const transaction = await (await clients.producer({ transactionalId: topic }, kafka)).transaction();
+  await consumer.run({ eachMessage: async () => {} });
+  const options = { groupId: topic, times: Number.POSITIVE_INFINITY };
+  const fault = await clients.broker.failRequests('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS', options);
+  await clients.broker.failRequests('Heartbeat', 'REBALANCE_IN_PROGRESS', { groupId: topic });
+  await expect.poll(() => fault.count).toBeGreaterThan(0);
+  const topics = [{ topic, partitions: [{ partition: 0, offset: '0' }] }];
+  const sending = transaction.sendOffsets({ consumerGroupId: topic, topics }).finally(() => fault.clear());
+  await expect(sending).rejects.toMatchObject({ type: 'ILLEGAL_GENERATION' });
 });

@@ -69,8 +69,9 @@ export class ConsumerRun implements RunningMember {
     });
   }
 
+  /** The identity with which the {@link assigned} partitions were received. A newer one may not own them. */
   get identity(): GroupMember {
-    return this.#membership.identity;
+    return this.#generation?.joined.identity ?? this.#membership.identity;
   }
 
   get hasJoined(): boolean {

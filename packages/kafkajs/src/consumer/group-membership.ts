@@ -14,6 +14,7 @@ export interface MembershipSettings {
 }
 
 export interface JoinedGroup {
+  readonly identity: GroupMember;
   readonly leaderId: string;
   readonly isLeader: boolean;
   readonly groupProtocol: string;
@@ -96,6 +97,7 @@ export class GroupMembership {
     });
     this.#joinedAs = this.#protocol.identity;
     return {
+      identity: this.identity,
       leaderId: joined.leader,
       isLeader: joined.leader === joined.memberId,
       groupProtocol: joined.protocolName ?? '',
