@@ -75,6 +75,8 @@ export interface ServiceApi<Service, A extends Api = Api> {
   readonly permissions: RightsOfApi;
   /** Required for an API that changes something. */
   readonly audit?: AuditedApi<A>;
+  /** Whether a request may start before the previous one of its connection has its response. Default false. */
+  readonly pipelined?: boolean;
   handle(request: RequestOf<A>, call: ApiCall<Service>): Promise<ResponseInputOf<A>> | ResponseInputOf<A>;
 }
 

@@ -81,8 +81,9 @@ export class ServiceHost implements HandlerExtensions {
 
   createHandlers(authorizer: Authorizer): ReturnType<HandlerExtensions['createHandlers']> {
     return this.#services.flatMap((service) =>
-      (service.definition.apis ?? []).map(({ api, audit, handle }) => ({
+      (service.definition.apis ?? []).map(({ api, audit, pipelined = false, handle }) => ({
         api,
+        pipelined,
         audit,
         handle: (request, client) => handle(request, createCall(service, client, authorizer)),
       })),

@@ -31,6 +31,8 @@ function isChange(action: QueueAction): boolean {
 /** Counts, lists and changes the jobs of a queue. */
 export const manageQueueApi: ServiceApi<QueueService> = defineApi({
   api: manageQueue,
+  // Concurrent changes of one client share a write.
+  pipelined: true,
   permissions: ['describe topic', 'read topic', 'write topic', 'delete topic'],
   audit: {
     action: 'manage jobs',

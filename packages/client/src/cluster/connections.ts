@@ -8,7 +8,7 @@ import type { ClientSettings } from '../options/connect-options.ts';
  * Selects one of the connections to a broker. A broker handles each connection's requests in order, so readers and
  * group members get dedicated connections for their long-running requests.
  */
-export type Lane = 'requests' | `fetch ${number}` | `group ${number}`;
+export type Lane = 'requests' | 'jobs' | `fetch ${number}` | `group ${number}`;
 
 /** One connection for each broker and lane, opened when it is first needed. */
 export class Connections {

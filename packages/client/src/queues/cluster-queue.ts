@@ -25,6 +25,7 @@ import { JobData, parseLeniently } from './job-data.ts';
 import { defaultAttempts, headersOf } from './job-headers.ts';
 import { JobProcessor } from './job-processor.ts';
 import { isMissing, type JobSender } from './job-sender.ts';
+import type { JobTransport } from './job-transport.ts';
 import type {
   AddedJob,
   AddOptions,
@@ -63,6 +64,7 @@ export interface ClusterQueueDependencies {
   readonly link: ClusterLink;
   readonly readings: ConsumerStarter;
   readonly sender: JobSender;
+  readonly jobTransport: JobTransport;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
   ensure(): Promise<void> | undefined;
   /** Called when the queue turns out to be deleted. */
@@ -100,15 +102,15 @@ export class ClusterQueue implements Queue {
   }
 
   cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'> {
-    return this.#call('cancel a job of', (transport) => cancelJob(transport, this.name, id));
+    return this.#callForJob('cancel a job of', (transport) => cancelJob(transport, this.name, id));
   }
 
   promote(id: string): Promise<'promoted' | 'not-found'> {
-    return this.#call('promote a job of', (transport) => promoteJob(transport, this.name, id));
+    return this.#callForJob('promote a job of', (transport) => promoteJob(transport, this.name, id));
   }
 
   async get(id: string): Promise<QueuedJob | undefined> {
-    const stored = await this.#call('find a job of', (transport) => getJob(transport, this.name, id));
+    const stored = await this.#callForJob('find a job of', (transport) => getJob(transport, this.name, id));
     return stored && this.#toJob(stored);
   }
 
@@ -250,9 +252,13 @@ export class ClusterQueue implements Queue {
       state,
       failedAt: new Date(failedMs ?? addedMs),
       error: error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
-      retry: () => this.#call('retry a job of', (transport) => retryJob(transport, this.name, ref)),
-      delete: () => this.#call('delete a job of', (transport) => deleteFailedJob(transport, this.name, ref)),
+      retry: () => this.#callForJob('retry a job of', (transport) => retryJob(transport, this.name, ref)),
+      delete: () => this.#callForJob('delete a job of', (transport) => deleteFailedJob(transport, this.name, ref)),
     };
+  }
+
+  #callForJob<Result>(verb: string, operation: (transport: AdminTransport) => Promise<Result>): Promise<Result> {
+    return this.#call(verb, (transport) => this.#dependencies.jobTransport.run(transport, operation));
   }
 
   /** Runs an admin operation on the queue, which is created again if it was deleted. */

@@ -7,6 +7,7 @@ import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { checkTopicName } from '../topics/topic.ts';
 import { ClusterQueue, type ConsumerStarter } from './cluster-queue.ts';
 import { JobSender } from './job-sender.ts';
+import { JobTransport } from './job-transport.ts';
 import type { Queue, QueueOptions } from './queue.ts';
 import { checkQueueOptions } from './queue-options.ts';
 
@@ -15,6 +16,7 @@ type Send = (topic: string, record: OutgoingRecord) => Promise<SentRecord>;
 /** What all objects for the same queue share. */
 interface SharedQueue {
   readonly sender: JobSender;
+  readonly jobTransport: JobTransport;
   /** The latest options with settings for a new queue. */
   options: QueueOptions<never, unknown>;
   exists: boolean;
@@ -45,6 +47,7 @@ export class Queues {
       link: this.#link,
       readings: this.#readings,
       sender: shared.sender,
+      jobTransport: shared.jobTransport,
       ensure: () => this.#ensure(name, shared),
       onMissing: () => {
         shared.exists = false;
@@ -72,7 +75,8 @@ export class Queues {
         shared.exists = false;
       },
     });
-    const shared: SharedQueue = { sender, options: {}, exists: false, ensuring: undefined };
+    const jobTransport = new JobTransport(this.#link);
+    const shared: SharedQueue = { sender, jobTransport, options: {}, exists: false, ensuring: undefined };
     this.#shared.set(name, shared);
     return shared;
   }

@@ -262,6 +262,20 @@ it('sends the results of quick jobs with the next fetch', async () => {
   expect([apis.has('ShareFetch'), apis.has('ShareAcknowledge')]).toEqual([true, false]);
 });
 
+it('cancels many jobs at once without a metadata request for each', async () => {
+  const queue = open();
+  const ids = Array.from({ length: 200 }, (_, index) => `job-${index}`);
+  await Promise.all(ids.map((id) => queue.add(null, { id, delayMs: hourMs })));
+  const apis: string[] = [];
+  const listener = (event: unknown): void => void apis.push((event as RequestEvent).api);
+  subscribe('streambus:client:request', listener);
+  onTestFinished(() => void unsubscribe('streambus:client:request', listener));
+  const results = await Promise.all([...ids, ...ids].map((id) => queue.cancel(id)));
+  expect(results).toEqual([...Array(200).fill('cancelled'), ...Array(200).fill('not-found')]);
+  expect(apis.filter((api) => api === 'Metadata').length).toBeLessThan(10);
+  await settled(queue);
+});
+
 describe('bad input', () => {
   it.each<[string, string, (queue: Queue) => Promise<unknown>]>([
     ['CLIENT_SCHEMA', 'not digits', ({ name }) => real.connect().queue(name, { schema: Digits }).add('x')],
