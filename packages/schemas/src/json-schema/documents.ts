@@ -30,6 +30,8 @@ export interface Scope {
   /** The URI against which references are resolved. */
   readonly base: string;
   readonly draft: Draft;
+  /** The base URI without the nested `id`s of draft 4. Generators write them as mere labels, which references ignore. */
+  readonly documentBase: string;
 }
 
 export interface Located extends Scope {
@@ -47,8 +49,8 @@ export class Documents {
   /** @throws SchemaError */
   constructor(json: Json, references: readonly SchemaReference[]) {
     const draft = draftOf(json, { refStandsAlone: true, isDraft4: false });
-    for (const { name, text } of references) this.#add(parseJson(text), { base: resolve(name, root), draft });
-    this.start = this.#add(json, { base: root, draft });
+    for (const { name, text } of references) this.#add(parseJson(text), resolve(name, root), draft);
+    this.start = this.#add(json, root, draft);
   }
 
   scopeOf(json: JsonObject, outer: Scope): Scope {
@@ -76,7 +78,8 @@ export class Documents {
   }
 
   /** Registers a document under its URI, and its subschemas under their ids and anchors. */
-  #add(document: Json, scope: Scope): Located {
+  #add(document: Json, base: string, draft: Draft): Located {
+    const scope: Scope = { base, draft, documentBase: base };
     const open: Located[] = [{ ...scope, json: document }];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
       const { json, ...outer } = next;
@@ -99,9 +102,11 @@ export class Documents {
     // Up to draft 7, an id can be an anchor.
     const [address = '', anchorOfId] = typeof id === 'string' ? id.split('#') : [];
     const base = address === '' ? outer.base : resolve(address, outer.base);
-    const located = { base, draft, json };
-    this.#scopes.set(json, { base, draft });
-    if (base !== outer.base) this.#places.set(base, located);
+    const mayBeLabel = !Object.hasOwn(json, '$id') && !Object.hasOwn(json, '$schema');
+    const scope = { base, draft, documentBase: mayBeLabel || address === '' ? outer.documentBase : base };
+    const located = { ...scope, json };
+    this.#scopes.set(json, scope);
+    if (base !== outer.base && !(mayBeLabel && this.#places.has(base))) this.#places.set(base, located);
     const dynamic = own(json, '$recursiveAnchor') === true ? '' : own(json, '$dynamicAnchor');
     for (const anchor of [own(json, '$anchor'), dynamic, anchorOfId]) {
       if (typeof anchor === 'string' && anchor !== '') this.#places.set(`${base}#${anchor}`, located);
@@ -111,7 +116,7 @@ export class Documents {
       if (!anchors.has(dynamic)) anchors.set(dynamic, located);
       this.#dynamicAnchors.set(base, anchors);
     }
-    return { base, draft };
+    return scope;
   }
 
   #follow(start: Located, pointer: string): Located | undefined {

@@ -1,7 +1,7 @@
 import { formatExactly } from '@streambus/runtime';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
 import { isObject, type Json, own, parseJson, sortKeys } from '../base/json.ts';
-import type { Schema, SchemaReference } from '../base/schema.ts';
+import type { ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { encodeText } from '../binary/byte-writer.ts';
 import { JsonComparison } from './compare.ts';
@@ -19,9 +19,9 @@ export class JsonSchema implements Schema {
   readonly #findWarnings: () => string[];
 
   /** @throws SchemaError */
-  constructor(text: string, references: readonly SchemaReference[] = []) {
+  constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
     this.json = parseJson(text);
-    const { root, findWarnings } = parseJsonSchema(this.json, references);
+    const { root, findWarnings } = parseJsonSchema(this.json, references, lenient);
     this.root = root;
     this.#findWarnings = findWarnings;
   }

@@ -58,12 +58,17 @@ export interface ParsedJsonSchema {
  *
  * @throws SchemaError
  */
-export function parseJsonSchema(json: Json, references: readonly SchemaReference[]): ParsedJsonSchema {
-  return new Parser(new Documents(json, references)).parse();
+export function parseJsonSchema(
+  json: Json,
+  references: readonly SchemaReference[],
+  isLenient: boolean,
+): ParsedJsonSchema {
+  return new Parser(new Documents(json, references), isLenient).parse();
 }
 
 class Parser {
   readonly #documents: Documents;
+  readonly #isLenient: boolean;
   /** Parsed nodes by their JSON object, because many references can lead to the same schema. */
   readonly #nodes = new Map<JsonObject, JsonNode>();
   /** References are resolved after their containing schema is parsed, because they can form cycles. */
@@ -73,8 +78,9 @@ class Parser {
   /** The first path at which each keyword that is not enforced occurs. */
   readonly #unenforced = new Map<string, string>();
 
-  constructor(documents: Documents) {
+  constructor(documents: Documents, isLenient: boolean) {
     this.#documents = documents;
+    this.#isLenient = isLenient;
   }
 
   parse(): ParsedJsonSchema {
@@ -91,8 +97,8 @@ class Parser {
     return { root, findWarnings };
   }
 
-  #nodeAt({ json, base, draft }: Located, path: string): JsonNode {
-    return this.#nodeOf(json, { base, draft, path, depth: 0 });
+  #nodeAt({ json, ...scope }: Located, path: string): JsonNode {
+    return this.#nodeOf(json, { ...scope, path, depth: 0 });
   }
 
   #nodeOf(json: Json, outer: Context): JsonNode {
@@ -109,7 +115,7 @@ class Parser {
     const references = ['$ref', '$dynamicRef', '$recursiveRef'].filter((name) => Object.hasOwn(json, name));
     const standsAlone = references.length > 0 && context.draft.refStandsAlone;
     // Older drafts ignore an id beside a `$ref`, but many schemas rely on it.
-    const bases = standsAlone ? [outer.base, context.base] : [context.base];
+    const bases = standsAlone ? [outer.base, context.base, context.documentBase] : [context.base];
     for (const keyword of references.toReversed())
       this.#pending.push(() => this.#follow(node, keyword, json[keyword] as Json, bases, context.path));
     if (standsAlone) {
@@ -119,7 +125,7 @@ class Parser {
       return node;
     }
     readValues(node, json, context);
-    readNumbers(node, json, context);
+    readNumbers(node, json, context, this.#isLenient);
     this.#readText(node, json, context);
     this.#readCombinations(node, json, context);
     this.#readItems(node, json, context);
@@ -268,11 +274,13 @@ function readValues(node: JsonNode, json: JsonObject, { path }: Context): void {
   if (Object.hasOwn(json, 'default')) node.hasDefault = true;
 }
 
-function readNumbers(node: JsonNode, json: JsonObject, context: Context): void {
+function readNumbers(node: JsonNode, json: JsonObject, context: Context, isLenient: boolean): void {
   const { path, draft } = context;
   for (const name of limits) {
     const value = own(json, name);
     if (value === undefined || (draft.isDraft4 && typeof value === 'boolean')) continue;
+    // A limit beyond the range of a double, such as 1e400, is stored as null.
+    if (value === null && isLenient) continue;
     if (typeof value !== 'number' && typeof value !== 'bigint') {
       throw wrongKeyword(path, name, value, 'a number');
     }

@@ -141,3 +141,32 @@ describe('hostile JSON Schemas and documents', () => {
     expect(schema.findReadProblems(schema)).toEqual([]);
   });
 });
+
+describe('a nested id of draft 4', () => {
+  const draft4 = { $schema: 'http://json-schema.org/draft-04/schema#', definitions: { d: { type: 'string' } } };
+  const items = { $ref: '#/definitions/d' };
+
+  it.each([
+    ['hides no definition of the document', { items: { id: 'a', items } }],
+    [
+      'does not replace the document',
+      { id: 'http://a.test/', items: { id: 'a', items }, not: { id: 'b', allOf: [{ id: '/', type: 'null' }] } },
+    ],
+    ['does not replace a reference', { items: { items: { id: 'text', $ref: 'text' } } }],
+    [
+      'has its own definitions first',
+      { definitions: { d: {} }, items: { id: 'a', definitions: draft4.definitions, items } },
+    ],
+  ])('%s', (_, keywords) => {
+    const schema = parse({ ...draft4, ...keywords }, [{ name: 'text', text: '{"type":"string"}' }]);
+    expect(schema.decode(Buffer.from('[["a"]]'))).toEqual([['a']]);
+    expect(problemOf(() => schema.decode(Buffer.from('[[1]]')))).toContain('1 is not of the type string');
+  });
+});
+
+it('opens the stored text of a schema with a limit beyond the range of a double', () => {
+  const { text } = new JsonSchema('{"minimum":0,"maximum":1.79769313486232E+308}');
+  const stored = new JsonSchema(text, [], { lenient: true });
+  expect(stored.decode(Buffer.from('1e300'))).toBe(1e300);
+  expect(problemOf(() => stored.decode(Buffer.from('-1')))).toContain('less than 0');
+});
