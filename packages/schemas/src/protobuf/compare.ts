@@ -81,13 +81,12 @@ export class ProtoComparison {
     }
     if (reader.keyType !== undefined && writer.keyType !== undefined)
       this.#compareTypes(reader, reader.keyType, writer.keyType, `${path}{}`, depth);
-    // Repeated numbers are packed and single numbers are not, so their encodings are incompatible.
-    const isRepeated = reader.label === 'repeated';
-    if (isRepeated !== (writer.label === 'repeated') && canBePacked(reader.type)) {
+    const label = findChangedLabel(reader, writer);
+    if (label !== undefined) {
       this.#report(
         'FIELD_NUMERIC_LABEL_CHANGED',
         path,
-        `the field ${reader.number} is repeated in ${isRepeated ? roles.reader : roles.writer} only`,
+        `the field ${reader.number} is ${label} in ${reader.label === label ? roles.reader : roles.writer} only`,
       );
       return;
     }
@@ -97,9 +96,9 @@ export class ProtoComparison {
   #compareTypes(field: Field, reader: FieldType, writer: FieldType, path: string, depth: number): void {
     const roles = this.#roles;
     const difference = `the field ${field.number} is ${describe(reader)} in ${roles.reader} and ${describe(writer)} in ${roles.writer}`;
-    if (typeof reader === 'object' && typeof writer === 'object' && reader.kind === writer.kind) {
+    if (isMessage(reader) && isMessage(writer)) {
       if (reader.fullName !== writer.fullName) this.#report('FIELD_NAMED_TYPE_CHANGED', path, difference);
-      else if (isMessage(reader) && isMessage(writer)) this.#canRead(reader, writer, path, depth);
+      else this.#canRead(reader, writer, path, depth);
     } else if (isMessage(reader) || isMessage(writer)) this.#report('FIELD_KIND_CHANGED', path, difference);
     else if (encodingOf(reader) !== encodingOf(writer)) this.#report('FIELD_SCALAR_KIND_CHANGED', path, difference);
   }
@@ -150,6 +149,17 @@ export class ProtoComparison {
   #report(code: string, path: string, message: string): void {
     this.problems.push({ code, path, message });
   }
+}
+
+/**
+ * Repeated numbers are packed and single numbers are not, and a record may lack an optional one. Like Confluent's
+ * registry, this looks only at the labels of numbers.
+ */
+function findChangedLabel(reader: Field, writer: Field): 'repeated' | 'required' | undefined {
+  if (!canBePacked(reader.type)) return undefined;
+  if ((reader.label === 'repeated') !== (writer.label === 'repeated')) return 'repeated';
+  const isChanged = (reader.label === 'required') !== (writer.label === 'required');
+  return isChanged && reader.oneof === undefined ? 'required' : undefined;
 }
 
 function describe(type: FieldType): string {

@@ -158,3 +158,18 @@ describe('Protobuf schemas', () => {
     expect(wide.findReadProblems(wide)).toEqual([]);
   });
 });
+
+it.each([
+  ['optional int32', 'required int32', ['FIELD_NUMERIC_LABEL_CHANGED']],
+  ['required E', 'optional E', ['FIELD_NUMERIC_LABEL_CHANGED']],
+  ['required int32', 'required int64', []],
+  ['optional E', 'optional F', []],
+])("classifies a change from %s to %s as Confluent's registry does", (old, next, codes) => {
+  const parse = (type: string) =>
+    new ProtobufSchema(`message M { ${type} a = 1; } enum E { A = 0; } enum F { B = 0; }`);
+  expect(
+    parse(next)
+      .findReadProblems(parse(old))
+      .map(({ code }) => code),
+  ).toEqual(codes);
+});
