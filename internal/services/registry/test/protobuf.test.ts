@@ -72,6 +72,27 @@ describe('a Protobuf schema', () => {
     ).toMatchObject({ id: 1 });
   });
 
+  const defined =
+    'import "google/protobuf/descriptor.proto"; extend google.protobuf.FileOptions { repeated string x = 1071; }';
+  const extend = (name: string, number: number) => `extend google.protobuf.FieldOptions { bool ${name} = ${number}; }`;
+  it.each([
+    ['services', 'service A {}', 'service B {}'],
+    ['extensions', extend('a', 1073), extend('b', 1072)],
+    ['repeated options', 'option (x) = "a";', 'option (x) = "b";'],
+    ['tags', 'option (confluent.file_meta).tags = "A";', 'option (confluent.file_meta).tags = "B";'],
+    ['unresolved extensions', 'extend Unknown { bool a = 1; }', 'extend Unknown { bool b = 2; }'],
+  ])('that was normalized by sorting its %s keeps its id', async (_, first, second) => {
+    const { register } = await startWith(proto3(`${defined} ${first} ${second} message M {}`));
+    const sent = proto3(`${defined} ${second} ${first} message M {}`);
+    expect(await register(sent, '?normalize=true')).toMatchObject({ id: 1 });
+  });
+
+  it('that was stored with a default of bytes escaped twice is found', async () => {
+    const withDefault = (literal: string) => `message M { optional bytes a = 1 [default = "${literal}"]; }`;
+    const { find } = await startWith(withDefault(String.raw`\\001`));
+    expect(await find(descriptorOf(withDefault(String.raw`\001`)))).toMatchObject({ id: 1 });
+  });
+
   it('keeps its id if a later version differs only in notation', async () => {
     const texts = ['[json_name = "a"]', ''].map(
       (options) => new ProtobufSchema(proto3(`message M { string a = 1 ${options}; }`)).text,

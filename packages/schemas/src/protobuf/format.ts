@@ -26,7 +26,7 @@ import { formatDefault, quote } from './literals.ts';
 import type { Options } from './options.ts';
 
 export interface ProtoForm extends Omit<OptionsForm, 'isHidden'> {
-  /** Sorts fields by number, and imports and reserved names by their text. */
+  /** Sorts fields and extensions by number, and services, imports and reserved names by their text. */
   readonly sorted?: boolean;
 }
 
@@ -105,7 +105,10 @@ class Formatter {
     if (file.package !== '') this.#add(`package ${checkName(file.package, dottedName)};`);
     this.#formatImports();
     this.#formatOptions(file.options);
-    for (const service of file.service) this.#formatService(service);
+    const services = this.#form.sorted
+      ? file.service.toSorted((one, other) => compareText(one.name, other.name))
+      : file.service;
+    for (const service of services) this.#formatService(service);
     const nested = new Nested(file.package, file.messageType, file.extension);
     this.#formatExtensions(file.extension, nested);
     this.#formatMessages(nested.take(), nested);
@@ -229,7 +232,10 @@ class Formatter {
   }
 
   #formatExtensions(fields: readonly FieldDescriptorProto[], nested: Nested): void {
-    for (const field of fields) {
+    const ordered = this.#form.sorted
+      ? fields.toSorted((one, other) => compareText(one.extendee, other.extendee) || one.number - other.number)
+      : fields;
+    for (const field of ordered) {
       this.#formatMessagesBefore([field], nested);
       this.#block(`extend ${checkName(field.extendee, dottedName)}`, () => this.#formatField(field, nested));
     }
@@ -274,6 +280,10 @@ class Formatter {
 interface Range {
   readonly start: number;
   readonly end: number;
+}
+
+export function compareText(one: string, other: string): number {
+  return Number(one > other) - Number(one < other);
 }
 
 function rangeOf(first: number, last: number, isMax: boolean): string {

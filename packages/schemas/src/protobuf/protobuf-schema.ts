@@ -10,7 +10,7 @@ import { createMessageExample } from './example.ts';
 import { formatProto } from './format.ts';
 import { findByIndexes, indexesOf } from './message-indexes.ts';
 import { messageOf } from './model.ts';
-import { reducedFormsOf } from './reduced-forms.ts';
+import { reducedFormsOf, sortOptionStatements } from './reduced-forms.ts';
 import { formatMessageTypes } from './types.ts';
 import { validateMessage } from './validate.ts';
 
@@ -24,10 +24,12 @@ export interface MessageOptions {
 export class ProtobufSchema implements Schema {
   readonly type = 'PROTOBUF';
   readonly #compiled: CompiledFile;
+  readonly #references: readonly SchemaReference[];
 
   /** @throws SchemaError */
   constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
     this.#compiled = compile(text, references, lenient);
+    this.#references = references;
   }
 
   get typeName(): string {
@@ -58,6 +60,12 @@ export class ProtobufSchema implements Schema {
       identity: formatProto(reduced, { registry, canonical: true }),
       normalized: formatProto(reduced, { registry, canonical: true, sorted: true }),
     }));
+  }
+
+  /** `normalized` of the form in which a registry may have stored this schema after sorting its repeated options. */
+  get normalizedWithSortedOptions(): string | undefined {
+    const sorted = sortOptionStatements(this.#compiled.source);
+    return sorted && new ProtobufSchema(sorted, this.#references, { lenient: true }).normalized;
   }
 
   /** The whole `FileDescriptorProto` in base64, without the descriptors of imports. */

@@ -1,6 +1,10 @@
-import type { DescriptorProto, FileDescriptorProto } from '@bufbuild/protobuf/wkt';
-import { allMessages, defaultJsonName, has } from './descriptors.ts';
+import type { DescriptorProto, FileDescriptorProto, UninterpretedOption } from '@bufbuild/protobuf/wkt';
+import { allMessages, defaultJsonName, has, Type } from './descriptors.ts';
+import { compareText, formatProto } from './format.ts';
 import { library } from './library.ts';
+import { parseDefault } from './literals.ts';
+import { findOptions, formatOptionName } from './options.ts';
+import { parseProto } from './parse.ts';
 
 /** The value DELIMITED of `FeatureSet.MessageEncoding`. */
 const delimited = 2;
@@ -9,6 +13,22 @@ const delimited = 2;
 export function reducedFormsOf(whole: FileDescriptorProto, isFromDescriptor: boolean): FileDescriptorProto[] {
   const hasOneofOptions = [...allMessages(whole)].some(([{ oneofDecl }]) => oneofDecl.some(({ options }) => options));
   return [...(hasOneofOptions ? [withoutOneofOptions(whole)] : []), ...(isFromDescriptor ? [outlineOf(whole)] : [])];
+}
+
+/**
+ * Earlier releases normalized a file by sorting its option statements, which reorders the values of repeated options.
+ *
+ * @returns the file with sorted statements, or undefined if no option is repeated
+ */
+export function sortOptionStatements(source: string): string | undefined {
+  const file = parseProto(source, () => {});
+  const textOf = (option: UninterpretedOption): string => `${formatOptionName(option)} = ${option.aggregateValue};`;
+  const lists = findOptions(file)
+    .filter(({ target }) => target === 'File' || target === 'Message' || target === 'Enum')
+    .map(({ options }) => options.uninterpretedOption)
+    .filter((list) => new Set(list.map(({ name }) => name.at(-1)?.namePart.split('.').at(-1))).size < list.length);
+  for (const list of lists) list.sort((one, other) => compareText(textOf(one), textOf(other)));
+  return lists.length === 0 ? undefined : formatProto(file);
 }
 
 /** What was stored of a .proto text. */
@@ -46,6 +66,9 @@ function outlineOf(whole: FileDescriptorProto): FileDescriptorProto {
       for (const name of ['packed', 'deprecated'] as const)
         if (field.options !== undefined && has(field.options, name)) kept[name] = field.options[name];
       Object.assign(field, { options: kept, jsonName: defaultJsonName(field.name) });
+      // Defaults of bytes were escaped a second time.
+      if (field.type === Type.bytes && has(field, 'defaultValue'))
+        field.defaultValue = parseDefault('bytes', JSON.stringify(field.defaultValue)) ?? field.defaultValue;
     }
   }
   return file;

@@ -74,8 +74,11 @@ export class Catalog {
     isNormalized: boolean,
     hasOtherWords = false,
   ): Promise<readonly Version[]> {
+    const { type } = given.content;
     const candidates = new Set<StoredSchema>();
-    for (const { schema } of scope.state.context(scope.context).similar(given.content)) candidates.add(schema);
+    // The normal form of a .proto file lacks the extensions that cannot be resolved, which a stored version may have.
+    for (const text of new Set([given.content.text, ...(type === 'PROTOBUF' ? [given.forms.text] : [])]))
+      for (const { schema } of scope.state.context(scope.context).similar({ type, text })) candidates.add(schema);
     const versions = scope.state.subjects.get(subject)?.versions ?? [];
     const found: Version[] = [];
     for (const version of versions.toReversed()) {
@@ -133,9 +136,8 @@ export class Catalog {
     const stored = await this.#identify(scope, schema);
     if (stored === undefined) return content.text === schema.text && hasSameReferences(content, schema, false);
     if (hasSameReferences(content, schema, isNormalized)) {
-      return (
-        forms.identity === stored.identity || (isNormalized && forms.normalizedIdentity === stored.normalizedIdentity)
-      );
+      const normalized = isNormalized ? [forms.normalizedIdentity, forms.sortedIdentity] : [];
+      return forms.identity === stored.identity || normalized.includes(stored.normalizedIdentity);
     }
     // Java's serializer inlines the referenced types into the schema that it looks up.
     const isResolved = content.references.length === 0 && forms.resolvedIdentity !== undefined;

@@ -35,6 +35,8 @@ export interface SchemaForms {
   readonly normalizedIdentity: string;
   /** Avro only: equal for equivalent schemas, whether types are referenced or inlined. */
   readonly resolvedIdentity: string | undefined;
+  /** Protobuf only: the `normalizedIdentity` with which earlier releases stored a schema that has repeated options. */
+  readonly sortedIdentity: string | undefined;
   /** Protobuf only: the identities of the incomplete forms in which the schema may have been stored. */
   readonly reduced: readonly Pick<SchemaForms, 'identity' | 'normalizedIdentity'>[];
 }
@@ -66,6 +68,7 @@ export const schemaWork: SchemaWork = {
   read(source, isNew) {
     const schema = parseSchema(source.type, source.text, source.references, { lenient: !isNew });
     const { text, normalized } = schema;
+    const sorted = schema instanceof ProtobufSchema ? schema.normalizedWithSortedOptions : undefined;
     return {
       text,
       normalized,
@@ -73,6 +76,7 @@ export const schemaWork: SchemaWork = {
       identity: hash(schema.identity),
       normalizedIdentity: hash(normalized),
       resolvedIdentity: schema instanceof AvroSchema ? hash(schema.resolved) : undefined,
+      sortedIdentity: sorted && hash(sorted),
       reduced: (schema instanceof ProtobufSchema ? schema.reducedForms : []).map((form) => ({
         identity: hash(form.identity),
         normalizedIdentity: hash(form.normalized),
