@@ -18,6 +18,8 @@ const partitions = Number(process.env['TEST_PARTITIONS'] ?? 1);
 const name = 'jobs';
 const jobsPerPoison = 20_000;
 const tickMs = 50;
+/** A worker runs from source, which takes long on a busy machine. */
+const startTimeoutMs = 240_000;
 
 vi.setConfig({ testTimeout: 300_000 + 2 * durationMs });
 
@@ -38,7 +40,7 @@ class Workers implements AsyncDisposable {
   /** Sends a signal to a worker that has started, and waits for its end. */
   async signal(index: number, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     const worker = this.running[index];
-    await worker?.until('its start', (lines) => lines.length > 0);
+    await worker?.until('its start', (lines) => lines.length > 0, startTimeoutMs);
     await worker?.kill(signal);
   }
 
@@ -74,11 +76,14 @@ class Load {
   /** @param progress - the share of the jobs that may have been added by now */
   async run(progress: () => number): Promise<void> {
     const sent: Promise<void>[] = [];
-    while (sent.length < jobCount) {
-      while (sent.length < Math.min(progress(), 1) * jobCount) sent.push(this.#send(sent.length));
+    const errors: unknown[] = [];
+    const fail = (thrown: unknown): void => void errors.push(thrown);
+    while (sent.length < jobCount && errors.length === 0) {
+      while (sent.length < Math.min(progress(), 1) * jobCount) sent.push(this.#send(sent.length).catch(fail));
       await sleep(tickMs);
     }
     await Promise.all(sent);
+    if (errors.length > 0) throw errors[0];
   }
 
   async #send(index: number): Promise<void> {
@@ -141,7 +146,9 @@ it('loses no job, fails no innocent one, and runs none early or after its cancel
   const queue = client.queue<JobPlan>(name, { partitions, replicationFactor: 3 });
   await queue.counts();
   await using workers = new Workers(cluster.bootstrap);
-  await Promise.all(workers.running.map((worker) => worker.until('its start', (lines) => lines.length > 0)));
+  await Promise.all(
+    workers.running.map((worker) => worker.until('its start', (lines) => lines.length > 0, startTimeoutMs)),
+  );
 
   const load = new Load(queue, random);
   const round = Object.entries(faultsOf(cluster, workers, load, random));
