@@ -52,6 +52,20 @@ async function move(
 }
 
 describe('AlterPartitionReassignments', () => {
+  it('moves batches that exceed a lowered max.message.bytes', async () => {
+    const topic = fresh('lowered');
+    await createOn(topic, [[1]]);
+    await send(topic, 0, 'x'.repeat(10_000));
+    const configs = [{ name: 'max.message.bytes', configOperation: 0, value: '1000' }];
+    const resources = [{ resourceType: 2, resourceName: topic, configs }];
+    const { responses } = await client(2).call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+    expect(errorName(given(responses[0]).errorCode)).toBe('NONE');
+    expect(await move(2, topic, [[0, [2]]])).toEqual(['NONE']);
+    await expect.poll(() => partitionsOf(topic, 2)).toEqual([{ replicas: [2], isr: [2], leader: 2 }]);
+    const refused = await produce(client(2), { topic, partition: 0 }, [{ value: 'x'.repeat(10_000) }]);
+    expect(errorName(refused.errorCode)).toBe('MESSAGE_TOO_LARGE');
+  });
+
   it('moves partitions with their records, whichever broker is asked', async () => {
     for (const told of ids) {
       const topic = fresh('moved');

@@ -55,8 +55,8 @@ describe('retention', () => {
   });
 });
 
-it('a frame of the log has room for the largest batch', () => {
+it('max.message.bytes limits producers, and not the batches that a follower copies', () => {
   const { maxMessageBytes, log } = settings({ 'max.message.bytes': '5000' });
   expect(maxMessageBytes).toBe(5000);
-  expect(log.maxFrameBytes).toBeGreaterThan(5000);
+  expect(log.maxFrameBytes).toBe(2 ** 31 - 1);
 });

@@ -16,10 +16,10 @@ import { assert } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import { limits } from '@streambus/settings';
 
-/** Extra room in a frame, beyond a batch of the maximum size, for fields that later versions may add. */
-const frameSlackBytes = 1024;
-
-/** Maximum frame size of the log, which is also the maximum of `max.message.bytes`. */
+/**
+ * The log takes frames of any size. As in Kafka, `max.message.bytes` limits only producers: followers and mirrors copy
+ * batches that were accepted under another limit.
+ */
 const maxFrameBytes = 2 ** 31 - 1;
 
 /**
@@ -51,7 +51,6 @@ export function partitionSettings(
   };
   const policies = get('cleanup.policy');
   assert(Array.isArray(policies), 'cleanup.policy is a list');
-  const maxMessageBytes = count('max.message.bytes');
   const isRemote = get('remote.storage.enable') === true;
   // A remote topic can inherit `compact` from a broker's default. Its objects in the bucket cannot be compacted.
   const compacted = policies.includes('compact') && !isRemote && !isQueue(configs);
@@ -67,11 +66,9 @@ export function partitionSettings(
       indexIntervalBytes: Math.max(1, count('index.interval.bytes')),
       maxQueuedBytes: limits.maxQueuedAppendBytes,
       tailCacheBytes,
-      // The source cluster may have stored batches under a different limit, and a queue writes batches of its own.
-      maxFrameBytes:
-        mirroredBy || isQueue(configs) ? maxFrameBytes : Math.min(maxMessageBytes + frameSlackBytes, maxFrameBytes),
+      maxFrameBytes,
     },
-    maxMessageBytes,
+    maxMessageBytes: count('max.message.bytes'),
     maxRecordBytes: count('max.decompressed.message.bytes'),
     ...compressionSetting(get),
     // The delay of a job starts at its timestamp.
