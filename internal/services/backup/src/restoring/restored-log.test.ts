@@ -5,9 +5,10 @@ import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing'
 import { expect, it } from 'vitest';
 import { RestoredLog } from './restored-log.ts';
 
-const batchBytes = 1024 * 1024;
+const mebibyte = 1024 * 1024;
 
-it('takes saved segments that are larger than what a log lets wait', async () => {
+/** Restores one backup segment, which has the offsets from 0 up to `toOffset`. @returns the written end offset */
+async function restore(batches: readonly Uint8Array[], toOffset: number): Promise<number> {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const clock = createManualClock();
   const options = { folder: '/data/log', segmentBytes: 2 ** 30, startOffset: 0, transactionsSinceMs: 0 };
@@ -18,24 +19,35 @@ it('takes saved segments that are larger than what a log lets wait', async () =>
     resources: createLogResources({ disk }),
     compression: createCompression(),
   });
-  const value = new Uint8Array(batchBytes);
-  const batches = Array.from({ length: 40 }, (_, baseOffset) =>
-    encodeRecordBatch([{ value }], { baseOffset, partitionLeaderEpoch: 0 }),
-  );
   const bytes = Buffer.concat(batches);
   const records = {
     bytes,
     reload: async () => bytes,
     objectMs: 0,
     fromOffset: 0,
-    toOffset: 40,
+    toOffset,
     startOffset: 0,
     epoch: 0,
     isSegment: true,
   };
   await clock.until(log.add(records));
-  const restored = await log.open();
-  expect(restored.endOffset).toBe(40);
-  expect(restored.writtenEndOffset).toBe(40);
+  const { writtenEndOffset } = await log.open();
   await clock.until(log.close());
+  return writtenEndOffset;
+}
+
+const batchAt = (baseOffset: number, sizeBytes: number): Uint8Array =>
+  encodeRecordBatch([{ value: new Uint8Array(sizeBytes) }], { baseOffset, partitionLeaderEpoch: 0 });
+
+it('takes saved segments that are larger than what a log lets wait', async () => {
+  const batches = Array.from({ length: 40 }, (_, offset) => batchAt(offset, mebibyte));
+  expect(await restore(batches, 40)).toBe(40);
+});
+
+it('takes a batch above the default frame limit of a log', async () => {
+  expect(await restore([batchAt(0, 65 * mebibyte)], 1)).toBe(1);
+});
+
+it('fills compacted offsets after a batch that is larger than the queue of a log', async () => {
+  expect(await restore([batchAt(0, 33 * mebibyte), batchAt(5, 1)], 10)).toBe(10);
 });

@@ -56,6 +56,8 @@ type WaitingRecords = Omit<SavedRecords, 'bytes'>;
 /** The key of a control record without effect: the version, and a type that Apache Kafka does not use. */
 const endOfGapKey = Uint8Array.of(0, 0, 0x53, 0x44);
 const maxOffsetSpan = 2 ** 31 - 1;
+/** The maximum of `max.message.bytes`. */
+const maxFrameBytes = 2 ** 31 - 1;
 /** The limit on batches that are queued for writing. */
 const maxQueuedBytes = 8 * 1024 * 1024;
 
@@ -264,7 +266,11 @@ export class RestoredLog {
     this.lastBatchEpoch = Math.max(this.lastBatchEpoch, batchPartitionLeaderEpoch(batch));
     this.lastProducerId = Math.max(this.lastProducerId, batchProducerId(batch));
     this.transactions.add(batch);
-    // A log refuses an append that is larger than a backup segment.
+    await this.#write(log, batch);
+  }
+
+  /** Waits for room first, because the queue of a log is smaller than a backup segment. */
+  async #write(log: Log, batch: Uint8Array): Promise<void> {
     if (this.#queuedBytes + batch.length > maxQueuedBytes) {
       await log.whenWritten(log.endOffset);
       this.#queuedBytes = 0;
@@ -279,8 +285,7 @@ export class RestoredLog {
     while (this.#log.endOffset < toOffset) {
       const firstOffset = this.#log.endOffset;
       const lastOffset = Math.min(toOffset, firstOffset + maxOffsetSpan) - 1;
-      const bytes = encodeEmptyBatch({ firstOffset, lastOffset, partitionLeaderEpoch });
-      this.#log.append(frameOf(bytes));
+      await this.#write(this.#log, encodeEmptyBatch({ firstOffset, lastOffset, partitionLeaderEpoch }));
     }
   }
 
@@ -306,7 +311,7 @@ export class RestoredLog {
 
   async #create(initialOffset: number): Promise<Log> {
     const { folder, segmentBytes } = this.#options;
-    const settings = { segmentBytes, sync: { kind: 'os' }, tailCacheBytes: 0 } as const;
+    const settings = { segmentBytes, maxFrameBytes, sync: { kind: 'os' }, tailCacheBytes: 0 } as const;
     return (await openLog({ folder, format: recordBatchFormat, initialOffset, ...settings }, this.#dependencies)).log;
   }
 }

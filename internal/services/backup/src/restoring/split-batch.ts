@@ -11,6 +11,7 @@ import {
   type Compression,
   decodeRecords,
   encodeRecordBatch,
+  maxUnpackedBytes,
 } from '@streambus/kafka';
 
 /**
@@ -27,7 +28,11 @@ export async function splitBatch(
   const baseOffset = batchBaseOffset(batch);
   const baseSequence = batchBaseSequence(batch);
   const parts: Uint8Array[] = [];
-  for (const record of decodeRecords(batch, 0, codec === undefined ? {} : { codec })) {
+  for (const record of decodeRecords(
+    batch,
+    0,
+    codec && { codec, maxDecompressedBytes: maxUnpackedBytes(batch.length) },
+  )) {
     if (record.offset < from || record.offset >= to) continue;
     const part = encodeRecordBatch([record], {
       baseOffset: record.offset,

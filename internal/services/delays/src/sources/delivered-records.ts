@@ -10,6 +10,7 @@ import {
   decodeRecords,
   encodeRecordBatch,
   type KafkaRecord,
+  maxUnpackedBytes,
 } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { type Clock, createTurns, type Random } from '@streambus/runtime';
@@ -88,7 +89,10 @@ async function deliveredIn(batch: Uint8Array, compression: Compression) {
   const found: { readonly record: KafkaRecord; readonly dueMs: number }[] = [];
   if (batchIsControl(batch) || batchIsTransactional(batch) || batchProducerId(batch) < 0) return found;
   const type = batchCompression(batch) ?? 'none';
-  const options = type === 'none' ? undefined : { codec: await compression.load(type) };
+  const options =
+    type === 'none'
+      ? undefined
+      : { codec: await compression.load(type), maxDecompressedBytes: maxUnpackedBytes(batch.length) };
   for (const record of decodeRecords(batch, 0, options)) {
     const last = record.headers.at(-1);
     if (last?.key !== deliverAtHeader || last.value === null) break;
