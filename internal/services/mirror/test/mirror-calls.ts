@@ -31,12 +31,8 @@ export function mirrorCalls(client: ProtocolClient, name: string) {
   };
 }
 
-/** Writes one record to partition 0 in a new transaction. @returns what ends it */
-export async function beginTransaction(
-  client: ProtocolClient,
-  topic: string,
-  value: string,
-): Promise<(committed: boolean, errorCode?: number) => Promise<void>> {
+/** Registers a new transactional producer. */
+export async function initProducer(client: ProtocolClient) {
   const transactionalId = fresh('producer');
   await client.call(apis.findCoordinator, 3, { key: transactionalId, keyType: 1 });
   let producer = { producerId: -1, producerEpoch: -1 };
@@ -47,6 +43,16 @@ export async function beginTransaction(
     return errorCode;
   };
   await expect.poll(initialize).toBe(0);
+  return { transactionalId, ...producer };
+}
+
+/** Writes one record to partition 0 in a new transaction. @returns what ends it */
+export async function beginTransaction(
+  client: ProtocolClient,
+  topic: string,
+  value: string,
+): Promise<(committed: boolean, errorCode?: number) => Promise<void>> {
+  const { transactionalId, ...producer } = await initProducer(client);
   await client.call(apis.addPartitionsToTxn, 3, {
     v3AndBelowTransactionalId: transactionalId,
     v3AndBelowProducerId: producer.producerId,

@@ -12,7 +12,7 @@ import {
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { beginTransaction, endOffsetOf, mirrorCalls } from './mirror-calls.ts';
+import { beginTransaction, endOffsetOf, initProducer, mirrorCalls } from './mirror-calls.ts';
 
 const config = { offsetsTopicNumPartitions: 1, transactionStateLogNumPartitions: 1 };
 const source = useBroker({ config });
@@ -241,6 +241,26 @@ describe('groups', () => {
     expect(await here.admin.groupOffsets('kitchen-2')).toMatchObject([{ offset: 3 }]);
     expect(await startOffsetHere('workers-1')).toMatchObject({ startOffset: 1 });
     expect(await startOffsetHere('workers-2')).toMatchObject({ startOffset: 3, lag: 0 });
+  });
+
+  it('refuses to stop while a transaction may still commit an offset of one of its topics', async () => {
+    const groupId = 'ledger';
+    const { topic, mirror } = await mirrored({}, { groups: groupId });
+    const unrelated = await mirrored({}, { groups: groupId });
+    await using there = connect(source.broker.bootstrap);
+    await using here = connect(target.broker.bootstrap);
+    for (const name of [topic, unrelated.topic])
+      await there.admin.setGroupOffsets(groupId, [{ topic: name, partition: 0, offset: 0 }]);
+    const producer = await initProducer(source.client);
+    await source.client.call(apis.addOffsetsToTxn, 3, { ...producer, groupId });
+    const topics = [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] }];
+    await source.client.call(apis.txnOffsetCommit, 2, { ...producer, groupId, topics });
+    const message = `groups are not copied: ledger (a transaction in the source cluster may still commit its offset of ${topic}-0)`;
+    expect(await mirror.stop()).toMatchObject({ state: 'active', isStopped: false, missing: [{ message }] });
+    expect(await unrelated.mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+    await source.client.call(apis.endTxn, 3, { ...producer, committed: true });
+    await expect.poll(() => mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+    expect(await here.admin.groupOffsets(groupId)).toContainEqual(expect.objectContaining({ topic, offset: 1 }));
   });
 
   it('does not apply the offsets of a recreated topic to the copy of its predecessor', async () => {

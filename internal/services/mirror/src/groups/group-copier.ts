@@ -44,7 +44,14 @@ export class GroupCopier {
     await this.#source.refresh();
     // Groups that are named without a pattern are looked up one by one.
     const unlisted = this.#definition.groups.includes('*') ? await this.#source.unlistedGroups() : [];
-    const found = await readGroups(this.#source.link, (id) => this.#isWanted(id) && groups.coordinates(id));
+    // A running application nearly always has a pending offset, so only a stop looks for them.
+    const isStopping = (name: string): boolean =>
+      store.state.topics.get(name)?.configs.get(topicMarks.state) === 'stopping';
+    const found = await readGroups(
+      this.#source.link,
+      (id) => this.#isWanted(id) && groups.coordinates(id),
+      [...this.#source.topics.keys()].some(isStopping),
+    );
     const selected = new Set(only);
     const isCopied = ({ topic: name, partition }: OffsetToCommit): boolean => {
       const topic = store.state.topics.get(name);
@@ -55,7 +62,11 @@ export class GroupCopier {
       if (identityProblem({ name, id }, this.#source.topics.get(name)) !== undefined) return false;
       return topic.partitions[partition] !== undefined && (selected.size === 0 || selected.has(name));
     };
-    const copied = found.map((group) => ({ ...group, offsets: group.offsets.filter(isCopied) }));
+    const copied = found.map((group) => ({
+      ...group,
+      offsets: group.offsets.filter(isCopied),
+      unstable: group.unstable.filter((offset) => isCopied(offset) && isStopping(offset.topic)),
+    }));
     const partitions = new Map(
       copied
         .flatMap(({ offsets }) => offsets)
@@ -76,6 +87,9 @@ export class GroupCopier {
   async #copy(group: SourceGroup, ends: ReadonlyMap<string, number>): Promise<string | undefined> {
     const { groups } = this.#dependencies;
     let problem = group.errorCode === 0 ? undefined : protocolError('in the source cluster', group.errorCode).message;
+    const [unstable] = group.unstable;
+    if (unstable !== undefined)
+      problem ??= `a transaction in the source cluster may still commit its offset of ${unstable.topic}-${unstable.partition}`;
     const present = await Promise.all(
       group.offsets.map(({ topic, partition }) => groups.committed(group, topic, partition)),
     );
