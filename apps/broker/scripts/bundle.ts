@@ -33,6 +33,9 @@ const awsModule = /\/node_modules\/@(?:aws|aws-sdk|smithy)\//;
 /** Generated code that every start loads. A third of it is indentation. */
 const wireModule = /\/codec\/src\/generated\//;
 
+/** Libraries that every start loads, each in a chunk of its own. */
+const startLibrary = /\/node_modules\/(?:pino|commander)\//;
+
 const manifest: Readonly<Record<'dependencies' | 'optionalDependencies', Readonly<Record<string, string>>>> =
   JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
 const external = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
@@ -107,7 +110,7 @@ function shakeAwsSdk(): Plugin {
 }
 
 function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
-  if (!moduleIds.some((id) => awsModule.test(id) || wireModule.test(id))) return code;
+  if (!moduleIds.some((id) => [awsModule, wireModule, startLibrary].some((pattern) => pattern.test(id)))) return code;
   // Names stay, for stack traces and because the SDK compares those of classes.
   return minifySync(fileName, code, { mangle: false, compress: false }).code;
 }

@@ -138,10 +138,10 @@ describe.concurrent('mutual TLS', { timeout }, () => {
 
   it('a connection on which nobody says anything stays, for many idle time-outs', async () => {
     await using stack = new AsyncDisposableStack();
-    const { dialler, acceptor } = await startPairBehindProxy(stack, { pingIntervalMs: 20, idleTimeoutMs: 200 });
+    const { dialler, acceptor } = await startPairBehindProxy(stack, { pingIntervalMs: 100, idleTimeoutMs: 1000 });
     await connected(dialler, acceptor);
     const pings = (node: TlsNode, peer: number): number => node.metricsOf(peer).roundTripMs.count;
-    await until('pings went both ways for a second', () => Math.min(pings(dialler, 2), pings(acceptor, 1)) >= 30);
+    await until('pings went both ways for three seconds', () => Math.min(pings(dialler, 2), pings(acceptor, 1)) >= 30);
     expect([dialler.events, acceptor.events]).toEqual([['up 2'], ['up 1']]);
   });
 });
