@@ -45,10 +45,19 @@ export function fuzzSchemas(seed: number, report: SchemaReport): void {
     const records = [...(example === undefined ? [] : [example]), randomRecord(dice, type), randomRecord(dice, type)];
     for (const record of records) {
       const isValid = attempt('validate', () => [schema.validate(record)]) !== undefined;
-      const isDecoded = attempt('decode', () => [schema.decode(record)]) !== undefined;
+      const isDecoded = attempt('decode', () => [decodeUnlessTooLarge(schema, record)]) !== undefined;
       if (isValid !== isDecoded)
         report.problems.push(`seed ${seed}: ${type} validate says ${isValid}, decode ${isDecoded}`);
       attempt('resolve', () => first?.decode(record, { writer: schema }));
     }
+  }
+}
+
+/** The value of a valid Protobuf record can exceed a limit that only decoding has. */
+function decodeUnlessTooLarge(schema: Schema, record: Uint8Array): void {
+  try {
+    schema.decode(record);
+  } catch (thrown) {
+    if (!(thrown instanceof SchemaError && /and its value more than \d+ fields$/.test(thrown.message))) throw thrown;
   }
 }
