@@ -37,7 +37,9 @@ it.each(['__GLOBAL', '__EMPTY', 'a%01b'])('rejects the subject name %s', async (
 
 it('does not change the settings of a read-only subject', async () => {
   const { send } = await startTestRegistry();
+  await send('PUT', '/config/orders', { compatibility: 'FULL' });
   await send('PUT', '/mode/orders', { mode: 'READONLY' });
+  expect((await send('DELETE', '/config/orders')).body).toMatchObject({ error_code: 42205 });
   expect((await send('PUT', '/config/orders', { compatibility: 'NONE' })).body).toMatchObject({ error_code: 42205 });
 });
 

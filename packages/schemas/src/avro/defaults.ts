@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, own, show } from '../base/json.ts';
+import { isObject, type Json, type JsonObject, show } from '../base/json.ts';
 import { deeper, maxComparisons, maxDefaultBytes } from '../base/limits.ts';
 import { SchemaError } from '../base/schema-error.ts';
 import { ByteWriter, encodeText } from '../binary/byte-writer.ts';
@@ -99,7 +99,7 @@ class DefaultEncoder {
 
   #record(type: RecordType, value: JsonObject, depth: number): boolean {
     return type.fields.every((field) => {
-      const given = own(value, field.name) ?? field.default;
+      const given = Object.hasOwn(value, field.name) ? value[field.name] : field.default;
       return given !== undefined && this.encode(field.type, given, depth);
     });
   }

@@ -3,7 +3,16 @@ import { type Json, show } from '../base/json.ts';
 import { deeper, maxComparisons, refuseComparison } from '../base/limits.ts';
 import { PairResults } from '../base/pair-results.ts';
 import { pushAll } from '../base/push-all.ts';
-import { type Choice, type Conjunction, conjunctionOf, differInTag, everyBase, split, typesOf } from './conjunction.ts';
+import {
+  type Choice,
+  type Conjunction,
+  conjunctionOf,
+  differInTag,
+  dynamicAnchorsOf,
+  everyBase,
+  split,
+  typesOf,
+} from './conjunction.ts';
 import { allows, type JsonKind, type JsonNode, kindOf } from './model.ts';
 import { isMultiple } from './numbers.ts';
 import { findRangeProblem } from './ranges.ts';
@@ -55,7 +64,23 @@ export class JsonComparison {
       ...bases.filter((base) => !this.#readBase(base, writer, path, depth)),
       ...choices.filter((choice) => !this.#readChoice(choice, writer, path, depth)),
     ];
-    return wrong.length === 0;
+    return this.#readOverrides(bases, writer, path, depth) && wrong.length === 0;
+  }
+
+  /** A `$dynamicRef` is compared by its static target, so the schemas that replace that target are compared here. */
+  #readOverrides(bases: readonly JsonNode[], writer: Conjunction, path: string, depth: number): boolean {
+    if (!bases.some(({ dynamicAnchors }) => dynamicAnchors)) return true;
+    const written = dynamicAnchorsOf(writer.bases);
+    for (const [name, wanted] of dynamicAnchorsOf(bases)) {
+      const given = written.get(name) ?? [];
+      if (given.length === 0 || (wanted.length < 2 && given.length < 2)) continue;
+      const start = this.problems.length;
+      if (this.canRead(wanted[0] as JsonNode, given[0] as JsonNode, path, depth)) continue;
+      this.problems.length = start;
+      const { reader, writer: other } = this.#roles;
+      return this.#report('$dynamicAnchor', path, `the anchor ${show(name)} allows less in ${reader} than in ${other}`);
+    }
+    return true;
   }
 
   /** An enum has a finite set of values, so validate each of them against the reader. */

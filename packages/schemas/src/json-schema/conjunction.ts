@@ -76,6 +76,14 @@ export function typesOf(bases: readonly JsonNode[]): ReadonlySet<JsonKind> {
   return new Set(kinds);
 }
 
+/** For each dynamic anchor, the schemas that declare it, outermost first. The first one replaces the others. */
+export function dynamicAnchorsOf(bases: readonly JsonNode[]): ReadonlyMap<string, readonly JsonNode[]> {
+  const declared = new Map<string, JsonNode[]>();
+  for (const anchors of new Set(bases.map(({ dynamicAnchors }) => dynamicAnchors)))
+    for (const [name, node] of anchors ?? []) declared.set(name, [...(declared.get(name) ?? []), node]);
+  return declared;
+}
+
 /** Whether two schemas allow different constants for one property, as the options of a tagged union do. */
 export function differInTag(one: JsonNode, other: JsonNode): boolean {
   const tags = tagsOf(one);

@@ -36,6 +36,7 @@ const validatingKeywords = new Set<string>([
   ...schemas,
   ...limits,
   ...'type enum const pattern items uniqueItems properties patternProperties required allOf anyOf oneOf'.split(' '),
+  ...'prefixItems additionalItems dependencies dependentRequired dependentSchemas format'.split(' '),
 ]);
 /** Keywords that restrict values in some validators. */
 const unenforcedKeywords = [
@@ -119,13 +120,13 @@ class Parser {
     for (const keyword of references.toReversed())
       this.#pending.push(() => this.#follow(node, keyword, json[keyword] as Json, bases, context.path));
     if (standsAlone) {
-      const ignored = Object.keys(json).find((keyword) => validatingKeywords.has(keyword));
-      if (ignored !== undefined)
+      for (const ignored of Object.keys(json).filter((keyword) => validatingKeywords.has(keyword)))
         this.#noteUnenforced(`"${ignored}" beside "$ref", before draft 2019-09,`, context.path);
       return node;
     }
     readValues(node, json, context);
     readNumbers(node, json, context, this.#isLenient);
+    readCounts(node, json, context);
     this.#readText(node, json, context);
     this.#readCombinations(node, json, context);
     this.#readItems(node, json, context);
@@ -296,13 +297,17 @@ function readNumbers(node: JsonNode, json: JsonObject, context: Context, isLenie
     node[exclusive] = node[limit];
     delete node[limit];
   }
+}
+
+function readCounts(node: JsonNode, json: JsonObject, { path }: Context): void {
   for (const name of counts) {
     const value = own(json, name);
     if (value === undefined) continue;
-    if (typeof value !== 'number' || !Number.isInteger(value) || value < 0) {
+    const count = typeof value === 'bigint' ? Number(value) : value;
+    if (typeof count !== 'number' || !Number.isInteger(count) || count < 0) {
       throw wrongKeyword(path, name, value, 'a count');
     }
-    node[name] = value;
+    node[name] = count;
   }
   if (own(json, 'uniqueItems') === true) node.uniqueItems = true;
 }

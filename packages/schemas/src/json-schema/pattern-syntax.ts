@@ -1,7 +1,9 @@
 /** A regular expression as its escapes, character classes, group starts, quantifiers and single characters. */
 export type Tokens = readonly string[];
 
-const escapes = /\\(?:[pPu]\{[^{}\\]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|c[A-Za-z]|.)/su.source;
+const surrogatePair = /\\u[dD][89abAB][\da-fA-F]{2}\\u[dD][c-fC-F][\da-fA-F]{2}/u;
+const singleEscapes = /\\(?:[pPu]\{[^{}\\]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|c[A-Za-z]|.)/su.source;
+const escapes = `${surrogatePair.source}|${singleEscapes}`;
 const inPattern = new RegExp(
   `${escapes}|\\[(?:\\\\.|[^\\]\\\\])*\\]?|\\(\\?(?:<?[=!]|:|<\\w+>)?|(?:[*+?]|\\{\\d+(?:,\\d*)?\\})\\??|.`,
   'gsu',
@@ -14,6 +16,11 @@ export function tokenize(source: string): Tokens {
 
 const isClass = (token: string): boolean => token.startsWith('[') && token.endsWith(']');
 const partsOf = (characterClass: string): string[] => characterClass.slice(1, -1).match(inClass) ?? [];
+
+/** Whether it has a class such as `[[:alpha:]]`, which JavaScript would read as a class followed by `]`. */
+export function hasPosixClass(tokens: Tokens): boolean {
+  return tokens.some((token) => isClass(token) && /.\[:\^?[a-z]+:\]$/s.test(token));
+}
 
 /** Rewrites what other engines accept, and JavaScript only without the flag `u`: `\-`, `[\w-.]`, a single `{`. */
 export function toUnicodeSyntax(tokens: Tokens): Tokens {
@@ -103,10 +110,12 @@ export function toRe2(tokens: Tokens): string {
       /^(\\[pP])\{(?:(?:Script|sc|General_Category|gc)=)?(\w+)\}$/,
       (_, start: string, name: string) => `${start}{${categories.get(name) ?? name}}`,
     );
-  const inside = (part: string): string => sets.get(part) ?? { '[': '\\[', '\\b': '\\x08' }[part] ?? property(part);
+  // Two escaped surrogates are one character.
+  const single = (part: string): string => (surrogatePair.test(part) ? JSON.parse(`"${part}"`) : property(part));
+  const inside = (part: string): string => sets.get(part) ?? { '[': '\\[', '\\b': '\\x08' }[part] ?? single(part);
   const translate = (token: string): string => {
     if (isClass(token)) return `[${partsOf(token).map(inside).join('')}]`;
-    return sets.has(token) ? `[${sets.get(token)}]` : property(token);
+    return sets.has(token) ? `[${sets.get(token)}]` : single(token);
   };
   return tokens.map((token) => wholeTokens.get(token) ?? translate(token)).join('');
 }

@@ -1,5 +1,5 @@
 import { RE2JS } from 're2js';
-import { backtrackingBound, isLinear, tokenize, toRe2, toUnicodeSyntax } from './pattern-syntax.ts';
+import { backtrackingBound, hasPosixClass, isLinear, tokenize, toRe2, toUnicodeSyntax } from './pattern-syntax.ts';
 
 /** JavaScript's engine is much faster, but backtracks. It is used where it cannot take more steps than this. */
 const maxNativeSteps = 50_000;
@@ -29,7 +29,8 @@ export class Pattern {
     // Python, Rust and Java write the flag into the pattern.
     const ignoresCase = source.startsWith('(?i)');
     const tokens = toUnicodeSyntax(tokenize(ignoresCase ? source.slice(4) : source));
-    this.#native = compileNative(tokens.join(''), ignoresCase ? 'iu' : 'u');
+    const isPosix = hasPosixClass(tokens) && compileNative(source, 'u') === undefined;
+    this.#native = isPosix ? undefined : compileNative(tokens.join(''), ignoresCase ? 'iu' : 'u');
     if (this.#native === undefined) this.#linearSource = source;
     else if (isLinear(tokens)) {
       this.#linearSource = (ignoresCase ? '(?i)' : '') + toRe2(tokens);

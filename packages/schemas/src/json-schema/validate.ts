@@ -54,6 +54,7 @@ function compile(schema: JsonNode): Compiled {
 
 function checkOf(schema: JsonNode): Check {
   if (schema.never) return (value, run) => run.reject(isNotAllowed, value);
+  if (schema.isOpaque) return opaqueCheck;
   const direct = directCheck(schema);
   const check =
     (schema.unevaluatedProperties ?? schema.unevaluatedItems) ? withUnevaluated(schema, direct, compile) : direct;
@@ -67,6 +68,14 @@ function checkOf(schema: JsonNode): Check {
     return verdict;
   };
 }
+
+/** A schema whose keywords are not known may evaluate any property or item. */
+const opaqueCheck: Check = (value, run, seen) => {
+  run.spend(1);
+  if (seen !== undefined && typeof value === 'object' && value !== null)
+    for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) seen.add(key);
+  return undecided;
+};
 
 const isNotAllowed = (value: Json): string => `${show(value)} is not allowed`;
 
@@ -101,7 +110,6 @@ function directCheck(schema: JsonNode): Check {
   const ofArray = allOf(arrayChecks(schema, compile));
   const ofObject = allOf(objectChecks(schema, compile));
   const combined = allOf(combinationChecks(schema, compile));
-  const best = schema.isOpaque ? undecided : valid;
   return (value, run, seen) => {
     run.spend(1);
     const bit = bitOf(value);
@@ -113,7 +121,7 @@ function directCheck(schema: JsonNode): Check {
     else if (bit === kindBits.object) verdict = ofObject?.(value as JsonObject, run, seen);
     else if (bit === kindBits.array) verdict = ofArray?.(value as Json[], run, seen);
     else if ((bit & kindBits.number) !== 0) verdict = ofNumber?.(value as number, run, seen);
-    verdict ??= best;
+    verdict ??= valid;
     if (combined !== undefined && verdict !== invalid) verdict = and(verdict, combined(value, run, seen));
     run.depth--;
     return verdict;

@@ -80,13 +80,9 @@ function writeList(field: Field, value: unknown, output: Output): void {
 
 function isDefault({ type }: Field, value: unknown): boolean {
   if (typeof type === 'object') return type.kind === 'enum' && (value === 0 || type.numbers.get(value as string) === 0);
-  return (
-    Object.is(value, 0) ||
-    value === 0n ||
-    value === false ||
-    value === '' ||
-    (value instanceof Uint8Array && value.length === 0)
-  );
+  if (type === 'string') return value === '';
+  if (type === 'bytes') return value instanceof Uint8Array && value.length === 0;
+  return type === 'bool' ? value === false : Object.is(value, 0) || value === 0n;
 }
 
 function writeMap({ number }: Field, entry: Message, value: unknown, output: Output): void {

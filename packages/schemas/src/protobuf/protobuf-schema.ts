@@ -1,10 +1,12 @@
-import type { DescMessage } from '@bufbuild/protobuf';
+import type { DescFile, DescMessage } from '@bufbuild/protobuf';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
+import { pushAll } from '../base/push-all.ts';
 import type { DecodeOptions, ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { ProtoComparison } from './compare.ts';
 import { type CompiledFile, compile, formatSource, serialize } from './compile.ts';
 import { decodeMessage } from './decode.ts';
+import { Presence } from './descriptors.ts';
 import { encodeMessage } from './encode.ts';
 import { createMessageExample } from './example.ts';
 import { formatProto } from './format.ts';
@@ -25,15 +27,24 @@ export class ProtobufSchema implements Schema {
   readonly type = 'PROTOBUF';
   readonly #compiled: CompiledFile;
   readonly #references: readonly SchemaReference[];
+  readonly #recordFile: DescFile;
 
   /** @throws SchemaError */
   constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
     this.#compiled = compile(text, references, lenient);
     this.#references = references;
+    this.#recordFile = recordFileOf(this.#compiled);
   }
 
   get typeName(): string {
-    return this.#compiled.file.messages[0]?.typeName ?? '';
+    return this.#recordFile.messages[0]?.typeName ?? '';
+  }
+
+  get warnings(): readonly string[] {
+    const messages = [...this.#recordFile.messages];
+    for (const message of messages) pushAll(messages, message.nestedMessages);
+    const required = messages.flatMap(({ fields }) => fields).find(({ presence }) => presence === Presence.required);
+    return required === undefined ? [] : [`${required.parent.typeName}.${required.name}: "required" is not enforced`];
   }
 
   get text(): string {
@@ -78,7 +89,10 @@ export class ProtobufSchema implements Schema {
       throw new SchemaError('INVALID_SCHEMA', `the schema of the writer is ${writer.type}, not PROTOBUF`);
     }
     const comparison = new ProtoComparison(roles, maxSteps);
-    comparison.compareFiles(this.#compiled.file, writer.#compiled.file);
+    // Confluent's registry rejects moving messages behind a public import, and so does this.
+    const areWrappers = [this, writer].every((schema) => schema.#recordFile !== schema.#compiled.file);
+    if (areWrappers) comparison.compareFiles(this.#recordFile, writer.#recordFile);
+    else comparison.compareFiles(this.#compiled.file, writer.#compiled.file);
     return comparison.problems;
   }
 
@@ -112,7 +126,7 @@ export class ProtobufSchema implements Schema {
    * the entries of maps as nested messages and others do not.
    */
   messageAt(place: readonly number[], content?: Uint8Array): string | undefined {
-    return findByIndexes(this.#compiled.file, place, content)?.typeName;
+    return findByIndexes(this.#recordFile, place, content)?.typeName;
   }
 
   /** The inverse of {@link messageAt}. @throws SchemaError INVALID_DATA if the message does not exist */
@@ -121,9 +135,17 @@ export class ProtobufSchema implements Schema {
   }
 
   #findMessage(name: string | undefined): DescMessage {
-    const { file, registry } = this.#compiled;
-    const found = name === undefined ? file.messages[0] : registry.getMessage(name);
+    const file = this.#recordFile;
+    const found = name === undefined ? file.messages[0] : this.#compiled.registry.getMessage(name);
     if (found?.file === file) return found;
     return refuseData(name === undefined ? 'the schema has no message' : `the schema has no message ${name}`);
   }
+}
+
+/** The file whose messages records use. As in Confluent's serializers, a lone `import public` stands for its file. */
+function recordFileOf({ proto, file, registry }: CompiledFile): DescFile {
+  const { messageType, enumType, service, extension, dependency, publicDependency } = proto;
+  const isEmpty = [messageType, enumType, service, extension].every(({ length }) => length === 0);
+  const isWrapper = isEmpty && dependency.length === 1 && publicDependency.length === 1;
+  return (isWrapper ? registry.getFile(dependency[0] as string) : undefined) ?? file;
 }

@@ -101,3 +101,11 @@ it('ignores a default of the wrong type only if it is lenient', () => {
 it('names the line of a trailing comma', () => {
   expect(() => new AvroSchema('[\n  "null",\n  "string",\n]\n')).toThrow(/^not JSON: Unexpected token '\]' in line 4$/);
 });
+
+describe('null in the default of a record', () => {
+  it.each([{}, { default: 'other' }])('is a value, for a field with %j', (own) => {
+    const inner = record('Inner', { name: 'a', type: ['string', 'null'], ...own });
+    const reader = parse(record('R', { name: 'inner', type: inner, default: { a: null } }));
+    expect(reader.decode(new Uint8Array(), { writer: parse(record('R')) })).toEqual({ inner: { a: null } });
+  });
+});

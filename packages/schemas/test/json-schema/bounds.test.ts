@@ -168,3 +168,40 @@ it('generates types for a value that contains itself, and for reserved words', (
     'export type case2 = caseRecordItem;\n\nexport type caseRecordItem = string | readonly caseRecordItem[];\n',
   );
 });
+
+describe('valid records', () => {
+  it.each([
+    [String.raw`^(?:\uD83D\uDE00)+$`, '😀😀', '😁'],
+    [String.raw`^(?:[\uD83D\uDE00-\uD83D\uDE4F])+$`, '😁', 'a'],
+    ['^[[:alpha:]_]+$', 'a_b', 'a1'],
+  ])('match %s', (pattern, matching, other) => {
+    expect([matching, other].map((text) => accepts({ pattern }, JSON.stringify(text)))).toEqual([true, false]);
+  });
+
+  it('may have properties that only a meta-schema evaluates', () => {
+    const schema = modern({ $ref: 'https://json-schema.org/draft/2020-12/schema', unevaluatedProperties: false });
+    expect(accepts(schema, '{"type":"string"}')).toBe(true);
+  });
+
+  it('are within a length limit of 64 bits', () => {
+    expect(parseSchema('JSON', '{"maxLength":9223372036854775807}').decode(Buffer.from('"a"'))).toBe('a');
+  });
+});
+
+it('warns of every keyword that is ignored beside $ref', () => {
+  const { warnings } = parse({ definitions: { a: {} }, $ref: '#/definitions/a', type: 'object', dependencies: {} });
+  expect(warnings).toEqual([expect.stringContaining('"type"'), expect.stringContaining('"dependencies"')]);
+});
+
+it('compares the schemas that replace the target of a $dynamicRef', () => {
+  const list = { $id: 'list', items: { $dynamicRef: '#T' }, $defs: { any: { $dynamicAnchor: 'T' } } };
+  const listOf = (type?: string) => ({
+    $id: 'https://example.com/root',
+    $ref: 'list',
+    $defs: { list, ...(type && { item: { $dynamicAnchor: 'T', type } }) },
+  });
+  expect(isCompatible(listOf('integer'), listOf('string'))).toBe(false);
+  expect(isCompatible(listOf(), listOf('string'))).toBe(false);
+  expect(isCompatible(listOf('integer'), listOf('number'))).toBe(true);
+  expect(isCompatible(listOf('integer'), listOf())).toBe(true);
+});

@@ -155,3 +155,33 @@ describe('compatibility', () => {
     expect(codesOf(before, after)).toEqual(codes);
   });
 });
+
+it.each([{ text: 0 }, { number: '' }, { number: false }, { flag: 0 }, { data: '' }])(
+  'rejects the default value of another type: %j',
+  (value) => {
+    const schema = proto3('message M { string text = 1; int32 number = 2; bool flag = 3; bytes data = 4; }');
+    expect(problemOf(() => schema.encode(value))).toMatch(/^INVALID_DATA/);
+  },
+);
+
+it('warns that required fields are not enforced', () => {
+  const schema = new ProtobufSchema('syntax = "proto2"; message M { message N { required int32 id = 1; } }');
+  expect(schema.warnings).toEqual(['M.N.id: "required" is not enforced']);
+  expect(proto3('message M { int32 id = 1; }').warnings).toEqual([]);
+});
+
+describe('a file with nothing but a public import', () => {
+  const wrapperOf = (type: string) =>
+    new ProtobufSchema('syntax = "proto3"; import public "a.proto";', [
+      { name: 'a.proto', text: `syntax = "proto3"; package acme; message M { ${type} a = 1; }` },
+    ]);
+
+  it('has the messages of the imported file', () => {
+    const record = openFrame(wrapperOf('string'), { id: 1, content: Uint8Array.of(0, 10, 1, 65) });
+    expect([record.typeName, record.decode()]).toEqual(['acme.M', { a: 'A' }]);
+  });
+
+  it('is compared by these messages', () => {
+    expect(wrapperOf('int32').findReadProblems(wrapperOf('string'))).toMatchObject([{ path: 'acme.M.a' }]);
+  });
+});

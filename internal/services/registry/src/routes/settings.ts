@@ -45,15 +45,19 @@ function readConfig(body: Body): { readonly config: Config; readonly removed: re
   return { config, removed };
 }
 
+function checkWritable({ reader }: Services, place: string): void {
+  const mode = modeInScope(reader.state, place);
+  if (isSubject(place) && mode.startsWith('READONLY'))
+    refuse('NOT_PERMITTED', `subject "${place}" is in mode ${mode}, which allows no change of its settings`);
+}
+
 async function putConfig(services: Services, request: RouteRequest): Promise<object> {
   const { reader } = services;
   const place = placeOf(request);
   if (isSubject(place)) checkSubjectName(services, place);
   const { config, removed } = readConfig(request.body);
   await reader.write(() => {
-    const mode = modeInScope(reader.state, place);
-    if (isSubject(place) && mode.startsWith('READONLY'))
-      refuse('NOT_PERMITTED', `subject "${place}" is in mode ${mode}, which allows no change of its settings`);
+    checkWritable(services, place);
     const merged = { ...reader.state.configs.get(place), ...config };
     const kept = Object.fromEntries(Object.entries(merged).filter(([name]) => !removed.includes(name)));
     return { records: [configRecord(place, kept)], result: undefined };
@@ -81,6 +85,7 @@ function configRoutes(services: Services): readonly Route[] {
         const config = reader.state.configs.get(place);
         if (config === undefined && isSubject(place))
           refuse('SUBJECT_NOT_FOUND', `subject "${place}" has no settings of its own`);
+        checkWritable(services, place);
         const result = { ...config, compatibilityLevel: configInScope(reader.state, place).compatibilityLevel };
         return { records: config === undefined ? [] : [configRecord(place, undefined)], result };
       }),
