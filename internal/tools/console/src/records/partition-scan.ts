@@ -88,7 +88,7 @@ export class PartitionScan {
 
   async #readNewer(): Promise<void> {
     const { cluster, decode, limit } = this.#options;
-    const batches = await readBatches(cluster, this.partition, this.#position, this.#bytes);
+    const batches = await readBatches(cluster, decode.clock, this.partition, this.#position, this.#bytes);
     this.#bytes = Math.min(4 * this.#bytes, maxBytes);
     if (batches === undefined || batches.bytes.length === 0) {
       this.#isDone = true;
@@ -116,7 +116,7 @@ export class PartitionScan {
     let firstTimeMs: number | undefined;
     let keptFrom: number | undefined;
     for (let at = from; at < to; ) {
-      const batches = await readBatches(cluster, this.partition, at, this.#bytes);
+      const batches = await readBatches(cluster, decode.clock, this.partition, at, this.#bytes);
       if (batches === undefined || batches.bytes.length === 0) break;
       readBytes += batches.bytes.length;
       // A search reads the whole batch now, as it would have to unpack it again for the next piece.

@@ -1,4 +1,11 @@
-import { type LedPartition, listOffsets, logStart, partitionName, valueAt } from '@streambus/client/admin';
+import {
+  isRemoteOffset,
+  type LedPartition,
+  listOffsets,
+  logStart,
+  partitionName,
+  valueAt,
+} from '@streambus/client/admin';
 import {
   apis,
   batchCompression,
@@ -16,7 +23,7 @@ import { type BrokerCalls, errorNameOf, isPassing } from './broker-calls.ts';
 const maxFetchBytes = 16 * 1024 * 1024;
 const readCommitted = 1;
 
-/** Reads all committed records of a partition; undefined while it has no leader. */
+/** Reads all committed records of a partition; undefined while it has no leader, or is loading from remote storage. */
 export async function readPartition(
   calls: BrokerCalls,
   source: LedPartition,
@@ -28,7 +35,10 @@ export async function readPartition(
     const fetched = await fetchFrom(calls, source, offset);
     if (fetched === undefined) return undefined;
     const next = await decode(fetched, offset, compression, records);
-    if (next === offset) return records;
+    if (next === offset) {
+      const isLoading = offset < fetched.lastStableOffset && (await isRemoteOffset(calls.transport, source, offset));
+      return isLoading ? undefined : records;
+    }
     offset = next;
   }
 }

@@ -1,6 +1,7 @@
-import { batchLastOffset, encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
+import { apis, batchLastOffset, encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
 import { expect, it } from 'vitest';
-import { findLastRecords, type LogRange } from './last-records.ts';
+import { findLastOffset, findLastRecords, type LogRange, timestampAt } from './last-records.ts';
+import type { AdminTransport } from './transport.ts';
 
 const producer = { producerId: 7, producerEpoch: 0 };
 
@@ -65,4 +66,32 @@ it.each([
   const start = 2;
   const fetchInRange = (at: number) => (at < start ? Promise.reject(new Error('OFFSET_OUT_OF_RANGE')) : fetch(at));
   expect(await findLastRecords({ start, end, fetch: fetchInRange }, count)).toBe(offset);
+});
+
+const orders = { topic: 'orders', partition: 0, leader: 1, start: 0, end: 3 };
+
+/** A leader with three records, whose first `emptyResponses` Fetch responses have none. */
+function leaderOf(localStart: number, emptyResponses: number): AdminTransport {
+  const batch = encodeRecordBatch([1000, 2000, 3000].map((timestamp) => ({ value: Buffer.from('a'), timestamp })));
+  const entry = { partitionIndex: 0, errorCode: 0, highWatermark: 3, lastStableOffset: 3 };
+  let fetches = 0;
+  const respond = (key: number): object =>
+    key === apis.listOffsets.key
+      ? { topics: [{ name: 'orders', partitions: [{ ...entry, offset: localStart }] }] }
+      : { responses: [{ partitions: [{ ...entry, records: fetches++ < emptyResponses ? null : batch }] }] };
+  return { call: async (_, api) => respond(api.key) as never };
+}
+
+it('waits for records that are loading from remote storage', async () => {
+  expect(await timestampAt(leaderOf(3, 2), orders, 1)).toBe(2000);
+  expect(await findLastOffset(leaderOf(3, 2), orders, 1)).toBe(2);
+});
+
+it('fails if remote storage does not deliver the records', async () => {
+  const error = { kafkaError: 'REQUEST_TIMED_OUT', retriable: true };
+  await expect(timestampAt(leaderOf(3, Infinity), orders, 1)).rejects.toMatchObject(error);
+});
+
+it('finds no timestamp if compaction has emptied the end of a local log', async () => {
+  expect(await timestampAt(leaderOf(0, Infinity), orders, 1)).toBeUndefined();
 });

@@ -13,6 +13,7 @@ import {
   errorCodes,
 } from '@streambus/kafka';
 import { protocolError } from '../../errors/protocol-error.ts';
+import { isRemoteOffset } from './offsets.ts';
 import { type LedPartition, partitionName } from './partitions.ts';
 import { requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
@@ -150,7 +151,10 @@ export async function timestampAt(
 
 /** Later versions identify topics by id. */
 const lastVersionWithNames = 12;
+/** The broker waits for remote storage in each attempt, by default for 500 ms. */
+const maxRemoteAttempts = 60;
 
+/** Returns no batches only if the log has none from this offset on. */
 async function fetchBatches(
   transport: AdminTransport,
   source: LedPartition,
@@ -160,12 +164,18 @@ async function fetchBatches(
   const { topic, partition, leader: broker } = source;
   const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: maxBytes }] }];
   const request = { maxWaitMs: 0, minBytes: 0, maxBytes, isolationLevel: committed ? 1 : 0, topics };
-  const response = await transport.call({ broker }, apis.fetch, request, { maxVersion: lastVersionWithNames });
   const what = `cannot read ${partitionName(source)}`;
-  const entry = response.responses[0]?.partitions[0];
-  // A broker returns no partitions to a client that exceeds its quota.
-  if (entry === undefined && response.throttleTimeMs > 0)
-    throw protocolError(what, errorCodes.THROTTLING_QUOTA_EXCEEDED);
-  requireSuccess(entry, what);
-  return { bytes: entry.records ?? new Uint8Array(), abortedTransactions: entry.abortedTransactions ?? [] };
+  for (let attempt = 0; attempt < maxRemoteAttempts; attempt++) {
+    const response = await transport.call({ broker }, apis.fetch, request, { maxVersion: lastVersionWithNames });
+    const entry = response.responses[0]?.partitions[0];
+    // A broker returns no partitions to a client that exceeds its quota.
+    if (entry === undefined && response.throttleTimeMs > 0)
+      throw protocolError(what, errorCodes.THROTTLING_QUOTA_EXCEEDED);
+    requireSuccess(entry, what);
+    const bytes = entry.records ?? new Uint8Array();
+    const isMissing = bytes.length === 0 && fetchOffset < (committed ? entry.lastStableOffset : entry.highWatermark);
+    if (!isMissing || !(await isRemoteOffset(transport, source, fetchOffset)))
+      return { bytes, abortedTransactions: entry.abortedTransactions ?? [] };
+  }
+  throw protocolError(what, errorCodes.REQUEST_TIMED_OUT, `offset ${fetchOffset} is still loading from remote storage`);
 }

@@ -1,12 +1,14 @@
 import { apis } from '@streambus/kafka';
 import { byTopic } from '../../transactions/by-topic.ts';
 import { callLeaders, indexPartitions, type LedPartition, partitionName } from './partitions.ts';
-import { type Errors, indexBy, type Results } from './results.ts';
+import { type Errors, indexBy, type Results, valueAt } from './results.ts';
 import { type AdminTransport, type ChangeOptions, defaultTimeoutMs } from './transport.ts';
 
 /** The protocol's timestamps for the two ends of a log. */
 export const logStart = -2;
 export const logEnd = -1;
+/** The first offset on the leader's disk (KIP-405). Older brokers read it as a time, and find their first record. */
+const localLogStart = -4;
 
 export interface ListOffsetsOptions {
   /** Whether the log ends at its first open transaction, as it does for `read_committed` consumers. */
@@ -34,6 +36,20 @@ export function listOffsets<Partition extends LedPartition>(
     return indexPartitions((await transport.call({ broker }, apis.listOffsets, body)).topics);
   };
   return callLeaders(partitions, 'cannot list offsets', request, ({ offset }) => offset);
+}
+
+/**
+ * Whether an offset is only in remote storage. A Fetch response without records then means that the leader is still
+ * loading them (`remote.fetch.max.wait.ms`), and not that there are none.
+ *
+ * @throws ClientError
+ */
+export async function isRemoteOffset(
+  transport: AdminTransport,
+  partition: LedPartition,
+  offset: number,
+): Promise<boolean> {
+  return offset < valueAt(await listOffsets(transport, [partition], localLogStart), partitionName(partition));
 }
 
 /** Deletes the records before an offset in each partition; {@link logEnd} deletes all. @returns by partition name */
