@@ -117,3 +117,22 @@ it('the next address is asked for schemas if a broker does not answer', async ()
   const shown = await run(['schemas', 'delete', 'found-value', '--yes'], '', bootstrap);
   expect(shown).toMatchObject({ code: 0, stdout: 'deleted 1 versions of found-value\n' });
 });
+
+it('produce refuses a schema with an encryption rule, unless rules are ignored', async () => {
+  const ruleSet = { domainRules: [{ name: 'hide', kind: 'TRANSFORM', mode: 'WRITEREAD', type: 'ENCRYPT' }] };
+  await fetch(`${test.broker.registryUrl}/subjects/secrets/versions`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ schema: '"string"', ruleSet }),
+  });
+  const produce = ['produce', 'secrets', '--schema', 'secrets'];
+  expect(await run(produce, '"a"\n')).toMatchObject({ code: 1, stderr: expect.stringContaining('the rule "hide"') });
+  expect(await run([...produce, '--ignore-rules'], '"b"\n')).toMatchObject({ code: 0 });
+  expect(await read('secrets', '--decode')).toBe('"b"\n');
+});
+
+it('consume decodes with the context of the registry URL', async () => {
+  await register(':.eu:flags', '"boolean"');
+  await run(['produce', 'flags', '--schema', ':.eu:flags'], 'true\n');
+  expect(await read('flags', '--decode', '--registry', `${test.broker.registryUrl}/contexts/.eu`)).toBe('true\n');
+});

@@ -68,3 +68,64 @@ it('a topic of the client has the type of a subject', async () => {
   const missing = await runCli(['schemas', 'types', 'none', '--bootstrap', test.broker.bootstrap]);
   expect(missing).toMatchObject({ code: 1, stderr: expect.stringContaining('subject "none" does not exist') });
 });
+
+async function request(method: string, path: string, body?: object): Promise<void> {
+  const response = await fetch(`${test.broker.registryUrl}${path}`, {
+    method,
+    headers: { 'content-type': 'application/json' },
+    ...(body && { body: JSON.stringify(body) }),
+  });
+  expect(response.status).toBe(200);
+}
+
+const place = { topic: 'any', part: 'value' } as const;
+const codecOf = (subject: string, ignoreRules = false) =>
+  fromSubject({ registry: test.broker.registryUrl ?? '', subject, ignoreRules });
+
+it('ids and references are resolved in the context of the subject', async () => {
+  const references = [{ name: 'sum.proto', subject: 'sum', version: 1 }];
+  const contexts = { '': 'int32 fee = 1; int32 net = 2;', ':.eu:': 'int32 net = 1; int32 fee = 2;' };
+  for (const [context, fields] of Object.entries(contexts)) {
+    const schemaType = 'PROTOBUF';
+    const sum = `syntax = "proto3"; message Sum { ${fields} }`;
+    await request('POST', `/subjects/${context}sum/versions`, { schemaType, schema: sum });
+    const schema = 'syntax = "proto3"; import "sum.proto"; message Payment { Sum sum = 1; }';
+    await request('POST', `/subjects/${context}payments/versions`, { schemaType, schema, references });
+  }
+  const value = { sum: { net: 100, fee: 1 } };
+  const bytes = await codecOf(':.eu:payments').encode(value, place);
+  expect([...bytes.subarray(-4)]).toEqual([8, 100, 16, 1]);
+  expect(await codecOf(':.eu:payments').decode(bytes, place)).toEqual(value);
+});
+
+it('records of a soft-deleted subject can be read, but not written', async () => {
+  await register('retired', { name: 'item', type: 'string' });
+  const bytes = await codecOf('retired').encode({ item: 'tea' }, place);
+  await request('DELETE', '/subjects/retired');
+  const codec = codecOf('retired');
+  expect(await codec.decode(bytes, place)).toEqual({ item: 'tea' });
+  await expect(codec.encode({ item: 'tea' }, place)).rejects.toThrow('does not exist');
+});
+
+it.each([
+  ['domainRules', { kind: 'TRANSFORM', mode: 'WRITE' }, true],
+  ['encodingRules', { kind: 'TRANSFORM', mode: 'WRITEREAD' }, true],
+  ['domainRules', { kind: 'TRANSFORM', mode: 'WRITE', disabled: true }, false],
+  ['domainRules', { kind: 'TRANSFORM', mode: 'READ' }, false],
+  ['domainRules', { kind: 'CONDITION', mode: 'WRITE' }, false],
+  ['migrationRules', { kind: 'TRANSFORM', mode: 'UPGRADE' }, false],
+])('with %s %o, encoding is refused: %s', async (list, rule, isRefused) => {
+  const subject = fresh('rules');
+  const ruleSet = { [list]: [{ name: 'hide', ...rule }] };
+  await request('POST', `/subjects/${subject}/versions`, { schema: '"string"', ruleSet });
+  const outcome = await codecOf(subject)
+    .encode('secret', place)
+    .then(() => 'encoded', String);
+  expect(outcome).toContain(isRefused ? 'the rule "hide"' : 'encoded');
+  expect(await codecOf(subject).decode(await codecOf(subject, true).encode('secret', place), place)).toBe('secret');
+});
+
+it('a registry option that is not a URL is named', async () => {
+  await expect(fromSubject({ registry: 'localhost:9092' }).encode(1, place)).rejects.toThrow('is not a URL');
+  await expect(fromSubject({} as never).encode(1, place)).rejects.toThrow('"registry" of fromSubject has no URL');
+});

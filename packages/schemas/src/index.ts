@@ -21,3 +21,4 @@ export { type MessageOptions, ProtobufSchema } from './protobuf/protobuf-schema.
 export { readFrame, type SchemaFrame, type SchemaId, writeFrame } from './records/frame.ts';
 export { encodeFramed, type FramedRecord, openFrame } from './records/framed-record.ts';
 export { formatRecord, parseRecord } from './records/json-text.ts';
+export { assertNoWriteTransforms, type RuleSet } from './records/write-rules.ts';

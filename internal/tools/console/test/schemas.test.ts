@@ -133,3 +133,19 @@ it('versions of a schema are listed and compared', async () => {
   const unknown = callApi(test.broker, subjects.changes, { names, query: { from: 2, to: 9 } });
   await expect(unknown).rejects.toMatchObject({ status: 404 });
 });
+
+it('a record is not produced with a schema whose rule would encrypt it', async () => {
+  const topic = fresh('secrets');
+  await createTopic(test.client, topic, 1);
+  const ruleSet = { domainRules: [{ name: 'hide', kind: 'TRANSFORM', mode: 'WRITEREAD', type: 'ENCRYPT' }] };
+  await fetch(`${test.broker.registryUrl}/subjects/${topic}/versions`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ schema: '"string"', ruleSet }),
+  });
+  const body = { value: { subject: topic, json: '"a"' } };
+  await expect(callApi(test.broker, records.produce, { names: { topic }, body })).rejects.toMatchObject({
+    status: 400,
+    message: expect.stringContaining('the rule "hide"'),
+  });
+});

@@ -1,5 +1,6 @@
 import type { Schema, SchemaReference, SchemaType } from '../base/schema.ts';
 import { parseSchema } from '../parse-schema.ts';
+import type { RuleSet } from '../records/write-rules.ts';
 
 /** Sends a GET request to a registry's HTTP API, and rejects if it fails. @param path - such as `/schemas/ids/7` */
 export type AskRegistry = (path: string) => Promise<unknown>;
@@ -12,6 +13,8 @@ interface Reference {
 
 interface SchemaResponse {
   readonly id?: number;
+  readonly subject?: string;
+  readonly ruleSet?: RuleSet;
   readonly schema: string;
   readonly schemaType?: SchemaType;
   readonly references?: readonly Reference[];
@@ -19,26 +22,39 @@ interface SchemaResponse {
 
 const maxReferences = 1000;
 
-/** Fetches a schema and, recursively, its references. */
+/** Returns the context with which a subject begins, such as `:.staging:`, or an empty string. */
+export function contextPrefixOf(subject: string): string {
+  return /^:\.[^:]*:/.exec(subject)?.[0] ?? '';
+}
+
+/**
+ * Fetches a schema and, recursively, its references.
+ *
+ * @param context - the schema's context, such as `:.staging:`, if the response names no subject
+ */
 export async function readRegistered(
   ask: AskRegistry,
   path: string,
-): Promise<{ readonly id: number; readonly schema: Schema }> {
-  const { id = 0, schema, schemaType = 'AVRO', references = [] } = (await ask(path)) as SchemaResponse;
+  context = '',
+): Promise<{ readonly id: number; readonly schema: Schema; readonly ruleSet: RuleSet | undefined }> {
+  const response = (await ask(path)) as SchemaResponse;
+  const { id = 0, schema, schemaType = 'AVRO', references = [], ruleSet } = response;
   const found = new Map<string, SchemaReference>();
   const seen = new Set<string>();
-  const read = async ({ name, subject, version }: Reference): Promise<void> => {
+  const read = async ({ name, subject: given, version }: Reference, referrer: string): Promise<void> => {
     // References can form a cycle.
     if (seen.has(name)) return;
     if (seen.size >= maxReferences) throw new RangeError(`${path} has more than ${maxReferences} references`);
     seen.add(name);
+    // A reference without a context is in the context of the schema that has it.
+    const subject = contextPrefixOf(given) === '' ? contextPrefixOf(referrer) + given : given;
     // Old records may depend on versions that have since been soft-deleted.
     const place = `/subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`;
     const inner = (await ask(place)) as SchemaResponse;
     // A schema's dependencies must be listed before it.
-    for (const one of inner.references ?? []) await read(one);
+    for (const one of inner.references ?? []) await read(one, subject);
     found.set(name, { name, text: inner.schema });
   };
-  for (const reference of references) await read(reference);
-  return { id, schema: parseSchema(schemaType, schema, [...found.values()], { lenient: true }) };
+  for (const reference of references) await read(reference, response.subject ?? context);
+  return { id, schema: parseSchema(schemaType, schema, [...found.values()], { lenient: true }), ruleSet };
 }

@@ -2,7 +2,8 @@ import { AvroSchema } from '../avro/avro-schema.ts';
 import type { Schema } from '../base/schema.ts';
 import { readFrame, type SchemaId } from '../records/frame.ts';
 import { encodeFramed, openFrame } from '../records/framed-record.ts';
-import { type AskRegistry, readRegistered } from './registered-schemas.ts';
+import { assertNoWriteTransforms } from '../records/write-rules.ts';
+import { type AskRegistry, contextPrefixOf, readRegistered } from './registered-schemas.ts';
 
 export interface SubjectOptions {
   /** One or more registry URLs, such as `http://localhost:9092`. If one does not respond, the next is tried. */
@@ -13,6 +14,8 @@ export interface SubjectOptions {
   readonly message?: string;
   /** HTTP headers to send with each request, such as `authorization`. */
   readonly headers?: Readonly<Record<string, string>>;
+  /** Encodes values as they are, even if a rule of the schema would encrypt or mask them. Default: `encode` fails. */
+  readonly ignoreRules?: boolean;
 }
 
 /** The topic of a record, and whether the key or the value is being processed. */
@@ -40,21 +43,34 @@ type Registered = Awaited<ReturnType<typeof readRegistered>>;
  */
 export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCodec<Value> {
   const ask = createRegistryRequest(options);
+  const context = contextPrefixOf(options.subject ?? '');
   const known = new Map<string, Promise<Registered>>();
-  const read = (path: string): Promise<Registered> => {
-    const reading = known.get(path) ?? readRegistered(ask, path);
-    known.set(path, reading);
+  const cached = (key: string, load: () => Promise<Registered>): Promise<Registered> => {
+    const reading = known.get(key) ?? load();
+    known.set(key, reading);
     // Do not cache failures, because the registry may recover.
-    reading.catch(() => known.delete(path));
+    reading.catch(() => known.delete(key));
     return reading;
   };
-  const latest = ({ topic, part }: RecordPlace): Promise<Registered> =>
-    read(`/subjects/${encodeURIComponent(options.subject ?? `${topic}-${part}`)}/versions/latest`);
+  const read = (path: string): Promise<Registered> => cached(path, () => readRegistered(ask, path, context));
+  const latestPath = ({ topic, part }: RecordPlace): string =>
+    `/subjects/${encodeURIComponent(options.subject ?? `${topic}-${part}`)}/versions/latest`;
+  // Records outlive a soft delete of their subject.
+  const readReader = (path: string): Promise<Registered> =>
+    cached(`reader ${path}`, () =>
+      read(path).catch((error: { readonly status?: number }) => {
+        if (error.status !== 404) throw error;
+        return read(`${path}?deleted=true`);
+      }),
+    );
+  // Each context has its own ids.
+  const idQuery = context === '' ? '' : `?subject=${encodeURIComponent(options.subject ?? '')}`;
   const written = async (id: SchemaId): Promise<Schema> =>
-    (await read(typeof id === 'number' ? `/schemas/ids/${id}` : `/schemas/guids/${id}`)).schema;
+    (await read(typeof id === 'number' ? `/schemas/ids/${id}${idQuery}` : `/schemas/guids/${id}`)).schema;
   return {
     async encode(value, place) {
-      const { id, schema } = await latest(place);
+      const { id, schema, ruleSet } = await read(latestPath(place));
+      if (options.ignoreRules !== true) assertNoWriteTransforms(ruleSet);
       return encodeFramed(schema, id, value, options.message === undefined ? {} : { message: options.message });
     },
     async decode(bytes, place) {
@@ -62,14 +78,14 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
       if (frame === undefined) throw new TypeError('it does not begin with the id of a schema');
       const writer = await written(frame.id);
       if (!(writer instanceof AvroSchema)) return openFrame(writer, frame).decode() as Value;
-      const { schema: reader } = await latest(place);
+      const { schema: reader } = await readReader(latestPath(place));
       return reader.decode(frame.content, { writer }) as Value;
     },
   };
 }
 
 function createRegistryRequest({ registry, headers = {} }: SubjectOptions): AskRegistry {
-  const addresses = typeof registry === 'string' ? [registry] : registry;
+  const addresses = [registry ?? []].flat();
   return async (path) => {
     const failures: unknown[] = [];
     for (const address of addresses) {
@@ -80,13 +96,20 @@ function createRegistryRequest({ registry, headers = {} }: SubjectOptions): AskR
         const body = (await response.json()) as { readonly message?: string };
         if (response.ok) return body;
         const message = `${address}${path}: ${body.message ?? `status ${response.status}`}`;
-        failures.push(Object.assign(new Error(message), { retriable: response.status >= 500 }));
+        failures.push(
+          Object.assign(new Error(message), {
+            status: response.status,
+            retriable: response.status >= 500 || response.status === 429,
+          }),
+        );
         // All addresses serve the same schemas, so another one would return the same client error.
         if (response.status < 500) break;
       } catch (thrown) {
-        failures.push(Object.assign(new Error(`${address} does not respond`, { cause: thrown }), { retriable: true }));
+        const isUrl = URL.canParse(address) && /^https?:/i.test(address);
+        const problem = isUrl ? 'does not respond' : 'is not a URL such as http://localhost:9092';
+        failures.push(Object.assign(new Error(`${address} ${problem}`, { cause: thrown }), { retriable: true }));
       }
     }
-    throw failures.at(-1) ?? new Error('no address of a schema registry was given');
+    throw failures.at(-1) ?? new Error('the option "registry" of fromSubject has no URL');
   };
 }

@@ -7,7 +7,7 @@ import {
   type Startable,
   toError,
 } from '@streambus/runtime';
-import type { VersionProblem } from '@streambus/schemas';
+import { assertNoWriteTransforms, type VersionProblem } from '@streambus/schemas';
 import { errorCodes, RegistryError, type RegistryErrorCode, refuse } from '../base/registry-error.ts';
 import { Query } from '../http/query.ts';
 import { type Match, type Route, type RouteResponse, Router, readBody } from '../http/router.ts';
@@ -121,10 +121,11 @@ export class Registry implements Startable {
    *
    * @param json - the record, with bytes as `{"base64": "…"}`
    * @param message - the full name of a Protobuf message. Default: the first one of the schema
-   * @throws SchemaError if the record does not match the schema
+   * @throws SchemaError if the record does not match the schema, or a rule would transform it
    */
-  encodeRecord({ id, ...source }: RecordSchema, json: string, message?: string): Promise<Uint8Array> {
-    return this.#tools.encode(source.subjects[0] ?? '', plainSource(source), id, json, message);
+  async encodeRecord({ id, ...source }: RecordSchema, json: string, message?: string): Promise<Uint8Array> {
+    assertNoWriteTransforms(source.ruleSet);
+    return await this.#tools.encode(source.subjects[0] ?? '', plainSource(source), id, json, message);
   }
 
   /** Generates an example record for a schema, as JSON. @throws SchemaError if there is none, or only a large one */

@@ -1,5 +1,5 @@
 import type { Clock } from '@streambus/runtime';
-import type { SchemaReference, SchemaType } from '@streambus/schemas';
+import type { RuleSet, SchemaReference, SchemaType } from '@streambus/schemas';
 import { type Found, findByGuid } from '../state/guid.ts';
 import type { RegistryState } from '../state/state.ts';
 import type { Catalog } from './catalog.ts';
@@ -13,6 +13,7 @@ export interface RecordSchema {
   readonly references: readonly SchemaReference[];
   /** The subjects that have the schema; soft-deleted versions count, since their records stay. */
   readonly subjects: readonly string[];
+  readonly ruleSet?: RuleSet;
 }
 
 /** Finds the schema for the id in a record. */
@@ -27,5 +28,6 @@ export async function findRecordSchema(
   if (found === undefined) return undefined;
   const { schema, versions } = found;
   const source = catalog.sourceOf({ state, context: found.context }, schema);
-  return { ...source, id: schema.id, subjects: [...new Set([...versions].map(({ subject }) => subject))] };
+  const subjects = [...new Set([...versions].map(({ subject }) => subject))];
+  return { ...source, id: schema.id, subjects, ...(schema.ruleSet && { ruleSet: schema.ruleSet }) };
 }

@@ -82,6 +82,7 @@ export function define(command: Command, context: CliContext): void {
     .option('--schema <SUBJECT>', 'each value is JSON, to encode with the latest schema of this subject')
     .option('--key-schema <SUBJECT>', 'the same for keys, which may also be text without quotes')
     .option('--message <NAME>', 'the Protobuf message of the values (default: the first one of the schema)')
+    .option('--ignore-rules', 'encode even if a rule of the schema would encrypt or mask fields')
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
     .option('--json', 'print a summary as JSON');
   addConnectionOptions(command);

@@ -1,5 +1,5 @@
 import { toError } from '@streambus/runtime';
-import { encodeFramed, parseRecord, type Schema } from '@streambus/schemas';
+import { assertNoWriteTransforms, encodeFramed, parseRecord, type Schema } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import type { RecordContent } from '../../records/record.ts';
@@ -14,6 +14,7 @@ export interface EncodingOptions {
   readonly keySchema?: string;
   readonly message?: string;
   readonly registry?: string;
+  readonly ignoreRules?: true;
   /** Whether the values are rows with a string in every field. */
   readonly csv?: true;
 }
@@ -29,7 +30,7 @@ type EncodePart = (text: Buffer) => Buffer;
  * @param what - the operation, for the error message
  */
 export async function readEncoder(
-  { schema: subject, keySchema: keySubject, message, registry: url, csv }: EncodingOptions,
+  { schema: subject, keySchema: keySubject, message, registry: url, ignoreRules, csv }: EncodingOptions,
   connection: ClientConnection,
   what: string,
 ): Promise<EncodeRecord> {
@@ -41,7 +42,8 @@ export async function readEncoder(
   ): Promise<EncodePart | undefined> => {
     if (name === undefined) return undefined;
     const path = `${subjectPath(name)}/versions/latest`;
-    const { id, schema } = await readRegistered((place) => registry.ask('GET', place), path);
+    const { id, schema, ruleSet } = await readRegistered((place) => registry.ask('GET', place), path);
+    if (!ignoreRules) assertNoWriteTransforms(ruleSet);
     return (text) => {
       try {
         return Buffer.from(encodeFramed(schema, id, read(text.toString(), schema), options));
