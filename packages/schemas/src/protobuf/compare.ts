@@ -81,12 +81,13 @@ export class ProtoComparison {
     }
     if (reader.keyType !== undefined && writer.keyType !== undefined)
       this.#compareTypes(reader, reader.keyType, writer.keyType, `${path}{}`, depth);
-    const label = findChangedLabel(reader, writer);
-    if (label !== undefined) {
+    // Repeated numbers are packed and single numbers are not, so their encodings are incompatible.
+    const isRepeated = reader.label === 'repeated';
+    if (isRepeated !== (writer.label === 'repeated') && canBePacked(reader.type)) {
       this.#report(
         'FIELD_NUMERIC_LABEL_CHANGED',
         path,
-        `the field ${reader.number} is ${label} in ${reader.label === label ? roles.reader : roles.writer} only`,
+        `the field ${reader.number} is repeated in ${isRepeated ? roles.reader : roles.writer} only`,
       );
       return;
     }
@@ -149,17 +150,6 @@ export class ProtoComparison {
   #report(code: string, path: string, message: string): void {
     this.problems.push({ code, path, message });
   }
-}
-
-/**
- * Repeated numbers are packed and single numbers are not, and a record may lack an optional one. Like Confluent's
- * registry, this looks only at the labels of numbers.
- */
-function findChangedLabel(reader: Field, writer: Field): 'repeated' | 'required' | undefined {
-  if (!canBePacked(reader.type)) return undefined;
-  if ((reader.label === 'repeated') !== (writer.label === 'repeated')) return 'repeated';
-  const isChanged = (reader.label === 'required') !== (writer.label === 'required');
-  return isChanged && reader.oneof === undefined ? 'required' : undefined;
 }
 
 function describe(type: FieldType): string {

@@ -160,8 +160,7 @@ describe('Protobuf schemas', () => {
 });
 
 it.each([
-  ['optional int32', 'required int32', ['FIELD_NUMERIC_LABEL_CHANGED']],
-  ['required E', 'optional E', ['FIELD_NUMERIC_LABEL_CHANGED']],
+  ['optional int32', 'repeated int32', ['FIELD_NUMERIC_LABEL_CHANGED']],
   ['required int32', 'required int64', []],
   ['optional E', 'optional F', []],
 ])("classifies a change from %s to %s as Confluent's registry does", (old, next, codes) => {
