@@ -4,6 +4,7 @@ import { retryBounds } from '../cluster/retry-deadline.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { StartAt } from '../fetching/core/partition-fetch.ts';
 import type { Subscription } from '../topics/subscription.ts';
+import { FirstStart } from './first-start.ts';
 import { GroupBeginning } from './group-beginning.ts';
 import { isMembershipError } from './group-offsets.ts';
 import type { GroupReadOptions } from './group-options.ts';
@@ -22,12 +23,17 @@ export interface PartitionPositionsDependencies {
 export class PartitionPositions {
   readonly #dependencies: PartitionPositionsDependencies;
   readonly #beginnings = new Map<string, GroupBeginning>();
+  readonly #firstStart: FirstStart | undefined;
 
   /** Create it when the subscription has its initial topics. */
   constructor(dependencies: PartitionPositionsDependencies) {
     const { link, subscription, options } = dependencies;
     this.#dependencies = dependencies;
-    for (const topic of subscription.names) this.#beginnings.set(topic, new GroupBeginning(link, topic, options));
+    const { names, hasPatterns } = subscription;
+    this.#firstStart = hasPatterns && options.from === 'end' ? new FirstStart(link, names, options) : undefined;
+    for (const topic of names)
+      if (this.#firstStart === undefined || subscription.isRequired(topic))
+        this.#beginnings.set(topic, new GroupBeginning(link, topic, options));
   }
 
   /** Retries until each partition has a position or is revoked. @throws ClientError that is not retriable */
@@ -47,6 +53,7 @@ export class PartitionPositions {
       const identity = membership()?.identity;
       if (indexes.length === 0 || identity === undefined) return;
       try {
+        if (this.#firstStart !== undefined) await this.#firstStart.ensure(identity);
         const starts = await this.#beginningOf(topic).find(identity, indexes);
         for (const held of unlocated()) {
           const start = starts?.get(held.partition);

@@ -131,3 +131,21 @@ it('reports a handler that still runs on a partition that was lost during close'
   done.resolve();
   await expect(closed).rejects.toMatchObject({ abandoned: { unfinished: [{ topic: name }] } });
 });
+
+it("with from: 'end', reads a topic that a pattern first matches in a restart from its beginning", async () => {
+  const [prefix, group, cluster] = [unique('audit'), unique('g'), real.connect()];
+  const early = [await real.topic(2, {}, prefix), await real.topic(1, {}, prefix)];
+  for (const name of early) await cluster.send(name, { value: 'old' });
+  const seen: string[] = [];
+  const start = () =>
+    cluster.run(new RegExp(`^${prefix}`), { group, from: 'end' }, ({ value }) => seen.push(`${value}`));
+  const first = start();
+  await first.ready;
+  await first.close();
+  const late = await real.topic(1, {}, prefix);
+  await cluster.send(late, { value: 'while stopped' });
+  await start().ready;
+  await cluster.send(late, { value: 'after the restart' });
+  await expect.poll(() => seen.at(-1)).toBe('after the restart');
+  expect(seen).toEqual(['while stopped', 'after the restart']);
+});
