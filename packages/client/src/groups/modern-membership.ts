@@ -169,7 +169,9 @@ export class ModernMembership implements Membership {
 
   #handleError(errorCode: number, errorMessage: string | null): number {
     const { groupId, instanceId } = this.#settings;
-    if (errorCode === errorCodes.UNKNOWN_MEMBER_ID || errorCode === errorCodes.FENCED_MEMBER_EPOCH) {
+    // A group can be deleted once the sessions of its members have expired. Joining creates it again.
+    const isDeleted = errorCode === errorCodes.GROUP_ID_NOT_FOUND && this.#epoch > 0;
+    if (isDeleted || errorCode === errorCodes.UNKNOWN_MEMBER_ID || errorCode === errorCodes.FENCED_MEMBER_EPOCH) {
       this.#epoch = 0;
       this.#lose();
       return this.#backoff.next();

@@ -200,3 +200,25 @@ it('reports the error of a fetch for as long as it is retried', async () => {
   errorCode = 0;
   await expect.poll(() => consumer.status()).toMatchObject({ lag: 0, lastError: undefined });
 });
+
+it('joins again when its group was deleted after its session had expired', async () => {
+  const clock = createSkippingClock();
+  const broker = new Interceptor();
+  const [name, cluster] = [await real.topic(), real.connect({}, { clock, dial: broker.dial })];
+  const events: string[] = [];
+  const hooks = { onAssigned: () => void events.push('assigned'), onRevoked: () => void events.push('revoked') };
+  const consumer = cluster.run(name, { group: unique('g'), ...hooks }, ignore);
+  consumer.catch(({ message }) => events.push(message));
+  await expect.poll(clock.skipping(100, () => events)).toEqual(['assigned']);
+  let isRefused = false;
+  const refuseOnce =
+    (errorCode: number) =>
+    <Response extends object>(response: Response): Response => {
+      if (isRefused) return response;
+      isRefused = true;
+      return { ...response, errorCode };
+    };
+  broker.on(apis.consumerGroupHeartbeat, refuseOnce(errorCodes.GROUP_ID_NOT_FOUND));
+  broker.on(apis.heartbeat, refuseOnce(errorCodes.ILLEGAL_GENERATION));
+  await expect.poll(clock.skipping(1000, () => events)).toEqual(['assigned', 'revoked', 'assigned']);
+});
