@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { EachBatchPayload, EachMessagePayload } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
 
@@ -103,4 +103,40 @@ it('rejects transactional offsets of the previous generation while the member st
   const topics = [{ topic, partitions: [{ partition: 0, offset: '0' }] }];
   const sending = transaction.sendOffsets({ consumerGroupId: topic, topics }).finally(() => fault.clear());
   await expect(sending).rejects.toMatchObject({ type: 'ILLEGAL_GENERATION' });
+});
+
+it('sends heartbeats while it waits for the offsets of an open transaction', async () => {
+  const { topic, consumer, committed } = await setUp();
+  const heartbeats = await clients.broker.failRequests('Heartbeat', 'REBALANCE_IN_PROGRESS', { groupId: topic });
+  const options = { groupId: topic, times: Number.POSITIVE_INFINITY };
+  const fault = await clients.broker.failRequests('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS', options);
+  onTestFinished(() => fault.clear());
+  const running = consumer.run({ eachMessage: async () => {} });
+  await expect.poll(() => heartbeats.count).toBe(1);
+  await fault.clear();
+  await running;
+  await expect.poll(committed).toBe('3');
+});
+
+it.each([undefined, null])('rejects the offset %o in a batch and in a transaction', async (given) => {
+  const { topic, consumer, committed } = await setUp();
+  const offset = given as unknown as string;
+  const topics = [{ topic, partitions: [{ partition: 0, offset }] }];
+  const transaction = await (await clients.producer({ transactionalId: topic })).transaction();
+  const outcomes = Promise.withResolvers<PromiseSettledResult<unknown>[]>();
+  const eachBatch = async ({ resolveOffset, commitOffsetsIfNecessary, pause }: EachBatchPayload): Promise<void> => {
+    pause();
+    const calls = [
+      async () => resolveOffset(offset),
+      () => commitOffsetsIfNecessary({ topics }),
+      () => transaction.sendOffsets({ consumerGroupId: topic, topics }),
+    ];
+    outcomes.resolve(await Promise.allSettled(calls.map((call) => call())));
+  };
+  await consumer.run({ eachBatch, eachBatchAutoResolve: false });
+  const rejected = { reason: { name: 'KafkaJSNonRetriableError', message: expect.stringContaining('offset') } };
+  expect(await outcomes.promise).toMatchObject([rejected, rejected, rejected]);
+  await expect(transaction.commit()).rejects.toThrow();
+  await consumer.stop();
+  expect(await committed()).toBe('-1');
 });

@@ -1,6 +1,6 @@
 import { checkArray, checkString, invalid } from '../arguments/check.ts';
 import type { ConsumerSubscribeTopic, ConsumerSubscribeTopics } from '../types/consumer.ts';
-import type { TopicPartitionOffsetAndMetadata } from '../types/topics.ts';
+import type { Offsets, TopicPartitionOffsetAndMetadata } from '../types/topics.ts';
 
 const ends: ReadonlySet<number> = new Set([-1, -2]);
 
@@ -29,6 +29,16 @@ export function checkOffset(offset: string | number, allowsEnds: boolean): void 
   const isInteger = Number.isInteger(value) && offset !== null && String(offset).trim() !== '';
   if (isInteger && (value >= 0 || (allowsEnds && ends.has(value)))) return;
   throw invalid('offset', offset, `an integer from 0${allowsEnds ? ', -1 for the latest or -2 for the earliest' : ''}`);
+}
+
+/** As in kafkajs, -1 and -2 can be committed here. @throws KafkaJSNonRetriableError */
+export function checkOffsets({ topics = [] }: Partial<Offsets>): void {
+  for (const { topic, partitions } of topics) {
+    for (const { partition, offset } of partitions) {
+      checkPlace({ topic, partition });
+      checkOffset(offset, true);
+    }
+  }
 }
 
 /** @throws KafkaJSNonRetriableError */

@@ -1,5 +1,5 @@
 import { ClientError, type ClusterLink, type GroupMember } from '@streambus/client/parts';
-import { type Clock, delay, toError } from '@streambus/runtime';
+import { type Clock, delay, fallbackTo, toError } from '@streambus/runtime';
 import { backoffAfter, retriesOf } from '../connection/retry-times.ts';
 import { convertError, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../errors/errors.ts';
@@ -199,7 +199,7 @@ export class ConsumerRun implements RunningMember {
     // Applications await `run` at startup, so the first join times out like `connect`. The consumer then restarts.
     const timeoutMs = this.hasJoined ? undefined : link.settings.connectTimeoutMs;
     const joined = await this.#membership.join(this.#stopping.signal, timeoutMs);
-    const generation = await prepareGeneration({
+    const preparing = prepareGeneration({
       link,
       joined,
       topics,
@@ -210,6 +210,7 @@ export class ConsumerRun implements RunningMember {
       reader: this.#parts.reader,
       paused: this.#parts.paused,
     });
+    const generation = await this.#whileBeating(preparing);
     if (this.#isStopping) generation.end();
     this.#stopping.signal.throwIfAborted();
     // Listeners of GROUP_JOIN may seek and pause.
@@ -230,6 +231,28 @@ export class ConsumerRun implements RunningMember {
     emitter.emit(consumerEvents.GROUP_JOIN, payload);
     logger.info('Joined the group', { ...payload, topics: membership.topics });
     return generation;
+  }
+
+  /** An open transaction can delay the committed offsets beyond the session timeout. @throws if the member must rejoin */
+  async #whileBeating(preparing: Promise<Generation>): Promise<Generation> {
+    const interrupted = Promise.withResolvers<never>();
+    const heartbeats = new Heartbeats(this.#parts.clock, this.#parts.heartbeatMs, async () => {
+      try {
+        this.#stopping.signal.throwIfAborted();
+        await this.#membership.heartbeat();
+      } catch (thrown) {
+        if (this.#isStopping || membershipProblem(thrown) !== undefined) interrupted.reject(thrown);
+        else this.#handleCoordinatorError(thrown, undefined);
+      }
+    });
+    try {
+      return await Promise.race([preparing, interrupted.promise]);
+    } catch (thrown) {
+      void preparing.then((unused) => unused.end(), fallbackTo(undefined));
+      throw thrown;
+    } finally {
+      heartbeats.stop();
+    }
   }
 
   #startHeartbeats(generation: Generation): void {

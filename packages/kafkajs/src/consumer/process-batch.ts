@@ -5,6 +5,7 @@ import type { ConsumerRunConfig, EachBatchPayload, EachMessagePayload } from '..
 import type { Logger } from '../types/logger.ts';
 import type { Offsets, TopicOffsets } from '../types/topics.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
+import { checkOffset, checkOffsets } from './check-arguments.ts';
 import type { TakenBatch } from './partition-reader.ts';
 
 /** The operations that handlers can call, and the conditions that stop processing. */
@@ -75,11 +76,18 @@ async function wholeBatch(
   try {
     const payload: EachBatchPayload = {
       batch,
-      // Resolving the last message also skips the records after it that applications never see.
-      resolveOffset: (offset) => resolve(String(offset) === last ? batch.nextOffset : Number(offset) + 1),
+      resolveOffset(offset) {
+        // Resolving -1 returns to the first offset.
+        if (Number(offset) !== -1) checkOffset(offset, false);
+        // Resolving the last message also skips the records after it that applications never see.
+        resolve(String(offset) === last ? batch.nextOffset : Number(offset) + 1);
+      },
       heartbeat: () => context.heartbeat(),
       pause: () => context.pause(partition),
-      commitOffsetsIfNecessary: (offsets) => (offsets ? context.commit(offsets) : context.commitIfNecessary()),
+      async commitOffsetsIfNecessary(offsets) {
+        if (offsets) checkOffsets(offsets);
+        await (offsets ? context.commit(offsets) : context.commitIfNecessary());
+      },
       uncommittedOffsets: () => ({ topics: context.uncommitted() }),
       isRunning() {
         wasToldToStop ||= !context.isRunning();

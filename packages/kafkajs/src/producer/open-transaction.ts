@@ -3,6 +3,7 @@ import {
   type TransactionalProducer,
   UnknownCommitError,
 } from '@streambus/client/parts';
+import { checkOffsets } from '../consumer/check-arguments.ts';
 import type { RunningMember } from '../consumer/running-members.ts';
 import { convertError } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
@@ -67,6 +68,7 @@ export class OpenTransaction {
     );
     if (offsets.length === 0) return;
     try {
+      checkOffsets({ topics });
       const member = findMember();
       this.#afterCommit.push(() => member?.noteCommitted({ topics }));
       const withIds = offsets.map((each) => ({ ...each, topicId: member?.topicIdOf(each.topic, each.partition) }));
