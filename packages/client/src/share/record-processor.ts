@@ -8,6 +8,7 @@ import { invokeHandler } from '../handlers/invoke-handler.ts';
 import { isFinalFailure, retryBackoffMs } from '../handlers/retry-policy.ts';
 import { warn } from '../handlers/warn.ts';
 import { callSafely, messageOf } from '../options/callbacks.ts';
+import { warnOnce } from '../options/warn-once.ts';
 import { CallbackTimeouts } from '../reading/callback-timeouts.ts';
 import { DecodedRecord, type LimitCodec } from '../reading/received-record.ts';
 import type { Subscription } from '../topics/subscription.ts';
@@ -100,6 +101,7 @@ class RecordProcessor implements Processor {
   async #handleFailure(delivery: Delivery, record: DecodedRecord, thrown: unknown): Promise<void> {
     const { options } = this.#dependencies;
     const { deliveryCount } = delivery;
+    this.#warnOfUnknownLimit();
     const isLast = this.#isLast(delivery);
     const isPostponed = thrown instanceof RetryAfter && !isLast;
     const isFinal = !isPostponed && (isLast || isFinalFailure(options, thrown, deliveryCount));
@@ -133,6 +135,14 @@ class RecordProcessor implements Processor {
       }
     }
     return false;
+  }
+
+  #warnOfUnknownLimit(): void {
+    const { group, deadLetterTopic } = this.#dependencies.options;
+    if (deadLetterTopic === undefined || this.#host.worker.reports.maxDeliveries !== undefined) return;
+    warnOnce(
+      `cannot read share.delivery.count.limit of the group ${group}; if it is below ${defaultMaxDeliveries} and below maxAttempts, failed records are archived without a dead letter; grant DescribeConfigs on the group`,
+    );
   }
 
   #isLast({ deliveryCount }: Delivery): boolean {

@@ -1,8 +1,10 @@
+import { apis } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { json, NonRetryableError, RetryAfter, ShareConsumer, topic } from '../../src/index.ts';
 import { createCrashingPorts } from '../support/crashing-client.ts';
-import { forever, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+import { Interceptor } from '../support/intercept.ts';
+import { collectWarnings, forever, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -32,6 +34,18 @@ it('retries, postpones and dead-letters typed records', async () => {
   await expect.poll(() => real.values(dead)).toEqual(['"invalid"', '"broken"']);
   expect(failures.toSorted()).toEqual([...Array(5).fill('broken'), 'flaky', 'invalid']);
   expect(worker.status()).toMatchObject({ state: 'running', partitions: [{ topic: name, partition: 0 }] });
+});
+
+it('warns that dead letters depend on a delivery limit that it cannot read', async () => {
+  const warnings = collectWarnings();
+  const broker = new Interceptor()
+    .on(apis.describeConfigs, (response) => ({ ...response, results: [] }))
+    .on(apis.shareFetch, (response) => ({ ...response, attemptLimit: 0 }));
+  const [name, dead, cluster] = [await real.topic(), await real.topic(), real.connect({}, { dial: broker.dial })];
+  await cluster.send(name, { value: 'broken' });
+  const options = { group: unique('g'), deadLetterTopic: dead, onError: () => {} };
+  cluster.work(name, options, () => Promise.reject(new Error('down')));
+  await expect.poll(() => warnings.join()).toContain(`share.delivery.count.limit of the group ${options.group}`);
 });
 
 it('tells onError when the group archives a record', async () => {
