@@ -20,7 +20,7 @@ export async function runReadmeExample(
   const packageFolder = dirname(dirname(new URL(testUrl).pathname));
   const readme = await readFile(join(packageFolder, 'README.md'), 'utf8');
   const section = heading === '' ? readme : (readme.split(`\n## ${heading}\n`)[1] ?? '');
-  const code = /```ts\n([\s\S]*?)```/.exec(section)?.[1];
+  const code = /```ts(?: postgres)?\n([\s\S]*?)```/.exec(section)?.[1];
   if (code === undefined) throw new Error(`${packageFolder}/README.md has no \`\`\`ts block`);
   const folder = await mkdtemp(join(packageFolder, 'test', 'readme-example-'));
   try {

@@ -16,7 +16,7 @@ export interface Example {
   readonly args: readonly string[] | undefined;
 }
 
-/** The programs of a README: `ts` blocks, and `js` blocks that import something. Other `js` blocks are excerpts. */
+/** The programs of a README: `ts` blocks, and `js` blocks that import something. Other `js` blocks, and `ts excerpt`, are not run. */
 export function examplesOf(folder: string): Example[] {
   const text = readmeOf(folder);
   const readme = join(relative(root, folder), 'README.md');

@@ -173,7 +173,7 @@ function checkExports({ exports = {}, publishConfig }: Manifest): string[] {
 function checkReadme({ directory, readme, files }: WorkspacePackage): Violation[] {
   const where = `${directory}/README.md`;
   if (readme === undefined) return [violation(where, 'there is none')];
-  if (!readme.includes('```ts\n')) return [violation(where, 'it has no ```ts example')];
+  if (!/```ts(?: postgres)?\n/.test(readme)) return [violation(where, 'it has no ```ts example')];
   const test = files.find(({ path }) => path === `${directory}/test/readme.test.ts`);
   return test?.text.includes('runReadmeExample(') === true
     ? []
