@@ -59,6 +59,7 @@ export class Delivery implements ShareRecord {
   readonly #acknowledger: Acknowledger;
   #controller: AbortController | undefined;
   #isLost = false;
+  #isWatched = false;
   #abortReason: Error | undefined;
   #settled: Promise<void> | undefined;
   #settledAs: AcknowledgeType | undefined;
@@ -88,6 +89,7 @@ export class Delivery implements ShareRecord {
   }
 
   get signal(): AbortSignal {
+    this.#isWatched = true;
     this.#controller ??= new AbortController();
     if (this.#abortReason !== undefined) this.#controller.abort(this.#abortReason);
     return this.#controller.signal;
@@ -96,6 +98,17 @@ export class Delivery implements ShareRecord {
   /** Whether the record is no longer locked for this consumer. */
   get isLost(): boolean {
     return this.#isLost;
+  }
+
+  /** {@link isLost}, as the application reads it. */
+  checkLost(): boolean {
+    this.#isWatched = true;
+    return this.#isLost;
+  }
+
+  /** Whether the application could see the loss of the lock, and so may have returned without finishing its work. */
+  get mayBeInterrupted(): boolean {
+    return this.#isLost && this.#isWatched;
   }
 
   /** Whether the application has acknowledged the record. */
@@ -217,7 +230,7 @@ export class DeliveryAttempt implements Attempt {
   }
 
   get isLost(): boolean {
-    return this.#delivery.isLost;
+    return this.#delivery.checkLost();
   }
 
   get signal(): AbortSignal {

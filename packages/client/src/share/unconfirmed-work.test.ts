@@ -1,6 +1,7 @@
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
-import { Delivery } from './delivery.ts';
+import { Delivery, DeliveryAttempt } from './delivery.ts';
+import { ShareError } from './share-error.ts';
 import { UnconfirmedWork } from './unconfirmed-work.ts';
 
 const from = { topicId: 'id', topic: 'orders', partition: 0 };
@@ -45,4 +46,18 @@ it.each(['reject', 'release'] as const)('does not take an unconfirmed %s for a s
   void record[method]();
   work.add(record, Promise.resolve(true));
   expect(await work.take(deliver(1, 'one', 1))).toBe(false);
+});
+
+it.each([
+  ['signal', false],
+  ['isLost', false],
+  ['attempt', true],
+] as const)('after a lost lock, a handler that has read %s and returned counts as done: %s', async (field, isDone) => {
+  const work = new UnconfirmedWork();
+  const record = deliver(1, 'one', 1);
+  void new DeliveryAttempt(record)[field];
+  record.lose(new ShareError('SHARE_LOCK_LOST', 'the connection closed'));
+  void record.accept();
+  work.add(record, Promise.resolve(true));
+  expect(await work.take(deliver(1, 'one', 1))).toBe(isDone);
 });

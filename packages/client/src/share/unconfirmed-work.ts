@@ -12,7 +12,7 @@ interface Work {
 
 /**
  * Tracks records that lost their lock in a broker failure while or after being processed. If one is redelivered to this
- * consumer, it is not processed again.
+ * consumer, it is not processed again, unless its handler may have stopped early.
  */
 export class UnconfirmedWork {
   readonly #work = new Map<string, Work>();
@@ -37,6 +37,7 @@ export class UnconfirmedWork {
     // The entry stays during the wait, because another failover may deliver the record a third time.
     const isDone = isSame(work.record, record) && (await work.isDone);
     if (this.#work.get(key) === work) this.#work.delete(key);
+    if (work.record.mayBeInterrupted) return false;
     // The caller accepts the record, which must not turn a rejection or a release into a success.
     return isDone && (work.record.settledAs ?? acknowledgeTypes.accept) === acknowledgeTypes.accept;
   }
