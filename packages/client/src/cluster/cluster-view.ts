@@ -21,6 +21,7 @@ export interface TopicView {
   /** Undefined for brokers before Kafka 2.8. */
   readonly id: string | undefined;
   readonly isInternal: boolean;
+  readonly isQueue?: true;
   readonly partitions: readonly PartitionView[];
 }
 
@@ -122,7 +123,7 @@ export class ClusterView {
     this.#errors.delete(topic);
   }
 
-  #applyTopic({ errorCode, name, topicId, isInternal, partitions }: TopicResponse): void {
+  #applyTopic({ errorCode, name, topicId, isInternal, isQueue, partitions }: TopicResponse): void {
     if (name === null) return;
     if (errorCode === 0) this.#errors.delete(name);
     else this.#errors.set(name, errorCode);
@@ -138,7 +139,7 @@ export class ClusterView {
       .sort((one, other) => one.index - other.index);
     if (known?.id !== undefined && !isSame) this.#names.delete(known.id);
     if (id !== undefined) this.#names.set(id, name);
-    this.#topics.set(name, { name, id, isInternal, partitions: views });
+    this.#topics.set(name, { name, id, isInternal, ...(isQueue && { isQueue }), partitions: views });
   }
 }
 

@@ -4,7 +4,10 @@ import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import type { AddedJob } from './queue.ts';
 
 export interface JobSenderDependencies {
+  readonly name: string;
   send(record: OutgoingRecord): Promise<SentRecord>;
+  /** Whether the queue was deleted, and an ordinary topic has its name. */
+  isReplaced(): boolean;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
   ensure(): Promise<void> | undefined;
   /** Called when the queue turns out to be deleted. */
@@ -40,6 +43,11 @@ export class JobSender {
       if (!isMissing(thrown)) throw thrown;
       this.#dependencies.onMissing();
       sent = await this.#send(record);
+    }
+    // The producer follows a topic that is created again.
+    if (this.#dependencies.isReplaced()) {
+      const message = `the queue ${this.#dependencies.name} was deleted; the topic that has its name now is not a queue, and may have received the job as a record`;
+      throw new ClientError('CLIENT_INVALID', message, { outcome: 'unknown' });
     }
     return { id: id ?? jobRef(sent.partition, sent.offset), added: sent.isDuplicate !== true };
   }

@@ -20,6 +20,8 @@ interface SharedQueue {
   /** The latest options with settings for a new queue. */
   options: QueueOptions<never, unknown>;
   exists: boolean;
+  /** The id that the topic had when it was last known to be a queue. */
+  topicId?: string | undefined;
   ensuring: Promise<void> | undefined;
 }
 
@@ -69,7 +71,9 @@ export class Queues {
     // An ordinary topic in the place of a deleted queue would run delayed jobs at once.
     this.#link.neverCreate(name);
     const sender = new JobSender({
+      name,
       send: (record) => this.#send(name, record),
+      isReplaced: () => this.#isReplaced(name, shared),
       ensure: () => this.#ensure(name, shared),
       onMissing: () => {
         shared.exists = false;
@@ -81,8 +85,14 @@ export class Queues {
     return shared;
   }
 
+  /** Whether an ordinary topic has got the name of the queue. The id tells it from outdated metadata of the same topic. */
+  #isReplaced(name: string, { topicId }: SharedQueue): boolean {
+    const topic = this.#link.view.topic(name);
+    return topic !== undefined && topic.id !== topicId && !topic.isQueue;
+  }
+
   #ensure(name: string, shared: SharedQueue): Promise<void> | undefined {
-    if (shared.exists) return undefined;
+    if (shared.exists && !this.#isReplaced(name, shared)) return undefined;
     shared.ensuring ??= this.#createQueue(name, shared).finally(() => {
       shared.ensuring = undefined;
     });
@@ -95,7 +105,7 @@ export class Queues {
     const options = { partitions, replicationFactor, configs };
     try {
       await withRetries(this.#link, `create the queue ${name}`, (transport) => ensureQueue(transport, name, options));
-      await this.#link.topic(name);
+      shared.topicId = (await this.#link.topic(name)).id;
     } catch (thrown) {
       // The queue may exist by now, but the call that needed it has done nothing.
       throw thrown instanceof ClientError ? asNeverSent(thrown) : thrown;

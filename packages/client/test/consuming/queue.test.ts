@@ -1,7 +1,9 @@
 import { subscribe, tracingChannel, unsubscribe } from 'node:diagnostics_channel';
 import { defer } from '@streambus/runtime';
 import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
+import { nodePorts } from '../../src/connection/node-ports.ts';
 import {
+  type ClientPorts,
   type Job,
   NonRetryableError,
   type ProcessEvent,
@@ -155,6 +157,28 @@ it('uses no attempt for a job that close abandons', async () => {
   expect(await again.promise).toBe(1);
 });
 
+it('runs a job again whose handler returned because its lock was lost', async () => {
+  const queue = open();
+  await queue.add('export');
+  const connections: ReturnType<ClientPorts['dial']>[] = [];
+  const dial: ClientPorts['dial'] = (...parameters) => {
+    const connection = nodePorts(undefined).dial(...parameters);
+    connections.push(connection);
+    return connection;
+  };
+  const aborted: boolean[] = [];
+  const cluster = real.connect({}, { dial });
+  cluster.queue(queue.name).work(async (_, { signal }) => {
+    if (aborted.length === 0) {
+      for (const connection of connections) void connection.then((open) => open.destroy());
+      await new Promise((resolve) => signal.addEventListener('abort', resolve));
+    }
+    aborted.push(signal.aborted);
+  });
+  await settled(queue);
+  expect(aborted).toEqual([true, false]);
+});
+
 it('fails only the job that crashes its workers', async () => {
   const queue = open();
   await Promise.all(Array.from({ length: 20 }, (_, index) => queue.add(index)));
@@ -233,6 +257,16 @@ it('creates a deleted queue again, and not an ordinary topic', async () => {
   await expect.poll(clock.skipping(1000, () => result)).toBeDefined();
   expect(result).toEqual({ id: 'second', added: true });
   await settled(queue, { delayed: 1 });
+});
+
+it('refuses jobs once an ordinary topic has replaced the queue', async () => {
+  const queue = open();
+  await queue.add('first');
+  const { admin } = real.connect();
+  await admin.deleteTopic(queue.name);
+  await admin.createTopic(queue.name);
+  for (const data of ['second', 'third']) await expect(queue.add(data)).rejects.toThrow('is not a queue');
+  expect(await real.values(queue.name)).not.toContain('"third"');
 });
 
 it('publishes each attempt on the tracing channel', async () => {
