@@ -174,6 +174,21 @@ describe('retention', () => {
     expect(await fetchOne(world)).toMatchObject({ value: 'later', headers: { 'streambus.job.id': 'later' } });
   });
 
+  it('moves a job whose header name and error exceed the strings of the protocol', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    const headers = { ['k'.repeat(40_000)]: 'v' };
+    await clock.until(world.add([{ value: 'failed', headers }]));
+    const failure = JSON.stringify({ message: 'long', stack: '\0'.repeat(5456) });
+    await clock.until((await fetchOne(world)).acknowledge(reject, { failure }));
+    await clock.until(world.add([{ value: 'x'.repeat(200_000) }]));
+    await clock.until((await fetchOne(world)).acknowledge(accept));
+    await churn(world);
+    expect(world.partition.earliestOffset).toBeGreaterThan(0);
+    await clock.until(world.request('retry', { id: '@0-0' }));
+    expect(await fetchOne(world)).toMatchObject({ value: 'failed', headers });
+  });
+
   it('removes a failed job after its own retention', async () => {
     await using world = await createWorld(1, { 'streambus.queue.failed.retention.ms': '10000' });
     await world.clock.until(world.add([{ value: 'a' }, { value: 'b' }]));

@@ -7,6 +7,7 @@ import {
   encodeRecordBatch,
   KafkaError,
   type MessageOf,
+  type RecordHeader,
 } from '@streambus/kafka';
 import type { CheckedBatch } from '@streambus/replication';
 
@@ -69,7 +70,8 @@ const movedJobSchema = {
     headers: {
       type: 'array',
       versions: '0+',
-      items: { key: { type: 'string', versions: '0+' }, value: { type: 'bytes', versions: '0+', nullable: '0+' } },
+      // The name of a header can be longer than a string of the protocol.
+      items: { key: { type: 'bytes', versions: '0+' }, value: { type: 'bytes', versions: '0+', nullable: '0+' } },
     },
   },
 } as const;
@@ -77,7 +79,9 @@ const movedJobSchema = {
 export type Checkpoint = MessageOf<typeof checkpointSchema>;
 export type Change = Checkpoint['changes'][number];
 /** A delayed or failed job that continues at the offset of this record, so that the log before it can be removed. */
-export type MovedJob = MessageOf<typeof movedJobSchema>;
+export type MovedJob = Omit<MessageOf<typeof movedJobSchema>, 'headers'> & {
+  readonly headers: readonly RecordHeader[];
+};
 
 /** The content of a control batch that a queue has written: a checkpoint, and then one record for each moved job. */
 export interface StateBatch {
@@ -90,7 +94,7 @@ export interface StateBatch {
 export function encodeStateBatch(checkpoint: Checkpoint, moved: readonly MovedJob[], timestamp: number): CheckedBatch {
   const records = [
     { key: checkpointKey, value: encodeMessage(checkpointSchema, version, checkpoint, true) },
-    ...moved.map((job) => ({ key: movedJobKey, value: encodeMessage(movedJobSchema, version, job, true) })),
+    ...moved.map((job) => ({ key: movedJobKey, value: encodeMovedJob(job) })),
   ];
   return {
     kind: 'checked',
@@ -117,9 +121,19 @@ export function decodeStateBatch(batch: Uint8Array): StateBatch | undefined {
     if (value[0] !== 0 || value[1] !== version)
       throw new KafkaError('KAFKA_CORRUPT_BATCH', `the state of a queue has version ${value[1]}; expected ${version}`);
     if (isCheckpoint) checkpoint = decodeMessage(checkpointSchema, version, value, 2, false);
-    else moved.set(offset, decodeMessage(movedJobSchema, version, value, 2, false));
+    else moved.set(offset, decodeMovedJob(value));
   }
   return { checkpoint, moved };
+}
+
+function encodeMovedJob(job: MovedJob): Uint8Array {
+  const headers = job.headers.map(({ key, value }) => ({ key: Buffer.from(key), value }));
+  return encodeMessage(movedJobSchema, version, { ...job, headers }, true);
+}
+
+function decodeMovedJob(bytes: Uint8Array): MovedJob {
+  const job = decodeMessage(movedJobSchema, version, bytes, 2, false);
+  return { ...job, headers: job.headers.map(({ key, value }) => ({ key: Buffer.from(key).toString(), value })) };
 }
 
 /** The approximate size of a moved job in the log. */
