@@ -250,6 +250,17 @@ describe('a partition with remote storage', () => {
     expect(await readAll(partition)).toEqual(upTo(40, 7));
   });
 
+  it('keeps expired remote records that are still needed', async () => {
+    const remote = new FakeRemote();
+    await using partition = await open(remote);
+    await write(partition, 40);
+    await remote.copy(partition);
+    await partition.maintain();
+    remote.firstKept = 7;
+    await partition.maintain(3);
+    expect(await readAll(partition)).toEqual(upTo(40, 3));
+  });
+
   it('keeps local segments if the remote storage is turned off while it confirms them', async () => {
     const remote = new FakeRemote();
     await using partition = await open(remote);

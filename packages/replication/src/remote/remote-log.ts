@@ -113,7 +113,7 @@ export class RemoteLog {
   /**
    * Applies the retention of the disks and that of the partition. Followers remove what their leader has removed.
    *
-   * @param keptOffset - the records from here on stay on the disk
+   * @param keptOffset - the records from here on stay, on the disk if they are there
    * @returns whether the start of the log has changed
    */
   async retain(keptOffset: number): Promise<boolean> {
@@ -147,7 +147,7 @@ export class RemoteLog {
     }
     const [excessive] = this.#excessiveEnds(local, nowMs);
     this.#awaitedCopyOffset = excessive === undefined ? 0 : Math.max(excessive, neededOffset);
-    await this.#retainRemote(records, nowMs).catch((thrown: unknown) => {
+    await this.#retainRemote(records, nowMs, keptOffset).catch((thrown: unknown) => {
       // The remote storage reports its own failures, and the caller must learn of removed segments.
       if (!(thrown instanceof PartitionError && thrown.code === 'PARTITION_STORAGE_FAILED')) throw thrown;
     });
@@ -184,18 +184,20 @@ export class RemoteLog {
     return ends;
   }
 
-  async #retainRemote(records: RemoteRecords, nowMs: number): Promise<void> {
+  async #retainRemote(records: RemoteRecords, nowMs: number, keptOffset: number): Promise<void> {
     const { log, settings, logger } = this.#parts;
     const applied = settings();
     const { deleted, retentionMs, retentionBytes } = applied;
     const { startOffset: from } = this;
     if (!deleted || from >= log.startOffset || (retentionMs === undefined && retentionBytes === undefined)) return;
-    const start = await records.firstRetained({
+    const retained = await records.firstRetained({
       nowMs,
       retentionMs,
       endOffset: log.startOffset,
       retentionBytes: retentionBytes === undefined ? undefined : Math.max(0, retentionBytes - log.sizeBytes),
     });
+    // The unfinished jobs of a topic that has become a queue may be remote-only.
+    const start = Math.min(retained, keptOffset);
     if (start <= from || !hasSameRetention(applied, settings())) return;
     await this.#moveStart(start);
     logger.info({ from, to: start }, 'retention removed records from the remote storage');
