@@ -61,3 +61,21 @@ it('a mirror and a backup carry the state of a queue, and a copy of its records 
   await using cluster = connect(broker.bootstrap);
   await expect(cluster.queue('copy').counts()).rejects.toThrow('is not a queue');
 });
+
+it('reports a topic that has become a queue only in the source cluster', async () => {
+  await using source = await startBroker({ config: { offsetsTopicNumPartitions: 1 } });
+  await using cluster = connect(source.bootstrap);
+  await cluster.admin.createTopic('tips', { config: { 'streambus.queue.failed.retention.ms': 1000 } });
+  const mirror = mirrorCalls(target.client, 'tips');
+  await mirror.create(source.bootstrap, 'tips');
+  await mirror.whenMissing();
+  const settings = { 'streambus.queue.enable': 'true', 'streambus.queue.failed.retention.ms': '-1' };
+  await cluster.admin.configure({ topic: 'tips' }, settings);
+  await mirror.whenMissing(
+    expect.stringContaining('streambus.queue.enable is false here'),
+    expect.stringContaining('streambus.queue.failed.retention.ms is 1000 here'),
+  );
+  await using here = connect(target.broker.bootstrap);
+  await here.admin.configure({ topic: 'tips' }, settings);
+  expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+});

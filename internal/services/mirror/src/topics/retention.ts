@@ -1,6 +1,9 @@
+import { queueSettings } from '@streambus/kafka';
+
 /** A negative value means no limit. */
 const limitOf = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
 const isLower = (here: string, there: string): boolean => limitOf(here) < limitOf(there);
+const isTrue = (value = ''): boolean => value.trim().toLowerCase() === 'true';
 const policiesOf = (value: string): readonly string[] => value.split(',').flatMap((policy) => policy.trim() || []);
 
 /** Whether a value here removes records that the value in the source cluster keeps, by setting. */
@@ -10,6 +13,9 @@ const removesMore: Readonly<Record<string, (here: string, there: string) => bool
   'retention.bytes': isLower,
   'delete.retention.ms': isLower,
   'min.compaction.lag.ms': isLower,
+  // The retention of an ordinary topic removes unfinished jobs.
+  [queueSettings.enable]: (here, there) => isTrue(there) && !isTrue(here),
+  [queueSettings.failedRetentionMs]: isLower,
 };
 
 /** The topic settings that decide which records are removed. */
@@ -21,8 +27,10 @@ export function keepingMore(
   here: (name: string) => string | undefined,
 ): ReadonlyMap<string, string> {
   const policies = [there.get('cleanup.policy'), here('cleanup.policy')].flatMap((value) => policiesOf(value ?? ''));
-  const applies = (name: string): boolean =>
-    name === 'cleanup.policy' || policies.includes(name.startsWith('retention.') ? 'delete' : 'compact');
+  const applies = (name: string): boolean => {
+    if (name.startsWith('streambus.queue.')) return isTrue(there.get(queueSettings.enable));
+    return name === 'cleanup.policy' || policies.includes(name.startsWith('retention.') ? 'delete' : 'compact');
+  };
   return new Map(
     [...there].filter(([name, value]) => {
       const own = retentionSettings.includes(name) && applies(name) ? here(name) : undefined;

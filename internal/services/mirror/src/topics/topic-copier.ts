@@ -88,10 +88,16 @@ export class TopicCopier {
       const id = configs.get(topicMarks.topicId) ?? '';
       // A topic that is gone in the source cluster keeps its settings, also if another one has its name now.
       if (there === undefined || identityProblem({ name, id }, this.#source.topics.get(name)) !== undefined) continue;
+      // The comparison reports the copy of a queue that this cluster cannot hold.
+      if (this.#isUnsupportedQueue(there)) continue;
       const changes = changedSettings(configs, this.#settingsFor(there, partitions[0]?.replicas.length ?? 1));
       if (changes.length > 0) commands.push({ kind: 'configureTopic', name, changes });
     }
     if (commands.length > 0) await submitEach(this.#dependencies, commands);
+  }
+
+  #isUnsupportedQueue({ configured }: SourceSettings): boolean {
+    return isQueue(configured) && metadataLevel(this.#dependencies.store.state) < queuesFromLevel;
   }
 
   /** Defaults of the source cluster are copied only where those of this one would remove more records. */
@@ -116,7 +122,7 @@ export class TopicCopier {
     if (settings.configured.get(topicMarks.name)) return;
     const { store, clock, createTopic, defaultReplicationFactor } = this.#dependencies;
     // As an ordinary topic, the copy would run finished and delayed jobs.
-    if (isQueue(settings.configured) && metadataLevel(store.state) < queuesFromLevel)
+    if (this.#isUnsupportedQueue(settings))
       throw new MetadataError(
         'INVALID_CONFIG',
         `a queue needs metadata level ${queuesFromLevel} in the target cluster`,
