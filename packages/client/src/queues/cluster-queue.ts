@@ -257,12 +257,23 @@ export class ClusterQueue implements Queue {
     };
   }
 
-  #callForJob<Result>(verb: string, operation: (transport: AdminTransport) => Promise<Result>): Promise<Result> {
-    return this.#call(verb, (transport) => this.#dependencies.jobTransport.run(transport, operation));
+  async #callForJob<Result>(verb: string, operation: (transport: AdminTransport) => Promise<Result>): Promise<Result> {
+    let isRepeated = false;
+    const result = await this.#call(verb, (transport, mayBeApplied) => {
+      isRepeated = mayBeApplied;
+      return this.#dependencies.jobTransport.run(transport, operation);
+    });
+    // The attempt without a response may be the reason why the job is not found.
+    if (!isRepeated || result !== 'not-found') return result;
+    const message = `cannot tell whether the request to ${verb} the queue ${this.name} had an effect: its response was lost, and the job is no longer in that state`;
+    throw new ClientError('CLIENT_TIMEOUT', message, { outcome: 'unknown', retriable: true });
   }
 
   /** Runs an admin operation on the queue, which is created again if it was deleted. */
-  async #call<Result>(verb: string, operation: (transport: AdminTransport) => Promise<Result>): Promise<Result> {
+  async #call<Result>(
+    verb: string,
+    operation: (transport: AdminTransport, mayBeApplied: boolean) => Promise<Result>,
+  ): Promise<Result> {
     const { link, ensure, onMissing } = this.#dependencies;
     const attempt = async (): Promise<Result> => {
       await ensure();

@@ -105,6 +105,7 @@ class Load {
       throw thrown;
     });
     if (result === 'cancelled') job.cancelledMs = Date.now();
+    else if (result === 'unknown') job.mayBeCancelled = true;
     else if (result !== 'active') job.mayBeCancelled = epoch % 2 === 1 || epoch !== this.faultEpoch;
   }
 }

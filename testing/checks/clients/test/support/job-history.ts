@@ -6,7 +6,7 @@ export interface SentJob {
   readonly dueMs: number;
   /** When `cancel` returned `cancelled`. */
   cancelledMs?: number;
-  /** A cancel overlapped a broker fault, so it may have succeeded without saying so. */
+  /** A cancel had an unknown outcome, or overlapped a broker fault, so it may have succeeded without saying so. */
   mayBeCancelled?: boolean;
 }
 

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { ClusterQueue } from './cluster-queue.ts';
+
+/** Cancels a job with a first attempt that fails, and a second one that has this result. */
+function cancelAfter(outcome: 'unknown' | 'rejected', result: string): Promise<string> {
+  const retry = (_what: string, attempt: () => unknown, { onRetry }: { onRetry(error: object): void }) => {
+    onRetry({ outcome });
+    return attempt();
+  };
+  const dependencies = { link: { retry }, ensure() {}, jobTransport: { run: async () => result } };
+  return new ClusterQueue('mails', {}, dependencies as never).cancel('ann');
+}
+
+it('does not report a job as not found that an attempt without a response may have cancelled', async () => {
+  await expect(cancelAfter('unknown', 'not-found')).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(await cancelAfter('unknown', 'cancelled')).toBe('cancelled');
+  expect(await cancelAfter('rejected', 'not-found')).toBe('not-found');
+});
