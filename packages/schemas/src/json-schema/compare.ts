@@ -9,6 +9,7 @@ import {
   conjunctionOf,
   differInTag,
   dynamicAnchorsOf,
+  evaluatorsOf,
   everyBase,
   split,
   typesOf,
@@ -202,6 +203,31 @@ export class JsonComparison {
     return parts;
   }
 
+  /** Whether a subschema may evaluate a property or an item, so that the unevaluated keywords do not apply to it. */
+  #mayEvaluate(node: JsonNode, key: string | number): boolean {
+    const isItem = typeof key === 'number';
+    if ((isItem ? node.unevaluatedItems : node.unevaluatedProperties) === undefined) return false;
+    const parts = evaluatorsOf(node);
+    this.#spend(parts.length / valueStepsPerStep);
+    const schemas = parts.flatMap((part) => (isItem ? [itemAt(part, key), part.contains] : [...schemasOf(part, key)]));
+    return [...schemas, isItem ? node.contains : undefined].some((schema) => schema !== undefined && !schema.never);
+  }
+
+  /**
+   * What a schema of the writer guarantees for a property or an item. Its unevaluated keywords guarantee nothing for
+   * one that a subschema evaluates. They still match those of the reader if a subschema there evaluates it too, because
+   * the subschemas are compared separately.
+   */
+  #writtenAt(base: JsonNode, key: string | number, reader: JsonNode, wanted: JsonNode): readonly JsonNode[] {
+    const isUnevaluated = (node: JsonNode, schema: JsonNode): boolean =>
+      schema === node.unevaluatedItems || schema === node.unevaluatedProperties;
+    const schemas = typeof key === 'number' ? [itemAt(base, key) ?? anything] : schemasOf(base, key);
+    const [first] = schemas;
+    if (first === undefined) return [anything];
+    if (!isUnevaluated(base, first) || !this.#mayEvaluate(base, key)) return schemas;
+    return isUnevaluated(reader, wanted) && this.#mayEvaluate(reader, key) ? schemas : [anything];
+  }
+
   #readBase(reader: JsonNode, writer: Conjunction, path: string, depth: number): boolean {
     const roles = this.#roles;
     this.#spend(writer.bases.length);
@@ -277,7 +303,7 @@ export class JsonComparison {
       const inner = place < places ? `${path}[${place}]` : `${path}[]`;
       const test = (base: JsonNode): boolean => {
         if (base.maxItems !== undefined && base.maxItems <= place) return true;
-        return this.canRead(wanted, itemAt(base, place) ?? anything, inner, depth);
+        return this.#writtenAt(base, place, reader, wanted).some((item) => this.canRead(wanted, item, inner, depth));
       };
       this.#readPart(writer, test, inner);
     }
@@ -353,16 +379,16 @@ export class JsonComparison {
   #readProperties(reader: JsonNode, writer: Conjunction, path: string, depth: number): void {
     const parts = [...this.#partsOf(writer)];
     const hasOthers = reader.patternProperties !== undefined || otherProperties(reader) !== undefined;
-    const own = hasOthers ? parts.flatMap(({ properties }) => [...(properties?.keys() ?? [])]) : [];
+    const evaluators = writer.bases.flatMap((base) => (base.unevaluatedProperties ? evaluatorsOf(base) : []));
+    this.#spend(evaluators.length / valueStepsPerStep);
+    const own = hasOthers ? [...parts, ...evaluators].flatMap(({ properties }) => [...(properties?.keys() ?? [])]) : [];
     for (const name of new Set([...(reader.properties?.keys() ?? []), ...own])) {
       this.#spend((reader.patternProperties?.length ?? 0) + parts.length);
       for (const wanted of schemasOf(reader, name)) {
-        const test = (base: JsonNode): boolean => {
-          const written = schemasOf(base, name);
-          return (written.length === 0 ? [anything] : written).some((schema) =>
+        const test = (base: JsonNode): boolean =>
+          this.#writtenAt(base, name, reader, wanted).some((schema) =>
             this.canRead(wanted, schema, fieldPath(path, name), depth),
           );
-        };
         this.#readPart(writer, test, fieldPath(path, name));
       }
     }

@@ -42,6 +42,17 @@ export function everyBase({ bases, choices }: Conjunction): ReadonlySet<JsonNode
   return found;
 }
 
+/** The subschemas that may apply to the same value, and so exempt its parts from the unevaluated keywords. */
+export function evaluatorsOf(node: JsonNode): readonly JsonNode[] {
+  const found = new Set([node]);
+  for (const next of found) {
+    const conditional = [next.if, next.then, next.else];
+    for (const parts of [next.allOf, next.anyOf, next.oneOf, conditional, next.dependentSchemas?.values()])
+      for (const part of parts ?? []) if (part !== undefined) found.add(part);
+  }
+  return [...found].slice(1);
+}
+
 /** Splits a conjunction by the options of its first choice, or else by its types. Undefined if it cannot be split. */
 export function split({
   bases,

@@ -22,6 +22,13 @@ export function hasPosixClass(tokens: Tokens): boolean {
   return tokens.some((token) => isClass(token) && /.\[:\^?[a-z]+:\]$/s.test(token));
 }
 
+/** Whether it has an escape of Java or Python, such as `\Z`, that RE2 would read as a letter. */
+export function hasForeignEscape(tokens: Tokens): boolean {
+  return tokens
+    .flatMap((token) => (isClass(token) ? partsOf(token) : token))
+    .some((part) => /^\\[ehGHRVXZ]$/.test(part));
+}
+
 /** Rewrites what other engines accept, and JavaScript only without the flag `u`: `\-`, `[\w-.]`, a single `{`. */
 export function toUnicodeSyntax(tokens: Tokens): Tokens {
   const isSet = (part: string | undefined): boolean => /^\\[dDwWsSpP]/.test(part ?? '');

@@ -1,5 +1,13 @@
 import { RE2JS } from 're2js';
-import { backtrackingBound, hasPosixClass, isLinear, tokenize, toRe2, toUnicodeSyntax } from './pattern-syntax.ts';
+import {
+  backtrackingBound,
+  hasForeignEscape,
+  hasPosixClass,
+  isLinear,
+  tokenize,
+  toRe2,
+  toUnicodeSyntax,
+} from './pattern-syntax.ts';
 
 /** JavaScript's engine is much faster, but backtracks. It is used where it cannot take more steps than this. */
 const maxNativeSteps = 50_000;
@@ -31,7 +39,7 @@ export class Pattern {
     const tokens = toUnicodeSyntax(tokenize(ignoresCase ? source.slice(4) : source));
     const isPosix = hasPosixClass(tokens) && compileNative(source, 'u') === undefined;
     this.#native = isPosix ? undefined : compileNative(tokens.join(''), ignoresCase ? 'iu' : 'u');
-    if (this.#native === undefined) this.#linearSource = source;
+    if (this.#native === undefined) this.#linearSource = hasForeignEscape(tokens) ? undefined : source;
     else if (isLinear(tokens)) {
       this.#linearSource = (ignoresCase ? '(?i)' : '') + toRe2(tokens);
       for (let length = 8; length <= 8192 && backtrackingBound(tokens, length) <= maxNativeSteps; length *= 2)

@@ -205,3 +205,39 @@ it('compares the schemas that replace the target of a $dynamicRef', () => {
   expect(isCompatible(listOf('integer'), listOf('number'))).toBe(true);
   expect(isCompatible(listOf('integer'), listOf())).toBe(true);
 });
+
+describe('a schema that is closed around its subschemas', () => {
+  const object = (properties: object) => ({ type: 'object', properties });
+  const [text, number] = [{ type: 'string' }, { type: 'number' }];
+
+  it.each([
+    ['allOf', (part: object) => ({ allOf: [part] })],
+    ['$ref', (part: object) => ({ $ref: '#/$defs/part', $defs: { part } })],
+    ['oneOf', (part: object) => ({ oneOf: [part, { type: 'null' }] })],
+  ])('is compared by the properties and items of its %s', (_, wrap) => {
+    const closed = (properties: object) => ({ ...wrap(object(properties)), unevaluatedProperties: false });
+    expect(isCompatible(closed({ a: text }), closed({ a: number }))).toBe(false);
+    expect(isCompatible(closed({ a: text, b: text }), closed({ a: text }))).toBe(false);
+    expect(isCompatible(closed({ a: text }), closed({ a: text, b: number }))).toBe(true);
+    expect(isCompatible(closed({ a: { type: 'integer' } }), closed({ a: number }))).toBe(true);
+
+    const tuple = (...prefixItems: object[]) => ({ ...wrap({ type: 'array', prefixItems }), unevaluatedItems: false });
+    expect(isCompatible(tuple(text), tuple(number))).toBe(false);
+    expect(isCompatible(tuple(text, text), tuple(text))).toBe(false);
+    expect(isCompatible(tuple(text), tuple(text, number))).toBe(true);
+  });
+
+  it('cannot drop a condition that allows a property', () => {
+    const closed = { ...object({ a: text }), unevaluatedProperties: false };
+    expect(isCompatible({ ...closed, dependentSchemas: { a: object({ b: text }) } }, closed)).toBe(false);
+  });
+});
+
+it.each([
+  [String.raw`^a\Z`, 'a'],
+  [String.raw`^a\hb$`, 'a b'],
+  [String.raw`^a\R$`, 'a\n'],
+])('does not read the escape of Java or Python in %s as a letter', (pattern, matching) => {
+  expect(accepts({ pattern }, JSON.stringify(matching))).toBe(true);
+  expect(parse({ pattern }).warnings).toHaveLength(1);
+});
