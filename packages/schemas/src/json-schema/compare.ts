@@ -16,6 +16,7 @@ import {
 } from './conjunction.ts';
 import { allows, type JsonKind, type JsonNode, kindOf } from './model.ts';
 import { isMultiple } from './numbers.ts';
+import { mayMatchSameText } from './pattern-syntax.ts';
 import { findRangeProblem } from './ranges.ts';
 import { SameSchemas } from './same-schemas.ts';
 import { fits } from './validate.ts';
@@ -404,7 +405,12 @@ export class JsonComparison {
     for (const { pattern, node } of reader.patternProperties ?? []) {
       const test = (base: JsonNode): boolean => {
         const same = base.patternProperties?.find((other) => other.pattern.source === pattern.source);
-        return this.canRead(node, same?.node ?? otherProperties(base) ?? anything, `${path}{}`, depth);
+        const overlapping = (base.patternProperties ?? []).filter((other) =>
+          mayMatchSameText(other.pattern.source, pattern.source),
+        );
+        const written = same ? [same.node] : [otherProperties(base) ?? anything, ...overlapping.map((one) => one.node)];
+        this.#spend(base.patternProperties?.length ?? 0);
+        return written.every((schema) => this.canRead(node, schema, `${path}{}`, depth));
       };
       this.#readPart(writer, test, `${path}{}`);
     }

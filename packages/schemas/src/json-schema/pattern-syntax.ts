@@ -126,3 +126,11 @@ export function toRe2(tokens: Tokens): string {
   };
   return tokens.map((token) => wholeTokens.get(token) ?? translate(token)).join('');
 }
+
+/** False only if both patterns require a literal start, and these differ. */
+export function mayMatchSameText(one: string, other: string): boolean {
+  const startOf = (source: string): string =>
+    source.includes('|') ? '' : (/^\^([\w-]*)(?![*?{])/.exec(source)?.[1] ?? '');
+  const [first, second] = [startOf(one), startOf(other)];
+  return first.startsWith(second) || second.startsWith(first);
+}

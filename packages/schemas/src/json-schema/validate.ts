@@ -12,7 +12,7 @@ import { enumCheck, numberChecks, stringChecks } from './value-keywords.ts';
  * each of its bytes.
  */
 const freeSteps = 100_000;
-const stepsPerByte = 20;
+const stepsPerByte = 200;
 
 /**
  * Validates a value. One whose validity depends on a keyword that is not enforced passes.

@@ -121,6 +121,18 @@ describe('compatibility', () => {
   });
 });
 
+it.each([
+  ['^a', false],
+  ['^ac?', false],
+  ['^ac', true],
+])(
+  'properties that match ^ab are strings; then those that match %s are integers: compatible %s',
+  (pattern, expected) => {
+    const old = { patternProperties: { '^ab': { type: 'string' } }, additionalProperties: false };
+    expect(isCompatible(old, { patternProperties: { [pattern]: { type: 'integer' } } })).toBe(expected);
+  },
+);
+
 describe('cost', () => {
   const choices = doubling(30, (next) => ({ anyOf: [next, next] }));
 
@@ -144,6 +156,11 @@ describe('cost', () => {
   it('is small for an unchanged schema', () => {
     const copy = parse({ ...choices, description: 'another' });
     expect(checkCompatibility('FULL', copy, [parse(choices)], { maxSteps: 20 })).toEqual([]);
+  });
+
+  it('allows a long array of values that have many options', () => {
+    const oneOf = Array.from({ length: 250 }, (_, code) => ({ const: code }));
+    expect(accepts({ items: { oneOf } }, JSON.stringify(Array.from({ length: 600 }, (_, at) => at % 250)))).toBe(true);
   });
 
   it('is linear for a large enum', () => {
