@@ -101,6 +101,39 @@ it('finds the first record for a date before 1970', async () => {
     expect(await cluster.admin.offsets(history, new Date(ms))).toMatchObject([{ offset: 0 }, { offset: 0 }]);
 });
 
+/** The admin of a client that does not share the metadata cache of `cluster`. */
+function otherAdmin(): Cluster['admin'] {
+  const other = connect(broker.bootstrap);
+  onTestFinished(() => other.close());
+  return other.admin;
+}
+
+it('finds the offsets of partitions that another client has added', async () => {
+  const grown = await filled('grown');
+  await otherAdmin().growTopic(grown, 3);
+  expect((await cluster.admin.offsets(grown, 'latest')).map(({ offset }) => offset)).toEqual([10, 0, 0]);
+});
+
+it('does not wait for the leader of a partition that a recreated topic lacks', async () => {
+  const other = otherAdmin();
+  const shrunk = await filled('shrunk');
+  await other.deleteTopic(shrunk);
+  await other.createTopic(shrunk, { partitions: 1 });
+  expect(await cluster.admin.offsets(shrunk, 'latest')).toEqual([{ topic: 'shrunk', partition: 0, offset: 0 }]);
+});
+
+it('partitions by the new count after creating a topic that another client has deleted', async () => {
+  const keyed = topic('keyed', { key: text, value: text });
+  await cluster.admin.createTopic(keyed, { partitions: 1 });
+  await otherAdmin().deleteTopic(keyed);
+  await cluster.admin.createTopic(keyed, { partitions: 2 });
+  await cluster.sendAll(
+    keyed,
+    Array.from('abcdefgh', (key) => ({ key, value: '' })),
+  );
+  expect((await cluster.admin.offsets(keyed, 'latest')).map(({ offset }) => offset > 0)).toEqual([true, true]);
+});
+
 /** Creates a topic and a share group of the same name, which has finished all records but one. */
 async function finishAllBut(name: string, unfinished: number): Promise<void> {
   const { admin } = cluster;

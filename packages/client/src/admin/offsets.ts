@@ -4,6 +4,7 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import { deleteRecords as deleteAtLeaders, listOffsets, logEnd, logStart } from './operations/offsets.ts';
 import { type LedPartition, partitionName } from './operations/partitions.ts';
 import { type Errors, throwIfAny } from './operations/results.ts';
+import { refreshCached } from './refresh-cached.ts';
 
 export interface PartitionOffset {
   readonly topic: string;
@@ -28,6 +29,7 @@ export async function findOffsets(
       'CLIENT_INVALID',
       `the position is ${String(position)}; it must be earliest, latest or a Date`,
     );
+  await refreshCached(link, [topic]);
   const partitions = (await link.topic(topic)).partitions.map(({ index }) => ({ topic, partition: index }));
   const find = async (time: number): Promise<ReadonlyMap<string, number>> => {
     const found = new Map<string, number>();
@@ -49,6 +51,8 @@ export async function findOffsets(
 }
 
 export async function deleteRecords(link: ClusterLink, offsets: readonly PartitionOffset[]): Promise<void> {
+  const topics = offsets.map(({ topic }) => topic);
+  await refreshCached(link, topics);
   for (const { topic, partition } of offsets) await link.topic(topic, { partition });
   const options = { timeoutMs: link.settings.requestTimeoutMs };
   await retryAtLeaders(link, 'delete records', offsets, (led) => deleteAtLeaders(link, led, options));

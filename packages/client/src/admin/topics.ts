@@ -5,6 +5,7 @@ import { readMetadata } from './operations/metadata.ts';
 import { type Errors, kafkaErrorOf, throwIfAny } from './operations/results.ts';
 import { createPartitions, createTopics, deleteTopics } from './operations/topics.ts';
 import type { AdminTransport, ChangeOptions } from './operations/transport.ts';
+import { refreshCached } from './refresh-cached.ts';
 import { confirmGrowth } from './repeated-changes.ts';
 import { withRetries } from './with-retries.ts';
 
@@ -59,6 +60,7 @@ export async function createTopic(
   await change(link, `create the topic ${name}`, 'TOPIC_ALREADY_EXISTS', async (transport, options) => {
     return (await createTopics(transport, [topic], options)).errors;
   });
+  await refreshCached(link, [name]);
   // The topic was created, so a slow metadata propagation is not an error.
   await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });
 }

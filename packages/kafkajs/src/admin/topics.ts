@@ -10,7 +10,6 @@ import { ends, positionOf } from '../topics/position-of.ts';
 import type { Admin, ITopicConfig } from './admin-types.ts';
 import { checkConfigEntries } from './configs.ts';
 import { describeError, retryIfControllerMoved } from './item-errors.ts';
-import { refreshTopic } from './refresh-topic.ts';
 
 const { kafkaErrorOf, throwIfAny, withRetries } = operations;
 const defaultTimeoutMs = 5000;
@@ -121,7 +120,6 @@ export async function fetchTopicMetadata(
 
 export async function fetchTopicOffsets(link: ClusterLink, topic: string): ReturnType<Admin['fetchTopicOffsets']> {
   checkString(topic, 'topic');
-  await refreshTopic(link, topic);
   const highs = await findOffsets(link, topic, 'latest');
   const lows = new Map(
     (await findOffsets(link, topic, 'earliest')).map(({ partition, offset }) => [partition, offset]),
@@ -139,7 +137,6 @@ export async function fetchTopicOffsetsByTimestamp(
 ): ReturnType<Admin['fetchTopicOffsetsByTimestamp']> {
   checkString(topic, 'topic');
   const position = positionOf(timestamp ?? ends.end);
-  await refreshTopic(link, topic);
   const offsets = await findOffsets(link, topic, position);
   return offsets.map(({ partition, offset }) => ({ partition, offset: String(offset) }));
 }
