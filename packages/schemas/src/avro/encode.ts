@@ -1,4 +1,4 @@
-import { isObject, show } from '../base/json.ts';
+import { isPlain, show } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { type ByteWriter, createRecordWriter, encodeText } from '../binary/byte-writer.ts';
@@ -180,8 +180,4 @@ function checkInteger(value: unknown, kind: 'int' | 'long'): number | bigint {
     return refuseData(`${integer} may have been rounded; use a bigint beyond ${Number.MAX_SAFE_INTEGER}`);
   }
   return integer;
-}
-
-function isPlain(value: unknown): value is Record<string, unknown> {
-  return isObject(value) && !(value instanceof Uint8Array) && !((value as object) instanceof Date);
 }

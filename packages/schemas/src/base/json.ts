@@ -81,6 +81,14 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Their content is not in their properties, so they would be encoded as empty objects. */
+const opaqueClasses = [Map, Set, Date, Promise];
+
+/** Whether the properties of a value can be encoded as the fields of a record or the entries of a map. */
+export function isPlain(value: unknown): value is Readonly<Record<string, unknown>> {
+  return isObject(value) && !(value instanceof Uint8Array) && !opaqueClasses.some((type) => value instanceof type);
+}
+
 /** Reads an own property, ignoring inherited ones such as `constructor`. */
 export function own<T>(object: { readonly [key: string]: T }, key: string): T | undefined {
   return Object.hasOwn(object, key) ? object[key] : undefined;
@@ -111,6 +119,8 @@ function showObject(value: unknown): string {
   if (value === undefined) return 'a missing value';
   if (value instanceof Uint8Array) return `${value.length} bytes`;
   if (Array.isArray(value)) return value.length === 0 ? '[]' : `an array of ${value.length}`;
+  const opaque = opaqueClasses.find((type) => value instanceof type);
+  if (opaque !== undefined) return `a ${opaque.name}`;
   if (isObject(value)) {
     const keys = Object.keys(value);
     return keys.length === 0 ? '{}' : `an object with ${keys.slice(0, 3).join(', ')}${keys.length > 3 ? ', ...' : ''}`;

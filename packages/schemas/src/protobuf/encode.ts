@@ -1,5 +1,5 @@
 import type { BinaryWriter } from '@bufbuild/protobuf/wire';
-import { isObject, show } from '../base/json.ts';
+import { isPlain, show } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
 import { type Place, withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
@@ -23,8 +23,7 @@ export function encodeMessage(value: unknown, message: Message): Uint8Array {
 
 function writeMessage(message: Message, given: unknown, output: Output): void {
   const value = toMessage(message, given);
-  if (!isObject(value) || (value as unknown) instanceof Uint8Array)
-    refuseData(`${show(value)} is not a valid ${message.fullName}`);
+  if (!isPlain(value)) refuseData(`${show(value)} is not a valid ${message.fullName}`);
   const record = value as Readonly<Record<string, unknown>>;
   const { fields, byName } = message.layout;
   enterRecord(output);
@@ -86,7 +85,7 @@ function isDefault({ type }: Field, value: unknown): boolean {
 }
 
 function writeMap({ number }: Field, entry: Message, value: unknown, output: Output): void {
-  if (!isObject(value) || (value as unknown) instanceof Uint8Array) refuseData(`${show(value)} is not an object`);
+  if (!isPlain(value)) refuseData(`${show(value)} is not an object`);
   const [keyField, valueField] = entry.fields as [Field, Field];
   for (const [key, item] of Object.entries(value)) {
     output.place.push(key);

@@ -80,7 +80,7 @@ class Validator implements RecordCounts {
     if (field?.wireType === wireType) {
       const { type, entry } = field;
       // The entry of a map is not a level of the decoded value.
-      if (entry !== undefined) this.message(entry, this.#endOfValue(end), 0, depth);
+      if (entry !== undefined) this.#entry(entry, this.#endOfValue(end), depth);
       else if (type === 'string') this.#string(this.#endOfValue(end));
       else if (!(type instanceof Message)) this.#skip(wireType, end);
       else if (wireType === Wire.startGroup) this.message(type, end, field.number, depth + 1);
@@ -93,6 +93,14 @@ class Validator implements RecordCounts {
       if (wireType === Wire.startGroup) this.message(unknownGroup, end, tag >>> 3, depth + 1);
       else this.#skip(wireType, end);
     }
+  }
+
+  #entry(entry: Message, end: number, depth: number): void {
+    const before = this.filledFields;
+    this.message(entry, end, 0, depth);
+    // An entry without a value is decoded as an empty message, which has defaults too.
+    const type = entry.fields[1]?.type;
+    if (type instanceof Message) this.filledFields = Math.max(this.filledFields, before + type.layout.filled.length);
   }
 
   #skip(wireType: number, end: number): void {

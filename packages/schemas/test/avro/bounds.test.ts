@@ -109,3 +109,11 @@ describe('null in the default of a record', () => {
     expect(reader.decode(new Uint8Array(), { writer: parse(record('R')) })).toEqual({ inner: { a: null } });
   });
 });
+
+describe('values whose content is not in their properties', () => {
+  it.each([new Map([['a', 1]]), new Set([1]), Promise.resolve({ a: 1 })])('are not encoded as empty: %s', (value) => {
+    const map = { type: 'map', values: 'int' };
+    for (const schema of [map, ['null', map], record('R', { name: 'a', type: 'int', default: 0 })])
+      expect(errorOf(() => parse(schema).encode(value))).toContain(`a ${value.constructor.name}`);
+  });
+});

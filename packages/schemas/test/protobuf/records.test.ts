@@ -185,3 +185,19 @@ describe('a file with nothing but a public import', () => {
     expect(wrapperOf('int32').findReadProblems(wrapperOf('string'))).toMatchObject([{ path: 'acme.M.a' }]);
   });
 });
+
+describe('maps and messages', () => {
+  it('count the defaults of map values that the record omits', () => {
+    const fields = Array.from({ length: 2000 }, (_, index) => `int32 f${index} = ${index + 1};`).join(' ');
+    const schema = proto3(`message M { map<int32, Wide> entries = 1; } message Wide { ${fields} }`);
+    const record = Buffer.alloc(2000, Uint8Array.of(10, 0));
+    expect(problemOf(() => schema.decode(record))).toContain('its value more than 1016000 fields');
+  });
+
+  it.each([new Map([['a', 1]]), new Set([1]), new Date(0), Promise.resolve({})])('do not drop a %s', (value) => {
+    const schema = proto3(`import "google/protobuf/struct.proto";
+      message M { map<string, int32> a = 1; M b = 2; google.protobuf.Struct c = 3; google.protobuf.Value d = 4; }`);
+    for (const name of 'abcd')
+      expect(problemOf(() => schema.encode({ [name]: value }))).toContain(`a ${value.constructor.name} is not`);
+  });
+});
