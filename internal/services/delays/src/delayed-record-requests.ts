@@ -28,7 +28,7 @@ export class DelayedRecordRequests {
     this.#leaders = new QueueLeaders({
       ...dependencies,
       api: manageDelayedRecords,
-      version: () => (metadataLevel(dependencies.store.state) >= queuesFromLevel ? 1 : 0),
+      apiVersion: () => (metadataLevel(dependencies.store.state) >= queuesFromLevel ? 1 : 0),
       execute: (request) => this.#execute(request),
       failed,
     });

@@ -17,7 +17,7 @@ export interface QueueLeadersDependencies<A extends Api> {
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly api: A;
   /** The version that all brokers know. Default 0. */
-  version?(): number;
+  apiVersion?(): number;
   /** Handles a request for the queues that this broker leads. */
   execute(request: RequestOf<A>, client: string): Promise<ResponseInputOf<A>>;
   failed(error: ErrorName, message: string): ResponseInputOf<A>;
@@ -60,11 +60,11 @@ export class QueueLeaders<A extends Api> {
     signal: AbortSignal,
     client: string,
   ): Promise<ResponseInputOf<A> | ResponseOf<A>> {
-    const { nodeId, peers, api, version, failed } = this.#dependencies;
+    const { nodeId, peers, api, apiVersion, failed } = this.#dependencies;
     if (leader === undefined) return failed('COORDINATOR_NOT_AVAILABLE', `${delaysTopicName} has no leader`);
     if (leader === nodeId) return this.#handleLocally(request, client);
     try {
-      return await callPeer(peers, leader, { api, version: version?.() ?? 0 }, request, signal, client);
+      return await callPeer(peers, leader, { api, version: apiVersion?.() ?? 0 }, request, signal, client);
     } catch (thrown) {
       rethrowProgrammingError(thrown);
       return failed('COORDINATOR_NOT_AVAILABLE', `broker ${leader} does not respond`);
