@@ -1,0 +1,23 @@
+import { manageDelayedRecords, manageSchedules, scheduleActions } from '@streambus/broker-api';
+import { createTopic, produce, useCluster } from '@streambus-testing/broker';
+import { expect, it } from 'vitest';
+
+const cluster = useCluster(2);
+
+it('manages schedules and counts delayed records through every broker', async () => {
+  await createTopic(cluster.client(1), 'jobs', 1, { 'streambus.delay.enable': 'true' });
+  await expect.poll(() => cluster.leadersOf('jobs', 1)).not.toContain(-1);
+  const [leader = 1] = await cluster.leadersOf('jobs', 1);
+  const records = [{ value: 'tomorrow', headers: [{ key: 'streambus.delay-ms', value: '86400000' }] }];
+  await expect.poll(() => produce(cluster.client(leader), { topic: 'jobs' }, records)).toMatchObject({ errorCode: 0 });
+  const schedule = { action: scheduleActions.indexOf('replace'), name: 'nightly', topic: 'jobs', cron: '0 3 * * *' };
+  for (const id of cluster.ids) {
+    const client = cluster.client(id);
+    await expect
+      .poll(() => client.call(manageSchedules, 0, { ...schedule, timeZone: 'UTC' }))
+      .toMatchObject({ errorCode: 0 });
+    await expect
+      .poll(() => client.call(manageDelayedRecords, 1, { action: 0, topic: 'jobs' }))
+      .toMatchObject({ total: 1 });
+  }
+});
