@@ -29,8 +29,10 @@ export function toJob(row: Row): { readonly data: unknown; readonly options: Add
   const { job } = JSON.parse(row.options) as StoredOptions;
   if (job === undefined) return undefined;
   const delayMs = Number(row.delayMs);
+  // `add` would take a small number for seconds, and refuse it.
+  const options = job.runAt === undefined ? job : { ...job, runAt: new Date(Math.ceil(Number(job.runAt))) };
   return {
     data: row.value === null ? undefined : JSON.parse(Buffer.from(row.value, 'base64').toString()),
-    options: delayMs > 0 ? { ...job, delayMs } : job,
+    options: delayMs > 0 ? { ...options, delayMs } : options,
   };
 }

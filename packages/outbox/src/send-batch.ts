@@ -38,13 +38,13 @@ export async function sendBatch(
   const maySend = (row: Row): boolean => !stop.aborted && !abort.aborted && !result.errors.has(row.topic);
 
   /** Removes the row from its chain once it is acknowledged. @returns the error if it was refused */
-  async function send(row: Row, chain: Row[]): Promise<ClientError | undefined> {
+  async function send(row: Row, chain: Row[], isAlone: boolean): Promise<ClientError | undefined> {
     try {
       await sendRow(cluster, row, abort);
       result.acknowledged.push(row);
       chain.shift();
     } catch (thrown) {
-      if (isRefusal(thrown, row)) return thrown;
+      if (isRefusal(thrown, row) || (!isAlone && mayFitAlone(thrown))) return thrown;
       reportIfProgrammingError(thrown);
       if (!result.errors.has(row.topic)) result.errors.set(row.topic, toError(thrown));
     }
@@ -54,14 +54,14 @@ export async function sendBatch(
   const chains = [...Map.groupBy(rows, orderingKey).values()];
   await Promise.all(
     chains.map(async (chain) => {
-      for (const row of [...chain]) if (!maySend(row) || (await send(row, chain)) !== undefined) return;
+      for (const row of [...chain]) if (!maySend(row) || (await send(row, chain, false)) !== undefined) return;
     }),
   );
   // A broker may refuse a whole record batch for one invalid record, so only a row that is refused alone is set aside.
   for (const chain of chains) {
     const [row] = chain;
     if (row === undefined || !maySend(row)) continue;
-    const refusal = await send(row, chain);
+    const refusal = await send(row, chain, true);
     if (refusal !== undefined) result.refused.set(row, refusal);
   }
   return result;
@@ -71,6 +71,11 @@ function sendRow(cluster: RelayCluster, row: Row, signal: AbortSignal): Promise<
   const job = toJob(row);
   if (job === undefined) return cluster.send(row.topic, toRecord(row), { signal });
   return untilAborted(cluster.queue(row.topic).add(job.data, job.options), signal);
+}
+
+/** A queue refuses a whole record batch that exceeds its limit, even while it is empty. */
+function mayFitAlone(thrown: unknown): thrown is ClientError {
+  return thrown instanceof ClientError && thrown.kafkaError === 'POLICY_VIOLATION';
 }
 
 /** Whether the error concerns the record itself, and not the state of its topic or of the cluster. */

@@ -202,6 +202,32 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     expect(await mails.get('tips')).toMatchObject({ state: 'delayed', data: { to: 'new' } });
   });
 
+  it('adds a backlog of jobs that is larger than the limit of their queue', async () => {
+    const { pool, cluster } = servers;
+    const { outbox, startRelay, relayed } = await setUp('backlog');
+    const queue = cluster.queue<number>('small', { config: { 'streambus.queue.max.jobs': 4 } });
+    await queue.counts();
+    const jobs = [0, 1, 2, 3, 4, 5];
+    for (const job of jobs) await outbox.add(pool, queue, job);
+    startRelay();
+    await expect.poll(() => queue.counts()).toMatchObject({ waiting: 4 });
+    const seen: number[] = [];
+    await using _worker = queue.work(({ data }) => seen.push(data));
+    await relayed();
+    await expect.poll(() => seen.toSorted()).toEqual(jobs);
+    expect(await outbox.failed(pool)).toEqual([]);
+  });
+
+  it('adds a job whose runAt is the Unix epoch', async () => {
+    const { pool, cluster } = servers;
+    const { outbox, startRelay, relayed, errors } = await setUp('epoch');
+    await outbox.add(pool, 'overdue', 'now', { runAt: new Date(0) });
+    startRelay();
+    await relayed();
+    expect(errors).toEqual([]);
+    expect(await cluster.queue('overdue').counts()).toMatchObject({ waiting: 1 });
+  });
+
   it('passes on the options of jobs, in the order of their id', async () => {
     const { pool } = servers;
     const { outbox, startRelay, relayed } = await setUp('options');
@@ -213,7 +239,7 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     await relayed();
     expect(add.mock.calls).toEqual([
       [undefined, { id: 'tips', delayMs: expect.toSatisfy((ms) => Math.ceil(ms / 3_600_000) === 1), ...retries }],
-      [null, { id: 'tips', runAt: 2e12, replace: true }],
+      [null, { id: 'tips', runAt: new Date(2e12), replace: true }],
     ]);
   });
 
