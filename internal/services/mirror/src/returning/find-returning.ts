@@ -3,6 +3,7 @@ import {
   copiedOffsetsOf,
   formatRestoreLoss,
   hasRemoteStorage,
+  isQueue,
   type RestoreLoss,
   restoreLossesKey,
   restoreLossesOf,
@@ -59,12 +60,14 @@ export async function findReturning(
 
 /**
  * Records in the remote storage cannot be truncated, and compaction may have removed shared records in favor of those that
- * would be. Such a topic can follow only if it has nothing to remove.
+ * would be. So may a queue that has moved a job to the end of its log. Such a topic can follow only if it has nothing
+ * to remove.
  */
 export function truncationObstacleOf(
   configs: ConfigValues,
   effectiveSetting: MirrorDependencies['effectiveSetting'],
-): 'compaction' | 'remote storage' | undefined {
+): 'compaction' | 'job states' | 'remote storage' | undefined {
+  if (isQueue(configs)) return 'job states';
   if (effectiveSetting(configs, 'cleanup.policy')?.includes('compact')) return 'compaction';
   return hasRemoteStorage(configs) ? 'remote storage' : undefined;
 }

@@ -3,6 +3,7 @@ import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { returnCommands } from './begin-return.ts';
+import { truncationProblemOf } from './find-returning.ts';
 import { returnTopics } from './return-topics.ts';
 
 /** A topic that has just become read-only, and shares the offsets before 2 with the source cluster. */
@@ -44,6 +45,14 @@ it('does not truncate a compacted topic that got a record before it became read-
   const problem = await clock.until(returnTopics(dependencies as never));
   expect(truncated).toEqual(['quiet', 'plain']);
   expect(problem).toContain('late has compaction, and records that were never copied, in partition 0 from offset 2 on');
+});
+
+it('does not truncate a queue, whose retention may have removed the shared record of a moved job', async () => {
+  const queue = readOnlyTopic('mails', 'delete');
+  queue.configs.set('streambus.queue.enable', 'true');
+  const dependencies = { highWatermarks: async () => new Map([['mails-0', 3]]), effectiveSetting: () => 'delete' };
+  expect(await truncationProblemOf(queue as never, [2], dependencies)).toContain('has job states, and records that');
+  expect(await truncationProblemOf(queue as never, [3], dependencies)).toBeUndefined();
 });
 
 it('removes the mark that a stop has left on a topic that fails back', () => {
