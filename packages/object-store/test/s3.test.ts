@@ -131,6 +131,13 @@ describe('a store that fails for a while', () => {
 });
 
 describe('a request that is refused', () => {
+  it('has the size of the object if its range is beyond the end, also without Content-Range', async () => {
+    const store = await open();
+    await store.put('a', bytes);
+    first(failure(416, 'InvalidRange'));
+    expect(await store.get('a', { from: 10, to: 20 })).toEqual({ bytes: new Uint8Array(0), sizeBytes: bytes.length });
+  });
+
   it('says which bucket, right or credentials are missing', async () => {
     const elsewhere = await open({ options: { bucket: 'other' } });
     await expect(elsewhere.put('a', bytes)).rejects.toMatchObject({ code: 'STORE_MISSING' });

@@ -76,11 +76,7 @@ class S3Store implements ObjectStore {
   }
 
   async get(key: string, range?: ByteRange): Promise<ObjectContent> {
-    if (range !== undefined && range.to <= range.from) {
-      const facts = await this.stat(key);
-      if (facts === undefined) throw this.#notFound(key);
-      return { bytes: new Uint8Array(0), sizeBytes: facts.sizeBytes };
-    }
+    if (range !== undefined && range.to <= range.from) return this.#emptyRange(key);
     const answer = await this.#client.call({
       what: `read ${JSON.stringify(key)}`,
       method: 'GET',
@@ -92,9 +88,9 @@ class S3Store implements ObjectStore {
       this.#requireBucket(answer);
       throw this.#notFound(key);
     }
+    // The range begins after the end. Not every store sends Content-Range with this status.
+    if (answer.status === 416) return this.#emptyRange(key);
     const total = Number(/\/(\d+)$/.exec(answer.headers['content-range'] ?? '')?.[1] ?? answer.body.length);
-    // The range begins after the end.
-    if (answer.status === 416) return { bytes: new Uint8Array(0), sizeBytes: total };
     // A store that ignores ranges sends everything.
     const bytes = answer.status === 200 && range ? answer.body.subarray(range.from, range.to) : answer.body;
     return { bytes, sizeBytes: total };
@@ -195,6 +191,12 @@ class S3Store implements ObjectStore {
   async close(): Promise<void> {
     this.#closing.abort();
     this.#http.close();
+  }
+
+  async #emptyRange(key: string): Promise<ObjectContent> {
+    const facts = await this.stat(key);
+    if (facts === undefined) throw this.#notFound(key);
+    return { bytes: new Uint8Array(0), sizeBytes: facts.sizeBytes };
   }
 
   async #listOnce(options: ListOptions, maxKeys: number, token: string | undefined): Promise<Listing> {
