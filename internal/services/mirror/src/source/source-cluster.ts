@@ -68,6 +68,13 @@ export interface SettingsResult {
 /** Later Fetch versions identify topics only by topic id. */
 const lastFetchWithNames = 12;
 
+const largestLong = String(2n ** 63n - 1n);
+
+/** Redpanda reports -1 if it keeps tombstones forever, which is its default. Kafka and StreamBus reject that value. */
+function toKafkaValue(name: string, value: string): string {
+  return name === 'delete.retention.ms' && Number(value) < 0 ? largestLong : value;
+}
+
 /** The limits of one Fetch request. */
 export interface FetchLimits {
   readonly maxWaitMs: number;
@@ -193,7 +200,8 @@ export class SourceCluster {
     const settings = new Map<string, SourceSettings>();
     for (const [topic, configs] of values) {
       const all = configs.filter(({ value }) => value !== null);
-      const toMap = (some: typeof all) => new Map(some.map(({ name, value }) => [name, value ?? '']));
+      const toMap = (some: typeof all) =>
+        new Map(some.map(({ name, value }) => [name, toKafkaValue(name, value ?? '')]));
       const configured = toMap(all.filter(({ configSource }) => configSource !== configSources.default));
       const own = toMap(all.filter(({ configSource }) => configSource === configSources.topic));
       settings.set(topic, { configured, own, effective: toMap(all) });

@@ -1,0 +1,24 @@
+import { configSources } from '@streambus/client/admin';
+import type { ClusterLink } from '@streambus/client/parts';
+import { expect, it } from 'vitest';
+import { SourceCluster } from './source-cluster.ts';
+
+async function settingsWith(value: string, configSource: number) {
+  const configs = ['delete.retention.ms', 'retention.ms'].map((name) => ({ name, value, configSource }));
+  const response = { results: [{ resourceName: 'table', errorCode: 0, errorMessage: null, configs }] };
+  const link = { openLane: () => undefined, call: async () => response } as unknown as ClusterLink;
+  return (await new SourceCluster(link).settingsOf(['table'])).settings.get('table');
+}
+
+it("reads Redpanda's unlimited tombstone retention as the largest value", async () => {
+  const expected = new Map([
+    ['delete.retention.ms', '9223372036854775807'],
+    ['retention.ms', '-1'],
+  ]);
+  expect((await settingsWith('-1', configSources.default))?.effective).toEqual(expected);
+  expect((await settingsWith('-1', configSources.topic))?.configured).toEqual(expected);
+});
+
+it('keeps a tombstone retention of 0', async () => {
+  expect((await settingsWith('0', configSources.topic))?.own.get('delete.retention.ms')).toBe('0');
+});
