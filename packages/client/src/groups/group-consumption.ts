@@ -70,9 +70,8 @@ export class GroupConsumption implements Consumption {
   }
 }
 
-function describe({ topic, partition, offset, source, isPaused }: HeldPartition): PartitionStatus {
-  const end = source?.endOffset ?? -1;
-  const lag = offset === undefined || end < 0 ? undefined : Math.max(0, end - offset);
+function describe({ topic, partition, offset, endOffset, isPaused }: HeldPartition): PartitionStatus {
+  const lag = offset === undefined || endOffset < 0 ? undefined : Math.max(0, endOffset - offset);
   return { topic, partition, offset, lag, isPaused };
 }
 

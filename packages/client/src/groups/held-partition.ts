@@ -36,6 +36,8 @@ export class HeldPartition implements TopicPartition {
   isAbandoned = false;
   /** Set when the revocation begins. */
   released: Promise<void> | undefined;
+  /** The end before reading restarted. A fetch session omits a partition until it changes (KIP-227). */
+  #earlierEnd = -1;
   #inProgress = 0;
   #idle: Deferred<void> | undefined;
 
@@ -59,6 +61,12 @@ export class HeldPartition implements TopicPartition {
   get nextOffset(): number | undefined {
     if (this.isMoving || this.progress.size > 0 || this.source?.step !== 'fetch') return undefined;
     return this.source.nextBatch?.fromOffset ?? this.progress.position?.offset ?? this.source.offset;
+  }
+
+  /** The end of the partition according to the last fetch; -1 while it is unknown. */
+  get endOffset(): number {
+    const end = this.source?.endOffset ?? -1;
+    return end < 0 ? this.#earlierEnd : end;
   }
 
   get hasNews(): boolean {
@@ -90,6 +98,7 @@ export class HeldPartition implements TopicPartition {
 
   /** Forgets the position. Records in progress still delay a revocation, but no longer move the position. */
   reset(): void {
+    this.#earlierEnd = this.endOffset;
     this.progress = new PartitionProgress();
     this.source = undefined;
     this.firstOffset = undefined;

@@ -24,6 +24,15 @@ it('retries the other partitions of a batch whose handler returns because one wa
   await expect.poll(clock.skipping(2000, () => processed.toSorted())).toEqual([0, 1]);
 });
 
+it('keeps reporting the lag of an idle partition after a seek', async () => {
+  const [name, cluster] = [await real.topic(), real.connect()];
+  await cluster.sendAll(name, numbered(2));
+  const consumer = cluster.run(name, { group: unique('g') }, ignore);
+  await expect.poll(() => consumer.status().lag).toBe(0);
+  consumer.seek({ topic: name, partition: 0 }, 2);
+  expect(consumer.status().lag).toBe(0);
+});
+
 it('aborts a transaction that catches the failure of process', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.sendAll(name, numbered(2));
