@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import type { EachBatchPayload, EachMessagePayload } from '../src/index.ts';
+import type { Consumer, EachBatchPayload, EachMessagePayload } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
 
 const clients = useBroker();
@@ -57,6 +57,53 @@ it('a new group that starts at the end receives a transaction that was open then
   await transaction.commit();
   await expect.poll(() => received.at(-1)).toBe('b');
   expect(received).toEqual(['a', 'b']);
+});
+
+it('a group that is reset to the end receives a transaction that was open then', async () => {
+  const { topic, consumer } = await setUp();
+  const transaction = await (await clients.producer({ transactionalId: topic })).transaction();
+  await transaction.send({ topic, messages: [{ value: 'd' }] });
+  const admin = clients.admin();
+  expect(await admin.fetchTopicOffsets(topic)).toMatchObject([{ high: '3' }]);
+  expect(await admin.fetchTopicOffsetsByTimestamp(topic, Date.now() + 3_600_000)).toMatchObject([{ offset: '3' }]);
+  await admin.resetOffsets({ groupId: topic, topic, earliest: false });
+  await transaction.send({ topic, messages: [{ value: 'e' }] });
+  await transaction.commit();
+  const received: string[] = [];
+  await consumer.run({ eachMessage: async ({ message }) => void received.push(String(message.value)) });
+  await expect.poll(() => received.at(-1)).toBe('e');
+  expect(received).toEqual(['d', 'e']);
+});
+
+/** Runs a handler that pauses its partition and returns, and waits for the end of its first call. */
+async function runInBackground(consumer: Consumer): Promise<EachBatchPayload[]> {
+  const payloads: EachBatchPayload[] = [];
+  const ends = payloadsOf(consumer, 'END_BATCH_PROCESS');
+  const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
+    payload.pause();
+    payloads.push(payload);
+  };
+  await consumer.run({ eachBatch, eachBatchAutoResolve: false });
+  await expect.poll(() => ends).toHaveLength(1);
+  return payloads;
+}
+
+it('continues after an offset that is resolved when its handler has returned', async () => {
+  const { topic, consumer } = await setUp();
+  const payloads = await runInBackground(consumer);
+  payloads[0]?.resolveOffset('0');
+  consumer.resume([{ topic }]);
+  await expect.poll(() => payloads).toHaveLength(2);
+  expect(payloads[1]?.batch.firstOffset()).toBe('1');
+});
+
+it('does not commit an offset that is resolved after a seek', async () => {
+  const { topic, consumer, committed } = await setUp();
+  const payloads = await runInBackground(consumer);
+  consumer.seek({ topic, partition: 0, offset: '1' });
+  payloads[0]?.resolveOffset('2');
+  await consumer.stop();
+  expect(await committed()).toBe('1');
 });
 
 it('crashes when the group refuses its heartbeats', async () => {

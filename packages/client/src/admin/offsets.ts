@@ -1,7 +1,13 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
-import { deleteRecords as deleteAtLeaders, listOffsets, logEnd, logStart } from './operations/offsets.ts';
+import {
+  deleteRecords as deleteAtLeaders,
+  type ListOffsetsOptions,
+  listOffsets,
+  logEnd,
+  logStart,
+} from './operations/offsets.ts';
 import { type LedPartition, partitionName } from './operations/partitions.ts';
 import { type Errors, throwIfAny } from './operations/results.ts';
 import { refreshCached } from './refresh-cached.ts';
@@ -21,6 +27,7 @@ export async function findOffsets(
   link: ClusterLink,
   topic: string,
   position: Position,
+  { committed }: Pick<ListOffsetsOptions, 'committed'> = {},
 ): Promise<readonly PartitionOffset[]> {
   // Negative timestamps have special meanings in the protocol.
   const timestamp = position instanceof Date ? Math.max(0, position.getTime()) : timestamps[position];
@@ -31,10 +38,11 @@ export async function findOffsets(
     );
   await refreshCached(link, [topic]);
   const partitions = (await link.topic(topic)).partitions.map(({ index }) => ({ topic, partition: index }));
+  const options = { committed, timeoutMs: link.settings.requestTimeoutMs };
   const find = async (time: number): Promise<ReadonlyMap<string, number>> => {
     const found = new Map<string, number>();
     await retryAtLeaders(link, `find offsets of the topic ${topic}`, partitions, async (led) => {
-      const { values, errors } = await listOffsets(link, led, time, { timeoutMs: link.settings.requestTimeoutMs });
+      const { values, errors } = await listOffsets(link, led, time, options);
       for (const [name, offset] of values) if (offset >= 0) found.set(name, offset);
       return errors;
     });

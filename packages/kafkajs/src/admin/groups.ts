@@ -1,5 +1,5 @@
 import * as operations from '@streambus/client/admin';
-import { type ClusterLink, findOffsets } from '@streambus/client/parts';
+import type { ClusterLink } from '@streambus/client/parts';
 import { errorCodes } from '@streambus/kafka';
 import { checkArray, checkNonEmptyArray, checkString } from '../arguments/check.ts';
 import { checkOffset, checkPlace } from '../consumer/check-arguments.ts';
@@ -9,6 +9,7 @@ import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors
 import { KafkaJSDeleteGroupsError } from '../errors/state-errors.ts';
 import type { SeekEntry } from '../types/topics.ts';
 import type { Admin, DeleteGroupsResult, GroupOverview } from './admin-types.ts';
+import { findStableOffsets } from './find-stable-offsets.ts';
 import { refreshTopic } from './refresh-topic.ts';
 import { asReset, resetOf, type StoredOffset, toStored } from './reset-markers.ts';
 
@@ -160,7 +161,10 @@ async function resolveEnds<Entry extends SeekEntry>(
   const wanted = new Set(entries.flatMap(({ offset }) => ends.get(Number(offset)) ?? []));
   const found = new Map<string, ReadonlyMap<number, number>>();
   for (const end of wanted)
-    found.set(end, new Map((await findOffsets(link, topic, end)).map(({ partition, offset }) => [partition, offset])));
+    found.set(
+      end,
+      new Map((await findStableOffsets(link, topic, end)).map(({ partition, offset }) => [partition, offset])),
+    );
   return entries.map((entry) => {
     const end = ends.get(Number(entry.offset));
     if (end === undefined) return entry;

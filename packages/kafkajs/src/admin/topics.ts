@@ -1,5 +1,5 @@
 import * as operations from '@streambus/client/admin';
-import { type ClusterLink, findOffsets } from '@streambus/client/parts';
+import type { ClusterLink } from '@streambus/client/parts';
 import type { ErrorName } from '@streambus/kafka';
 import { checkArray, checkNonEmptyArray, checkString, checkTopics } from '../arguments/check.ts';
 import { describeCode, protocolErrorOf } from '../errors/convert-error.ts';
@@ -9,6 +9,7 @@ import { describeTopics } from '../topics/describe-topics.ts';
 import { ends, positionOf } from '../topics/position-of.ts';
 import type { Admin, ITopicConfig } from './admin-types.ts';
 import { checkConfigEntries } from './configs.ts';
+import { findStableOffsets } from './find-stable-offsets.ts';
 import { describeError, retryIfControllerMoved } from './item-errors.ts';
 
 const { kafkaErrorOf, throwIfAny, withRetries } = operations;
@@ -120,9 +121,9 @@ export async function fetchTopicMetadata(
 
 export async function fetchTopicOffsets(link: ClusterLink, topic: string): ReturnType<Admin['fetchTopicOffsets']> {
   checkString(topic, 'topic');
-  const highs = await findOffsets(link, topic, 'latest');
+  const highs = await findStableOffsets(link, topic, 'latest');
   const lows = new Map(
-    (await findOffsets(link, topic, 'earliest')).map(({ partition, offset }) => [partition, offset]),
+    (await findStableOffsets(link, topic, 'earliest')).map(({ partition, offset }) => [partition, offset]),
   );
   return highs.map(({ partition, offset }) => {
     const high = String(offset);
@@ -137,6 +138,6 @@ export async function fetchTopicOffsetsByTimestamp(
 ): ReturnType<Admin['fetchTopicOffsetsByTimestamp']> {
   checkString(topic, 'topic');
   const position = positionOf(timestamp ?? ends.end);
-  const offsets = await findOffsets(link, topic, position);
+  const offsets = await findStableOffsets(link, topic, position);
   return offsets.map(({ partition, offset }) => ({ partition, offset: String(offset) }));
 }

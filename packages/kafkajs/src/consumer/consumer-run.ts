@@ -383,6 +383,7 @@ export class ConsumerRun implements RunningMember {
           this.applyPauses();
         };
       },
+      refetch: (partition) => generation.reader.begin(partition),
       commit: ({ topics }) => this.commit(topics),
       commitIfNecessary: async () => {
         if (this.#committer.isDue(this.assigned)) await this.#commitProcessed();

@@ -19,6 +19,8 @@ export interface ProcessingContext {
   isPaused(partition: AssignedPartition): boolean;
   heartbeat(): Promise<void>;
   pause(partition: AssignedPartition): () => void;
+  /** Discards what was prefetched, and fetches from the partition's position. */
+  refetch(partition: AssignedPartition): void;
   commit(offsets: Offsets): Promise<void>;
   /** Commits if `autoCommitInterval` or `autoCommitThreshold` is reached, even if `autoCommit` is false. */
   commitIfNecessary(): Promise<void>;
@@ -69,8 +71,13 @@ async function wholeBatch(
   eachBatch: (payload: EachBatchPayload) => Promise<void>,
 ): Promise<void> {
   const last = batch.messages.at(-1)?.offset;
+  const { seekCount, topicId } = partition;
+  // A handler may pause its partition, return, and resolve offsets when its work in the background has finished.
   const resolve = (offset: number): void => {
-    if (!partition.isStale) partition.position = offset;
+    if (partition.isStale || partition.seekCount !== seekCount || partition.topicId !== topicId) return;
+    const isPastFetch = !partition.isBusy && offset > (partition.position ?? 0);
+    partition.position = offset;
+    if (isPastFetch) context.refetch(partition);
   };
   let wasToldToStop = false;
   try {
