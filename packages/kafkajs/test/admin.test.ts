@@ -1,3 +1,4 @@
+import { connect } from '@streambus/client';
 import { describe, expect, it } from 'vitest';
 import {
   AclOperationTypes,
@@ -133,6 +134,24 @@ it('creates, describes and deletes ACLs', async () => {
     { ...success, matchingAcls: acls.map((acl) => ({ ...success, ...resource, ...acl })) },
   ]);
   expect((await admin.describeAcls(filter)).resources).toEqual([]);
+});
+
+it('leaves the ACLs of the schema registry to @streambus/client, whatever its client id', async () => {
+  await using cluster = connect(clients.broker.bootstrap, { clientId: 'billing' });
+  const principal = 'User:bob';
+  const acl = { principal, permission: 'allow', operation: 'read', resource: 'subject', name: 'wages' } as const;
+  await cluster.admin.addAccessRules([acl]);
+  const filter = {
+    principal,
+    resourceType: AclResourceTypes.ANY,
+    resourcePatternType: ResourcePatternTypes.ANY,
+    operation: AclOperationTypes.ANY,
+    permissionType: AclPermissionTypes.ANY,
+  };
+  expect((await clients.admin().describeAcls(filter)).resources).toEqual([]);
+  expect(await cluster.admin.accessRules({ principal })).toMatchObject([acl]);
+  expect(await cluster.admin.deleteAccessRules({ principal })).toMatchObject([acl]);
+  expect(await cluster.admin.accessRules({ resource: 'subject' })).toEqual([]);
 });
 
 it('reports a broker that does not respond as a request timeout', async () => {

@@ -217,7 +217,8 @@ export class BrokerConnection {
   }
 
   async #learnVersions(timeoutMs: number): Promise<void> {
-    const names = { clientSoftwareName: 'streambus-client', clientSoftwareVersion: '1' };
+    const { softwareName = 'streambus-client' } = this.#settings;
+    const names = { clientSoftwareName: softwareName, clientSoftwareVersion: '1' };
     const ask = (version: number): Promise<ResponseOf<typeof apis.apiVersions>> =>
       this.#client.call(apis.apiVersions, version, names, timeoutMs);
     // An older broker rejects this version with a version 0 response (KIP-511), which may fail to decode.

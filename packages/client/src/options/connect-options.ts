@@ -101,6 +101,8 @@ export interface ConnectOptions {
 /** All options, with their defaults. */
 export interface ClientSettings {
   readonly clientId: string;
+  /** Sent in ApiVersions (KIP-511). Default `streambus-client`. */
+  readonly softwareName?: string;
   readonly tls: TlsOptions | undefined;
   readonly sasl: Login | undefined;
   readonly timeoutMs: number;

@@ -91,7 +91,9 @@ export class Session {
       requestTimeoutMs: requestTimeout,
       ...(sasl && { sasl: loginOf(sasl, logger) }),
     });
-    this.#link = new ClusterLink(addresses, settings, this.#ports(requestTimeout, connectionTimeout));
+    const ports = this.#ports(requestTimeout, connectionTimeout);
+    // Brokers show `streambus-client` the ACLs of the schema registry, whose resource types kafkajs lacks.
+    this.#link = new ClusterLink(addresses, { ...settings, softwareName: 'streambus-kafkajs' }, ports);
     return this.#link;
   }
 

@@ -2,7 +2,7 @@ import { type AccessRule, accessRuleKey, sortedMapOf } from '@streambus/metadata
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from './acl-codes.ts';
-import { matcherOf, selectRules } from './acl-filter.ts';
+import { knowsRegistryAcls, matcherOf, selectRules } from './acl-filter.ts';
 
 const names = ['a', 'ab', 'abc', '*'];
 
@@ -60,17 +60,18 @@ it('shows rules for the schema registry to StreamBus’s own tools, and to other
   const types = ['topic', 'subject', 'registry'] as const;
   const rules = types.map((resourceType): AccessRule => ({ ...base, resourceType, resourceName: resourceType }));
   const stored = sortedMapOf(rules.map((each) => [accessRuleKey(each), each]));
-  const typesFor = (resourceTypeFilter: number, clientId: string) => {
+  const typesFor = (resourceTypeFilter: number, clientId: string, name = '') => {
     const texts = { resourceNameFilter: null, principalFilter: null, hostFilter: null };
     const found = selectRules(
       stored,
       { ...texts, resourceTypeFilter, patternTypeFilter: 1, operation: 1, permissionType: 1 },
-      clientId,
+      knowsRegistryAcls({ clientId, software: { name, version: '1' } }),
     );
     return Array.isArray(found) ? found.map(({ resourceType }: AccessRule) => resourceType).sort() : found;
   };
   expect(typesFor(1, 'adminclient-1')).toEqual(['topic']);
   expect(typesFor(1, 'streambus-cli-1')).toEqual(['registry', 'subject', 'topic']);
+  expect(typesFor(1, 'billing', 'streambus-client')).toEqual(['registry', 'subject', 'topic']);
   expect(typesFor(resourceTypeCodes.codeOf('subject'), 'adminclient-1')).toEqual(['subject']);
 });
 

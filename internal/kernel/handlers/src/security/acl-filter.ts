@@ -1,4 +1,5 @@
 import { type AccessRule, accessRuleKey, type SortedMap } from '@streambus/metadata';
+import type { RequestContext } from '@streambus/server';
 import {
   anyCode,
   type Codes,
@@ -21,8 +22,13 @@ export interface AclFilter {
   readonly permissionType: number;
 }
 
-/** The prefix of the client ids of the CLI and the console. */
-const ownClients = 'streambus-';
+/**
+ * Whether a client knows the resource types of the schema registry. The CLI and the console are recognized by their
+ * client ids, and `@streambus/client`, whose id the application chooses, by its software name (KIP-511).
+ */
+export function knowsRegistryAcls({ clientId, software }: Pick<RequestContext, 'clientId' | 'software'>): boolean {
+  return clientId.startsWith('streambus-') || software.name === 'streambus-client';
+}
 
 /** Whether a filter selects a rule. */
 export type RuleMatcher = (rule: AccessRule) => boolean;
@@ -30,10 +36,10 @@ export type RuleMatcher = (rule: AccessRule) => boolean;
 /**
  * Returns the error of an invalid filter.
  *
- * @param clientId - Kafka's tools fail on types of resources that they do not know, so only StreamBus's own clients get
- *   all types for the filter `any`
+ * @param knowsRegistry - whether the resource type `any` includes those of the schema registry. Kafka's tools fail on
+ *   types that they do not know.
  */
-export function matcherOf(filter: AclFilter, clientId = ''): RuleMatcher | Failure {
+export function matcherOf(filter: AclFilter, knowsRegistry = false): RuleMatcher | Failure {
   const { resourceNameFilter: name, principalFilter: principal, hostFilter: host } = filter;
   const resourceType = filterOf('resource type', resourceTypeCodes, filter.resourceTypeFilter);
   const pattern = filterOf('pattern type', patternCodes, filter.patternTypeFilter);
@@ -42,7 +48,6 @@ export function matcherOf(filter: AclFilter, clientId = ''): RuleMatcher | Failu
   for (const { problem } of [resourceType, pattern, operation, permission]) {
     if (problem !== undefined) return failure('INVALID_REQUEST', problem);
   }
-  const knowsRegistry = clientId.startsWith(ownClients);
   return (rule) =>
     (resourceType.name ?? rule.resourceType) === rule.resourceType &&
     (resourceType.name !== undefined || knowsRegistry || !isOfRegistry(rule.resourceType)) &&
@@ -57,9 +62,9 @@ export function matcherOf(filter: AclFilter, clientId = ''): RuleMatcher | Failu
 export function selectRules(
   rules: SortedMap<string, AccessRule>,
   filter: AclFilter,
-  clientId = '',
+  knowsRegistry = false,
 ): readonly AccessRule[] | Failure {
-  const matches = matcherOf(filter, clientId);
+  const matches = matcherOf(filter, knowsRegistry);
   if (typeof matches !== 'function') return matches;
   const exact = exactRule(filter);
   if (exact === undefined) return [...rules.values()].filter(matches);

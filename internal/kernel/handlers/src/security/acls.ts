@@ -17,7 +17,7 @@ import type { Handler } from '@streambus/server';
 import { metadataErrorName } from '../responses/metadata-errors.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from './acl-codes.ts';
-import { matcherOf, type RuleMatcher, selectRules } from './acl-filter.ts';
+import { knowsRegistryAcls, matcherOf, type RuleMatcher, selectRules } from './acl-filter.ts';
 import { type Failure, failure, success } from './failure.ts';
 
 type AclServices = Pick<BrokerServices, 'authorizer' | 'clock' | 'store'>;
@@ -29,7 +29,7 @@ export function describeAclsHandler(services: AclServices): Handler<typeof apis.
   return {
     api: apis.describeAcls,
     async handle(filter, context) {
-      const matches = refusalOf(services, context, 'describe') ?? matcherOf(filter, context.clientId);
+      const matches = refusalOf(services, context, 'describe') ?? matcherOf(filter, knowsRegistryAcls(context));
       if (typeof matches !== 'function') return { ...unthrottled, ...matches, resources: [] };
       const resources = await runInTurns(services.clock, describedResources(services, matches));
       return { ...unthrottled, ...success, resources };
@@ -65,7 +65,7 @@ export function deleteAclsHandler(services: AclServices): Handler<typeof apis.de
       // Rules that were just created on another broker are deleted too.
       const { accessRules } = await services.store.read({ barrier: true });
       const found = await mapInTurns(services.clock, filters, (filter) =>
-        selectRules(accessRules, filter, context.clientId),
+        selectRules(accessRules, filter, knowsRegistryAcls(context)),
       );
       const rules = [...new Set(found.flatMap((matching) => (isFailure(matching) ? [] : matching)))];
       const failures = await changeRules(services, rules, (remove) => ({ add: [], remove }));

@@ -29,7 +29,12 @@ async function startCluster(level = latestMetadataLevel) {
   const services = { authorizer, clock, delegationTokens, random, store } as unknown as BrokerServices;
   const handlers = securityHandlers(services);
   const callAs = (name: string, tokenId?: string) => {
-    const context = { principal: { type: 'User', name, tokenId }, remoteAddress: { host: '127.0.0.1' } };
+    const context = {
+      principal: { type: 'User', name, tokenId },
+      remoteAddress: { host: '127.0.0.1' },
+      clientId: '',
+      software: { name: '', version: '' },
+    };
     return <A extends Handler['api']>(api: A, request: Parameters<Handler<A>['handle']>[0]) => {
       const handler = handlers.find((each) => each.api.key === api.key) as unknown as Handler<A>;
       return clock.until(Promise.resolve(handler.handle(request, context as never)));
