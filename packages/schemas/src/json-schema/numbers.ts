@@ -12,6 +12,8 @@ function toDecimal(value: number | bigint): Decimal {
 
 /** Tests divisibility in decimal instead of floating point, so that 0.07 is a multiple of 0.01. */
 export function isMultiple(value: number | bigint, of: number | bigint): boolean {
+  // JSON.parse turns 1e400 into Infinity.
+  if (of === Number.POSITIVE_INFINITY) return value === 0 || value === of;
   if (Number.isSafeInteger(value) && Number.isSafeInteger(of)) return (value as number) % (of as number) === 0;
   const [one, other] = [toDecimal(value), toDecimal(of)];
   const exponent = Math.min(one.exponent, other.exponent);

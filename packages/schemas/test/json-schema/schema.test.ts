@@ -170,3 +170,9 @@ it('opens the stored text of a schema with a limit beyond the range of a double'
   expect(stored.decode(Buffer.from('1e300'))).toBe(1e300);
   expect(problemOf(() => stored.decode(Buffer.from('-1')))).toContain('less than 0');
 });
+
+it('checks a multipleOf beyond the range of a double', () => {
+  const schema = new JsonSchema('{"multipleOf":1e400}');
+  expect(schema.decode(Buffer.from('0'))).toBe(0);
+  expect(() => schema.decode(Buffer.from('1'))).toThrow('not a multiple');
+});
