@@ -87,7 +87,9 @@ export class JsonComparison {
 
   /** An enum has a finite set of values, so validate each of them against the reader. */
   #readValues(values: readonly unknown[], writer: Conjunction, reader: JsonNode, path: string): boolean {
-    const bases = writer.bases.map((base) => ({ ...base, allOf: [] }));
+    // Without `allOf`, nothing would have evaluated the properties and items that it describes.
+    const alone = { allOf: [], unevaluatedProperties: anything, unevaluatedItems: anything };
+    const bases = writer.bases.map((base) => (base.allOf === undefined ? base : { ...base, ...alone }));
     const possible = values.filter((value) => bases.every((base) => this.#allows(base, value)));
     const refused = possible.filter((value) => !this.#allows(reader, value));
     if (refused.length === 0) return true;

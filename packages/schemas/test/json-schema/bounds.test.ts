@@ -133,6 +133,11 @@ it.each([
   },
 );
 
+it('compares the values of an enum whose properties an allOf evaluates', () => {
+  const old = { enum: [{ a: 1 }], allOf: [{ properties: { a: true } }], unevaluatedProperties: false };
+  expect([isCompatible(old, { type: 'string' }), isCompatible(old, { type: 'object' })]).toEqual([false, true]);
+});
+
 describe('cost', () => {
   const choices = doubling(30, (next) => ({ anyOf: [next, next] }));
 
