@@ -187,3 +187,9 @@ it('reads the offsets of several groups from a broker that takes one group per r
   expect(values.has('secret')).toBe(false);
   expect(kafkaErrorOf(errors.get('secret'))).toBe('GROUP_AUTHORIZATION_FAILED');
 });
+
+it('keeps the position in a reset by no time', async () => {
+  const range = { ...led(0, 0), start: 0, end: 9, from: 4 };
+  const target = { kind: 'byTime', ms: 0, nowMs: 0 } as const;
+  expect(await resolveTarget(transportOf(down), [range], target)).toMatchObject([{ to: 4 }]);
+});

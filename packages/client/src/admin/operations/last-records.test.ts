@@ -95,3 +95,12 @@ it('fails if remote storage does not deliver the records', async () => {
 it('finds no timestamp if compaction has emptied the end of a local log', async () => {
   expect(await timestampAt(leaderOf(0, Infinity), orders, 1)).toBeUndefined();
 });
+
+it('takes no timestamp from a transaction marker', async () => {
+  const marker = encodeTransactionMarker({ ...producer, committed: true, coordinatorEpoch: 0 }, 9000);
+  const record = encodeRecordBatch([{ value: Buffer.from('a'), timestamp: 1000 }]);
+  stampBatch(record, 0, 1, 0);
+  const batches = [marker, record];
+  const call = async () => ({ responses: [{ partitions: [{ errorCode: 0, records: batches.shift() }] }] }) as never;
+  expect(await timestampAt({ call }, orders, 0)).toBe(1000);
+});

@@ -5,6 +5,7 @@ import {
   batchBytes,
   batchCompression,
   batchHeaderBytes,
+  batchIsControl,
   batchLastOffset,
   batchRecordCount,
   CommittedFilter,
@@ -140,11 +141,13 @@ export async function timestampAt(
   for (let at = offset; ; ) {
     // A broker sends the first batch whole, however small the limit is.
     const fetched = await fetchBatches(transport, partition, at, { maxBytes: 1, committed: false });
-    const found = (await firstBatchRecords(fetched)).find((record) => record.offset >= offset);
-    if (found !== undefined) return found.timestamp;
-    // A compacted batch keeps its offset range, even if it has lost its last records.
     const [batch] = completeBatches(fetched.bytes);
     if (batch === undefined || batchLastOffset(batch) < at) return undefined;
+    // A transaction marker has the time of the commit, which can be far from the timestamps of the records.
+    const records = batchIsControl(batch) ? [] : await firstBatchRecords(fetched);
+    const found = records.find((record) => record.offset >= offset);
+    if (found !== undefined) return found.timestamp;
+    // A compacted batch keeps its offset range, even if it has lost its last records.
     at = batchLastOffset(batch) + 1;
   }
 }

@@ -172,6 +172,7 @@ async function lookUp(
     case 'last':
       return fetchEach(ranges, (range) => findLastOffset(transport, range, Number(target.records)));
     case 'byTime': {
+      if (target.ms === 0) return requirePosition;
       const timeOf = await fetchEach(ranges, async (range) => {
         const offset = Math.max(requirePosition(range), range.start);
         const timestamp = offset < range.end ? await timestampAt(transport, range, offset) : undefined;
