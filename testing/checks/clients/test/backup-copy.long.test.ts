@@ -41,7 +41,9 @@ it('a topic is copied into a running cluster with its replicas, settings, and gr
   const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...copy, '--json']);
   expect(code, stderr).toBe(0);
   const { copied } = JSON.parse(stdout.toString());
-  expect(copied).toEqual([{ topic: 'orders', name: 'copied', records: 41, groups: ['idle'], activeGroups: ['busy'] }]);
+  expect(copied).toEqual([
+    { topic: 'orders', name: 'copied', records: 41, warnings: [], groups: ['idle'], activeGroups: ['busy'] },
+  ]);
   const topic = (await cluster.admin.topics()).find(({ name }) => name === 'copied');
   expect(topic?.partitions.map(({ replicas }) => replicas.length)).toEqual([3, 3]);
   expect((await cluster.admin.config({ topic: 'copied' })).get('min.insync.replicas')?.value).toBe('2');
