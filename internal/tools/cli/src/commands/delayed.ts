@@ -55,10 +55,6 @@ function defineList(command: Command, context: CliContext): void {
       context.stderr.write(`streambus: there are more delayed records; --limit lists up to ${maxListed}\n`);
     else if (found.length === maxListed)
       context.stderr.write(`streambus: only the first ${maxListed} delayed records can be listed\n`);
-    if (records.length === options.limit)
-      context.stderr.write(
-        `streambus: these are the ${options.limit} records that are due first; more may be waiting (--limit)\n`,
-      );
   });
 }
 
