@@ -197,20 +197,89 @@ describe('a compacted log', () => {
     return { world, ...backup };
   }
 
-  it('is saved again from its start if tombstones may have expired while the backup was off', async () => {
-    const { world, stop } = await savedInSegment(1000);
-    await stop();
+  const purge = ({ log }: World): void => {
+    log.compactedOffset = log.logEndOffset;
+    log.tombstonesFromOffset = log.logEndOffset;
+  };
+
+  it.each([1000, dayMs])(
+    'is saved again if it lost tombstones while the backup was off: %i ms',
+    async (retentionMs) => {
+      const { world, stop } = await savedInSegment(retentionMs);
+      await stop();
+      world.append('tombstones', 5);
+      purge(world);
+      await world.clock.advance(60_000);
+      const again = startBackup(world);
+      await again.advance();
+      expect(await segmentsOf(world)).toEqual([
+        [0, 10],
+        [0, 15],
+      ]);
+      expect(await storedPosition(world)).toMatchObject({ endOffset: 15, segmentsEndOffset: 15 });
+      await again.stop();
+    },
+  );
+
+  it.each([
+    ['recent records', 0],
+    ['a segment', 15],
+  ])('is saved again if it loses tombstones during the read for %s', async (_name, awaitedCopyOffset) => {
+    const { world, advance, stop } = await savedInSegment(dayMs);
     world.append('tombstones', 5);
-    world.log.compactedOffset = 15;
-    await world.clock.advance(60_000);
-    const again = startBackup(world);
-    await again.advance();
+    world.log.awaitedCopyOffset = awaitedCopyOffset;
+    const read = world.log.read.bind(world.log);
+    world.log.read = (options) => {
+      purge(world);
+      return read(options);
+    };
+    await advance();
+    await advance();
     expect(await segmentsOf(world)).toEqual([
       [0, 10],
       [0, 15],
     ]);
-    expect(await storedPosition(world)).toMatchObject({ endOffset: 15, segmentsEndOffset: 15 });
-    await again.stop();
+    await stop();
+  });
+
+  it.each([
+    [
+      'continues',
+      false,
+      [
+        [0, 10],
+        [0, 10],
+        [10, 20],
+      ],
+    ],
+    [
+      'starts over if more tombstones are removed',
+      true,
+      [
+        [0, 10],
+        [0, 10],
+        [0, 20],
+      ],
+    ],
+  ])('an upload from the start in several segments %s', async (_name, removesMore, segments) => {
+    const { world, advance, stop } = await savedInSegment(dayMs);
+    world.append('tombstones', 5);
+    purge(world);
+    world.append('later tombstones', 5);
+    const read = world.log.read.bind(world.log);
+    let isFirstSegment = true;
+    world.log.read = (options) => {
+      if (options.fromOffset === 10 && isFirstSegment) {
+        isFirstSegment = false;
+        return { chunks: [], sizeBytes: 0, nextOffset: 10 };
+      }
+      if (options.fromOffset === 10 && removesMore) purge(world);
+      return read({ ...options, maxBytes: 1 });
+    };
+    await advance();
+    await advance();
+    expect(await segmentsOf(world)).toEqual(segments);
+    await stop();
   });
 
   it.each([
@@ -221,6 +290,7 @@ describe('a compacted log', () => {
     world.append('tombstones', 5);
     await advance();
     world.log.compactedOffset = 15;
+    if (deleteRetentionMs < dayMs) purge(world);
     const passes = deleteRetentionMs === dayMs ? 12 : 24;
     for (let pass = 0; pass < passes; pass++) await world.clock.advance(3_600_000);
     await advance();

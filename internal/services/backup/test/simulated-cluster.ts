@@ -35,6 +35,7 @@ export class SimulatedLog implements SavedLog {
   batches: readonly Batch[];
   awaitedCopyOffset = 0;
   compactedOffset = 0;
+  tombstonesFromOffset = 0;
   highWatermarkAgeMs = 0;
   /** Set while the high watermark is below the log end offset. */
   highWatermark: number | undefined;

@@ -100,7 +100,7 @@ function isExpired(marker: Uint8Array, rules: CompactionRules): boolean {
 }
 
 /** A mirror copies the delete horizon of the source cluster, so a horizon alone proves nothing about these replicas. */
-function isPastHorizon(batch: Uint8Array, rules: CompactionRules): boolean {
+export function isPastHorizon(batch: Uint8Array, rules: CompactionRules): boolean {
   const horizonMs = batchDeleteHorizon(batch);
   return horizonMs !== undefined && horizonMs <= rules.nowMs && isCompactedEverywhere(batch, rules);
 }

@@ -4,7 +4,7 @@ import { ByteRate, type Clock, createTurns, delay, type Turns } from '@streambus
 import { readFrames } from '../records/read-frames.ts';
 import type { PartitionState } from '../state/partition-state.ts';
 import { AbortedRanges } from './aborted-ranges.ts';
-import { type BatchWork, type CompactionRules, compactBatch, isAborted } from './compact-batch.ts';
+import { type BatchWork, type CompactionRules, compactBatch, isAborted, isPastHorizon } from './compact-batch.ts';
 import { type CompactionBacklog, groupSegments, type SegmentGroup } from './compaction-backlog.ts';
 import { GapJoiner } from './gap-joiner.ts';
 import { KeyOffsets } from './key-offsets.ts';
@@ -175,8 +175,10 @@ export class LogCompactor {
   async #compactAll(frames: readonly FrameView[], rules: CompactionRules): Promise<Uint8Array[]> {
     const compacted: Uint8Array[] = [];
     const work: BatchWork = { processor: this.#parts.processor, rest: () => this.#rest() };
-    for (const { bytes } of frames) {
-      compacted.push(await compactBatch(bytes, rules, work));
+    for (const { bytes, nextOffset } of frames) {
+      const kept = await compactBatch(bytes, rules, work);
+      if (kept !== bytes && isPastHorizon(bytes, rules)) this.#parts.partitionState.noteRemovedTombstones(nextOffset);
+      compacted.push(kept);
       await this.#rest();
     }
     return compacted;

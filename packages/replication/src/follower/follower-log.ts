@@ -187,6 +187,8 @@ export class FollowerLog {
         );
         return sizeBytes > 0 ? sizeBytes : undefined;
       }
+      // The batch does not show whether the records that the leader has removed from it were tombstones.
+      if (batch.recordCount < endOffset - firstOffset) partitionState.noteRemovedTombstones(endOffset);
       partitionState.record({
         batch,
         marker: batch.marker,

@@ -225,6 +225,11 @@ export interface Partition extends AsyncDisposable {
   readonly highWatermarkAgeMs: number;
   /** The log is compacted up to this offset, if the topic is compacted. */
   readonly compactedOffset: number;
+  /**
+   * No tombstone or transaction marker at or after this offset has expired. It rises before compaction removes one, and
+   * covers all compacted offsets whose history is unknown: after a restart, and if they came from another replica.
+   */
+  readonly tombstonesFromOffset: number;
   /** The compactable part of the log; undefined if the topic is not compacted. */
   readonly compactionBacklog: CompactionBacklog | undefined;
   /** Number of requests that wait in {@link whenAcknowledged}. */

@@ -251,6 +251,10 @@ export class Replica implements Partition {
     return this.#partitionState.compactedOffset;
   }
 
+  get tombstonesFromOffset(): number {
+    return this.#partitionState.tombstonesFromOffset;
+  }
+
   get compactionBacklog(): CompactionBacklog | undefined {
     return this.#compactor.backlog;
   }

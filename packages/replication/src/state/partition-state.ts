@@ -48,6 +48,7 @@ export class PartitionState {
   #transactions = new TransactionState();
   #epochs = new LeaderEpochs();
   #compactedOffset = 0;
+  #tombstonesFromOffset = 0;
   #restores = 0;
   /** Whether the state may describe records that are no longer in the log. */
   #isStale = false;
@@ -83,6 +84,19 @@ export class PartitionState {
     return this.#compactedOffset;
   }
 
+  /** See `Partition.tombstonesFromOffset`. */
+  get tombstonesFromOffset(): number {
+    return this.#tombstonesFromOffset;
+  }
+
+  /**
+   * Tombstones or markers below this offset may be missing from now on. That needs no snapshot before they are removed:
+   * compaction removes them only below the {@link compactedOffset} of an earlier run, which {@link restore} assumes.
+   */
+  noteRemovedTombstones(endOffset: number): void {
+    this.#tombstonesFromOffset = Math.max(this.#tombstonesFromOffset, endOffset);
+  }
+
   /** The high watermark in the last snapshot, or -1. */
   get savedHighWatermark(): number {
     return this.#savedHighWatermark;
@@ -115,6 +129,7 @@ export class PartitionState {
     const replayedBytes = await replayBatches(log, Math.max(saved?.endOffset ?? 0, log.startOffset), (batch) => {
       epochs.add(batch.leaderEpoch, batch.firstOffset);
       transactions.record(batch, batch.marker, batch, nowMs);
+      if (batch.recordCount <= batch.lastOffset - batch.firstOffset) this.noteRemovedTombstones(batch.lastOffset + 1);
     });
     transactions.aborted.trim(Math.max(log.startOffset, saved?.compactedOffset ?? 0));
     this.#transactions = transactions;
@@ -122,6 +137,8 @@ export class PartitionState {
     if (this.#epochs.latest < 0) this.#epochs = epochs.finish();
     this.#epochs.truncatePrefix(log.startOffset);
     this.#compactedOffset = saved?.compactedOffset ?? 0;
+    this.noteRemovedTombstones(Math.max(this.#compactedOffset, saved?.tombstonesFromOffset ?? 0));
+    this.#tombstonesFromOffset = Math.min(this.#tombstonesFromOffset, log.endOffset);
     this.#savedEndOffset = loaded?.fileEndOffset ?? -1;
     // Count the replayed bytes, so that the replay does not grow with every crash.
     this.#bytesSinceSaved = (loaded?.bytesSinceFile ?? 0) + replayedBytes;
@@ -239,6 +256,7 @@ export class PartitionState {
       endOffset,
       highWatermark,
       compactedOffset: this.#compactedOffset,
+      ...(this.#tombstonesFromOffset > this.#compactedOffset && { tombstonesFromOffset: this.#tombstonesFromOffset }),
       epochs: [...this.#epochs.starts],
       ...this.#transactions.stored(highWatermark),
     };

@@ -5,6 +5,7 @@ import {
   batchPartitionLeaderEpoch,
   batchProducerEpoch,
   batchProducerId,
+  batchRecordCount,
 } from '@streambus/kafka';
 import type { Log } from '@streambus/log';
 import { readFrames } from '../records/read-frames.ts';
@@ -16,6 +17,7 @@ import type { SequencedBatch, StoredBatch } from './producer-state.ts';
 export interface ReplayedBatch extends SequencedBatch, StoredBatch {
   readonly leaderEpoch: number;
   readonly marker: Marker | undefined;
+  readonly recordCount: number;
 }
 
 /** Bytes read at once. */
@@ -44,6 +46,7 @@ export async function replayBatches(
         lastSequence: lastSequenceOf(firstSequence, nextOffset - firstOffset),
         isTransactional: batchIsTransactional(bytes),
         marker: readMarker(bytes),
+        recordCount: batchRecordCount(bytes),
         firstOffset,
         lastOffset: nextOffset - 1,
         timestampMs: batchMaxTimestamp(bytes),

@@ -17,6 +17,8 @@ export interface StateSnapshot {
   readonly highWatermark?: number;
   /** The log is compacted up to this offset. Absent: unknown. */
   readonly compactedOffset?: number;
+  /** Tombstones below this offset may have been removed. Absent: at most {@link compactedOffset}. */
+  readonly tombstonesFromOffset?: number;
   readonly epochs: readonly EpochStart[];
   readonly producers: readonly StoredProducer[];
   /** The transactions whose marker is at or after {@link highWatermark}. Absent: none. */
@@ -66,10 +68,11 @@ export function decodeAbortedBlocks(encoded: readonly string[]): readonly Aborte
 function isSnapshot(value: unknown): value is StateSnapshot {
   if (!isObject(value) || !isCount(value['endOffset'])) return false;
   const { epochs, producers, highWatermark = 0, compactedOffset = 0 } = value;
-  const { endedTransactions = [], lastAbortedOffset = 0 } = value;
+  const { endedTransactions = [], lastAbortedOffset = 0, tombstonesFromOffset = 0 } = value;
   return (
     isCount(highWatermark) &&
     isCount(compactedOffset) &&
+    isCount(tombstonesFromOffset) &&
     isCount(lastAbortedOffset) &&
     Array.isArray(endedTransactions) &&
     endedTransactions.every((end) => isObject(end) && isCount(end['firstOffset']) && isCount(end['markerOffset'])) &&

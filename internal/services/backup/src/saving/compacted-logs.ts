@@ -1,32 +1,31 @@
-import type { SavedPosition } from '../format/positions.ts';
 import type { SavedLog } from './led-partition.ts';
 
-// Compaction may remove a tombstone `delete.retention.ms` after it was written. If that happens before the tombstone is
-// saved, the backup keeps the value that it deleted, and only saving the whole log again removes that.
+// If compaction removes a tombstone before it is saved, the backup keeps the value that it deleted, and only saving the
+// whole log again removes that. The current `delete.retention.ms` says nothing about earlier compactions, so the
+// replica reports what it has removed.
 
-/** Kafka's default. */
-const defaultDeleteRetentionMs = 86_400_000;
-
-export function deleteRetentionOf({ settings }: SavedLog): number {
-  return settings.compaction?.deleteRetentionMs ?? defaultDeleteRetentionMs;
+/** An upload of a log from its start, which may take several segments. */
+export interface Resave {
+  /** Another replica may have continued it in between. */
+  readonly epoch: number;
+  /** The values that tombstones below this offset delete were gone when the upload began. */
+  readonly cleanOffset: number;
 }
 
-/** Whether compaction may have removed tombstones after the saved records. */
-export function isAheadOfRecent(position: SavedPosition, log: SavedLog, nowMs: number): boolean {
-  return mayLackTombstones(log, position.endOffset, nowMs - position.completeMs);
+/** Describes an upload that begins now. */
+export function beginResave({ leaderEpoch, compactedOffset, tombstonesFromOffset }: SavedLog): Resave {
+  return { epoch: leaderEpoch, cleanOffset: Math.max(compactedOffset, tombstonesFromOffset) };
 }
 
 /**
- * Whether compaction may have removed tombstones after the segments. Recent objects may still have them, but another
- * segment would replace those objects.
+ * Whether compaction may have removed tombstones that the records before `offset` need. Compaction runs concurrently,
+ * so check this again after a read.
+ *
+ * @param resave - the upload that has saved those records, if it is still running
  */
-export function isAheadOfSegments(position: SavedPosition, log: SavedLog, nowMs: number): boolean {
-  return mayLackTombstones(log, position.segmentsEndOffset, nowMs - position.segmentsMs);
-}
-
-/** @param ageMs - an upper bound on the age of the record at `offset`; negative after the clock was set back */
-function mayLackTombstones(log: SavedLog, offset: number, ageMs: number): boolean {
-  if (offset <= log.logStartOffset || offset >= log.compactedOffset) return false;
-  // Mirrored batches carry their tombstone expiry time from the source cluster.
-  return Math.abs(ageMs) >= deleteRetentionOf(log) || log.settings.mirroredBy !== undefined;
+export function mayLackTombstones(log: SavedLog, offset: number, resave?: Resave): boolean {
+  // Mirrors and restores also leave offsets without records in logs that are not compacted.
+  if (!log.settings.compacted && log.compactedOffset === 0) return false;
+  if (resave !== undefined) return Math.max(offset, resave.cleanOffset) < log.tombstonesFromOffset;
+  return offset > log.logStartOffset && offset < log.tombstonesFromOffset;
 }

@@ -17,6 +17,7 @@ export type SavedLog = Pick<
   | 'read'
   | 'settings'
   | 'sizeBytes'
+  | 'tombstonesFromOffset'
 >;
 
 /** A partition that this broker leads. */

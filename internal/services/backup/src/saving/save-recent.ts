@@ -3,7 +3,7 @@ import type { Clock } from '@streambus/runtime';
 import { recentKey } from '../format/keys.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { encodeRecentObject, type RecentIndex, type RecordsToSave } from '../format/recent-object.ts';
-import { isAheadOfRecent } from './compacted-logs.ts';
+import { mayLackTombstones } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type ConfirmedLeaders, type LedPartition } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
@@ -62,7 +62,7 @@ export async function saveRecent(
     (state.positionOf(partition)?.endOffset ?? 0) < untilOffset;
   const isForSegments = ({ partition }: Waiting): boolean => {
     const position = state.positionOf(partition);
-    if (position === undefined || isAheadOfRecent(position, partition.log, savedMs)) return true;
+    if (position === undefined || mayLackTombstones(partition.log, position.endOffset)) return true;
     return bytesFrom(position.endOffset, partition.log) >= segmentBytes;
   };
   for (const one of all) {
@@ -80,14 +80,16 @@ export async function saveRecent(
     const tried = await saveObject(waiting, dependencies);
     // Partitions that did not fit in this object come first in the next.
     waiting = [...waiting.slice(tried), ...waiting.slice(0, tried)].filter(
-      (one) => isWaiting(one) && !hasNewEpoch(one.partition, state),
+      (one) => isWaiting(one) && !isOutdated(one.partition, state),
     );
   }
   return { isComplete: !all.some(isWaiting), written };
 }
 
-function hasNewEpoch(partition: LedPartition, state: SavedState): boolean {
-  return partition.log.leaderEpoch !== state.positionOf(partition)?.epoch;
+/** Whether the log no longer continues the saved records, because of a new epoch or compaction. */
+function isOutdated(partition: LedPartition, state: SavedState): boolean {
+  const position = state.positionOf(partition);
+  return partition.log.leaderEpoch !== position?.epoch || mayLackTombstones(partition.log, position.endOffset);
 }
 
 /** @returns the number of partitions visited before the object was full */
@@ -106,8 +108,8 @@ async function saveObject(
     const position = state.positionOf(partition);
     if (position === undefined) continue;
     const read = await readRecords(partition, position, untilOffset);
-    // The records may be those of a later epoch than the object would declare. The next pass takes the partition again.
-    if (hasNewEpoch(partition, state)) continue;
+    // The log may have changed during the read. The next pass takes the partition again.
+    if (isOutdated(partition, state)) continue;
     records.push({ partition: key, epoch: position.epoch, ...read });
     sizeBytes += read.chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     changes.set(key, {

@@ -3,7 +3,7 @@ import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { segmentKey } from '../format/keys.ts';
 import type { SavedPosition } from '../format/positions.ts';
-import { deleteRetentionOf, isAheadOfRecent, isAheadOfSegments } from './compacted-logs.ts';
+import { beginResave, mayLackTombstones, type Resave } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type LedPartition, type SavedLog } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
@@ -41,8 +41,8 @@ interface DueSegment {
   /** The records that are acknowledged now. */
   readonly untilOffset: number;
   readonly nowMs: number;
-  /** The log is being saved again from its start. */
-  readonly isResaving: boolean;
+  /** Set while the log is being saved again from its start. */
+  readonly resave: Resave | undefined;
 }
 
 /**
@@ -64,10 +64,11 @@ export async function saveNextSegment(
     const { log } = partition;
     const key = keyOf(partition);
     // Saving the log again takes several segments, and must not restart with each one.
-    const isResaving =
-      nowMs - (state.resaving.get(key) ?? Number.NEGATIVE_INFINITY) < Math.max(hourMs, deleteRetentionOf(log));
-    const isOvertaken = isAheadOfRecent(known, log, nowMs);
-    const isOutdated = !isResaving && (isOvertaken || isAheadOfSegments(known, log, nowMs));
+    if (state.resaving.get(key)?.epoch !== known.epoch) state.resaving.delete(key);
+    const running = state.resaving.get(key);
+    const isOvertaken = mayLackTombstones(log, known.endOffset);
+    // Recent objects may still have the tombstones, but another segment would replace those objects.
+    const isOutdated = mayLackTombstones(log, known.segmentsEndOffset, running);
     const isRestart = isOutdated || isMostlyOld(known, log);
     const position = isRestart ? { ...known, segmentsEndOffset: log.logStartOffset, segmentsBytes: 0 } : known;
     if (position.segmentsEndOffset >= untilOffset) {
@@ -77,8 +78,9 @@ export async function saveNextSegment(
     const isLarge = bytesFrom((isOutdated ? known : position).segmentsEndOffset, log) >= segmentBytes;
     const isAwaited = log.awaitedCopyOffset > position.segmentsEndOffset;
     const isOld = Math.abs(nowMs - known.segmentsMs) > maxAgeOf(known, log);
-    if (isLarge || isAwaited || isOld || isOvertaken || isResaving) {
-      due ??= { partition, position, untilOffset, nowMs, isResaving: isResaving || isRestart || isOvertaken };
+    if (isLarge || isAwaited || isOld || isOvertaken || running !== undefined) {
+      const isFromStart = position.segmentsEndOffset <= log.logStartOffset && (isRestart || log.settings.compacted);
+      due ??= { partition, position, untilOffset, nowMs, resave: isFromStart ? beginResave(log) : running };
     }
   }
   if (due === undefined) return false;
@@ -93,12 +95,12 @@ function isMostlyOld({ segmentsBytes }: SavedPosition, log: SavedLog): boolean {
 
 /** Saving a segment before its tombstones can expire avoids saving the whole log again. */
 function maxAgeOf({ segmentsEndOffset }: SavedPosition, log: SavedLog): number {
-  const halfMs = deleteRetentionOf(log) / 2;
+  const halfMs = (log.settings.compaction?.deleteRetentionMs ?? segmentAgeMs) / 2;
   return log.compactedOffset > segmentsEndOffset && halfMs >= hourMs ? Math.min(halfMs, segmentAgeMs) : segmentAgeMs;
 }
 
 async function saveSegment(
-  { partition, position, untilOffset, nowMs, isResaving }: DueSegment,
+  { partition, position, untilOffset, nowMs, resave }: DueSegment,
   dependencies: SaveSegmentDependencies,
 ): Promise<void> {
   const { options, store, state, pace, signal, coversGaps, onSaved } = dependencies;
@@ -108,7 +110,7 @@ async function saveSegment(
   const before = state.positionOf(partition);
   const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, dependencies);
   // The records may be those of a later epoch than the name would declare.
-  if (log.leaderEpoch !== position.epoch) return;
+  if (log.leaderEpoch !== position.epoch || mayLackTombstones(log, position.segmentsEndOffset, resave)) return;
   const end = await describeEnd(position, log, toOffset);
   const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs: nowMs };
   await pace.take(bytes.length, signal);
@@ -116,7 +118,7 @@ async function saveSegment(
   onSaved(bytes.length);
   // The audit has found an earlier segment missing in the meantime.
   if (state.positionOf(partition)?.segmentsEndOffset !== before?.segmentsEndOffset) return;
-  if (isResaving && toOffset < untilOffset) state.resaving.set(key, nowMs);
+  if (resave !== undefined && toOffset < untilOffset) state.resaving.set(key, resave);
   else state.resaving.delete(key);
   state.update(key, position.epoch, (latest) => ({
     startOffset: Math.max(latest.startOffset, log.earliestOffset),

@@ -13,6 +13,7 @@ import {
   type SavedPositions,
 } from '../format/positions.ts';
 import { readRecentIndex } from '../format/recent-object.ts';
+import type { Resave } from './compacted-logs.ts';
 import { continuePosition } from './continue-position.ts';
 import { hasOtherHistory } from './epoch-mark.ts';
 import type { ConfirmedLeaders, LedPartition } from './led-partition.ts';
@@ -60,10 +61,8 @@ export class SavedState {
   #lastTimeMs = 0;
   readonly #damaged = new Map<string, BackupError>();
   readonly #replaced: ReplacedRecords[] = [];
-  /**
-   * The compacted partitions that are being saved again from their start, each with the wall time of its last segment.
-   */
-  readonly resaving: Map<string, number> = new Map();
+  /** The compacted partitions that are being saved again from their start. */
+  readonly resaving: Map<string, Resave> = new Map();
 
   /** @param ownEpochs - the leader epoch in which this process has last saved each partition, in whichever location */
   constructor(
