@@ -1,7 +1,10 @@
 import { connect } from '@streambus/client';
-import { type Ended, runCommand } from '@streambus-testing/broker';
+import { apis } from '@streambus/kafka';
+import { connectClient, type Ended, runCommand } from '@streambus-testing/broker';
 import { type RunningBroker, startBroker } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { topicMarks } from '../src/topics/topic-marks.ts';
+import { mirrorCalls } from './mirror-calls.ts';
 
 let source: RunningBroker;
 let target: RunningBroker;
@@ -85,4 +88,35 @@ it('copies nothing that is sent right after a pause', async () => {
   expect(await copies()).toEqual(partitions.map(() => 'paused 1'));
   await here('mirror', 'resume', 'resting');
   await expect.poll(copies).toEqual(partitions.map(() => 'complete 2'));
+});
+
+it('remembers the lowest delete.retention.ms of the source, and says what a stop cannot verify', async () => {
+  await using there = connect(source.bootstrap);
+  await using client = await connectClient(target.bootstrap);
+  const mirror = mirrorCalls(client, 'keys');
+  const notes = async () => {
+    const resources = [{ resourceType: 2, resourceName: 'users', configurationKeys: [topicMarks.gaps] }];
+    const { results } = await client.call(apis.describeConfigs, 1, { resources });
+    return results[0]?.configs[0]?.value?.match(/retention:\d+/g);
+  };
+  await run(source, 'topics', 'create', 'users', '--config', 'cleanup.policy=compact');
+  await there.send('users', { key: 'a', value: 'a' });
+  await mirror.create(source.bootstrap, 'users');
+  await mirror.whenMissing();
+  expect(await notes()).toEqual(['retention:86400000']);
+  for (const value of ['100', '5000']) {
+    const configs = [{ name: 'delete.retention.ms', configOperation: 0, value }];
+    await using admin = await connectClient(source.bootstrap);
+    const resources = [{ resourceType: 2, resourceName: 'users', configs }];
+    await admin.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+    // A stop of no topic makes the mirror read the settings at once.
+    await mirror.call('stop', {}, { topics: ['absent'] });
+    expect(await notes()).toEqual(['retention:100']);
+  }
+  expect(await run(target, 'mirror', 'stop', 'keys')).toMatchObject({
+    stdout: expect.stringContaining(
+      'all records were copied\nnot verified: keys that were deleted in users can remain',
+    ),
+    code: 0,
+  });
 });

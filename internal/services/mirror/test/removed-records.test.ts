@@ -56,14 +56,15 @@ async function newCopy() {
     clock,
     partition,
     copy: start(),
+    sourceRetentionMs: deleteRetentionMs as number | undefined,
     losses: () => lossesOf(store, partition),
     async restart(): Promise<void> {
       world.copy = start();
       await clock.advance(10);
     },
-    /** Responds twice, because the copy fetches again after it has stored a note. */
+    /** Responds repeatedly, because the copy fetches again after it has stored a note. */
     async respond(batches: readonly Uint8Array[], { stable = 100, end = 100, abortedFrom = -1 } = {}): Promise<void> {
-      for (let attempt = 0; attempt < 2; attempt++) {
+      for (let attempt = 0; attempt < 3; attempt++) {
         const response = {
           errorCode: 0,
           records: Buffer.concat(batches),
@@ -72,7 +73,7 @@ async function newCopy() {
           divergingEpoch: { endOffset: -1 },
           abortedTransactions: abortedFrom < 0 ? [] : [{ producerId: 7, firstOffset: abortedFrom }],
         };
-        world.copy.take(response as never, clock.monotonicMs(), true);
+        world.copy.take(response as never, clock.monotonicMs(), true, world.sourceRetentionMs);
         await clock.advance(10);
       }
     },
@@ -141,6 +142,23 @@ describe('tombstones', () => {
     await world.respond([plain(5)]);
     expect(world.partition.logEndOffset).toBe(6);
     expect(world.losses()).toEqual(losses);
+  });
+
+  it.each([
+    ['is lower than the one here', 1000, 1000],
+    ['was lowered since the last fetch', deleteRetentionMs, 1000],
+    ['was lower before a restart', 1000, deleteRetentionMs],
+    ['is unknown', deleteRetentionMs, undefined],
+  ])("may be missed if the source's retention %s", async (_, beforeMs, afterMs) => {
+    const world = await newCopy();
+    world.sourceRetentionMs = beforeMs;
+    await world.respond([plain(0)]);
+    await world.clock.advance(2000);
+    await world.restart();
+    world.sourceRetentionMs = afterMs;
+    await world.respond([plain(5)]);
+    expect(world.partition.logEndOffset).toBe(6);
+    expect(world.losses()).toEqual([expect.stringContaining('may have missed tombstones from offset 1 on')]);
   });
 
   it('are not missed by a copy that was caught up, has a recent record, or skips no offset', async () => {

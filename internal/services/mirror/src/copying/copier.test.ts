@@ -1,5 +1,5 @@
 import { protocolError } from '@streambus/client/parts';
-import { encodeRecordBatch, errorCodes, stampBatch } from '@streambus/kafka';
+import { batchLastOffset, encodeRecordBatch, errorCodes, stampBatch } from '@streambus/kafka';
 import { delay, silentLogger } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
@@ -176,4 +176,60 @@ it('copies other partitions while the source cannot list the offsets of one', as
   await clock.advance(60_000);
   copier.close();
   expect(partitions.map(({ logEndOffset }) => logEndOffset)).toEqual([5, 0]);
+});
+
+it("accepts a gap only after it has read the source's settings, and copies other partitions meanwhile", async () => {
+  const clock = createManualClock();
+  const random = createSeededRandom(1);
+  const ends = { lastStableOffset: 3, highWatermark: 3, divergingEpoch: { endOffset: -1 } };
+  let isReadable = false;
+  const source = {
+    topics: new Map([['t', { name: 't', id: '' }]]),
+    leaderOf: () => 1,
+    async fetch(_: number, wanted: { partition: number; fetchOffset: number }[]) {
+      await delay(clock, 100);
+      return wanted.map(({ partition, fetchOffset }) => {
+        const baseOffset = partition === 0 ? 2 : fetchOffset;
+        const records = fetchOffset < 3 ? encodeRecordBatch([{ value: 'v' }], { baseOffset }) : null;
+        return { errorCode: 0, records, ...ends };
+      });
+    },
+    async settingsOf() {
+      if (!isReadable) throw protocolError('cannot describe settings', errorCodes.REQUEST_TIMED_OUT);
+      return {
+        settings: new Map([['t', { effective: new Map([['cleanup.policy', 'delete']]) }]]),
+        problems: new Map(),
+      };
+    },
+  };
+  const throttle = new CatchUpLimit(Number.POSITIVE_INFINITY, clock.monotonicMs());
+  const copier = new Copier({ source: source as never, clock, random, logger: silentLogger, throttle });
+  const store = { state: { topics: new Map() } } as never;
+  const copies = [0, 1].map((index) => {
+    const partition = {
+      topic: 't',
+      partition: index,
+      logEndOffset: 1,
+      logStartOffset: 0,
+      highWatermark: 0,
+      producers: [],
+      settings: {},
+      whenAcknowledged: async () => {},
+      copies: {
+        append(batch: Uint8Array) {
+          partition.logEndOffset = batchLastOffset(batch) + 1;
+          return { kind: 'copied', endOffset: partition.logEndOffset, sizeBytes: batch.length };
+        },
+      },
+    };
+    return new PartitionCopy(partition as never, '', { clock, random, logger: silentLogger, store });
+  });
+  for (const copy of copies) copier.add(copy);
+  await clock.advance(5000);
+  expect(copies.map(({ partition }) => partition.logEndOffset)).toEqual([1, 3]);
+  expect(copies[0]?.problem).toContain("until the source's delete.retention.ms is known");
+  isReadable = true;
+  await clock.advance(20_000);
+  copier.close();
+  expect(copies[0]).toMatchObject({ problem: '', partition: { logEndOffset: 3 } });
 });

@@ -8,8 +8,9 @@ import {
   mapInTurns,
   type Random,
 } from '@streambus/runtime';
-import type { FetchedPartition, SourceCluster } from '../source/source-cluster.ts';
+import type { FetchedPartition, SettingsResult, SourceCluster } from '../source/source-cluster.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
+import { tombstoneRetentionOf, tombstoneSettings } from '../topics/tombstone-retention.ts';
 import type { CatchUpLimit } from './catch-up-limit.ts';
 import type { NextStep, PartitionCopy } from './partition-copy.ts';
 import { type PlannedCopy, planFetch } from './plan-fetch.ts';
@@ -33,6 +34,13 @@ export interface CopierDependencies {
 interface Link {
   readonly broker: number;
   roundTripMs: number;
+}
+
+/** See {@link PartitionCopy.take}. */
+interface ResponseContext {
+  readonly askedMs: number;
+  readonly isFirst: boolean;
+  readonly retentionMs: number | undefined;
 }
 
 /**
@@ -172,6 +180,12 @@ export class Copier {
       // Only throttled requests measure the round trip, because the others long-poll.
       if (planned[0]?.isThrottled) link.roundTripMs = clock.monotonicMs() - askedMs;
       this.#hear();
+      const withGaps = new Set<PartitionCopy>();
+      await mapInTurns(clock, [...planned.entries()], ([index, { copy }]) => {
+        const response = responses[index];
+        if (response !== undefined && copy.needsRetention(response)) withGaps.add(copy);
+      });
+      const { settings, problems } = await this.#readTombstoneSettings(withGaps);
       const steps = new Map<PartitionCopy, NextStep>();
       await mapInTurns(clock, [...planned.entries()], ([index, one]) => {
         const response = responses[index];
@@ -179,7 +193,18 @@ export class Copier {
         // A full disk has dropped appended records meanwhile. Appending now would fill their offsets as if they were
         // compacted.
         if ((wanted[index]?.fetchOffset ?? 0) > one.copy.fetchOffset) return;
-        steps.set(one.copy, this.#handlePartitionResponse(one, response, { askedMs, isFirst: index === 0 }));
+        const { topic } = one.copy.partition;
+        const effective = settings.get(topic)?.effective;
+        if (effective === undefined && withGaps.has(one.copy)) {
+          const reason = problems.get(topic) ?? 'the response omits the topic';
+          one.copy.fail(`compacted offsets are not copied until the source's delete.retention.ms is known: ${reason}`);
+          return;
+        }
+        const retentionMs = effective && tombstoneRetentionOf(effective);
+        steps.set(
+          one.copy,
+          this.#handlePartitionResponse(one, response, { askedMs, isFirst: index === 0, retentionMs }),
+        );
       });
       await this.#follow(steps);
       return true;
@@ -195,13 +220,26 @@ export class Copier {
     }
   }
 
+  /** Called after the fetch, because a value from before it may be older than the compaction that left a gap. */
+  async #readTombstoneSettings(copies: ReadonlySet<PartitionCopy>): Promise<SettingsResult> {
+    const topics = [...new Set(Array.from(copies, ({ partition }) => partition.topic))];
+    if (topics.length === 0) return { settings: new Map(), problems: new Map() };
+    try {
+      return await this.#parts.source.settingsOf(topics, tombstoneSettings);
+    } catch (thrown) {
+      if (!(thrown instanceof ClientError)) throw thrown;
+      // The other partitions of the response are still copied.
+      return { settings: new Map(), problems: new Map(topics.map((topic) => [topic, thrown.message])) };
+    }
+  }
+
   #handlePartitionResponse(
     { copy, isThrottled }: PlannedCopy,
     response: FetchedPartition,
-    { askedMs, isFirst }: { readonly askedMs: number; readonly isFirst: boolean },
+    { askedMs, isFirst, retentionMs }: ResponseContext,
   ): NextStep {
     const sizeBytes = response.records?.length ?? 0;
-    const step = copy.take(response, askedMs, isFirst);
+    const step = copy.take(response, askedMs, isFirst, retentionMs);
     if (isThrottled) {
       this.#parts.throttle.charge(sizeBytes);
     } else if (sizeBytes > 0) {

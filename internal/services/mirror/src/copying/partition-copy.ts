@@ -158,14 +158,23 @@ export class PartitionCopy {
     return this.#isOpen && !this.#isWritingNotes && this.#pendingBytes < maxPendingBytes && this.#retryAtMs <= nowMs;
   }
 
+  /** Whether {@link take} needs the source's current `delete.retention.ms` for a response. */
+  needsRetention({ records }: FetchedPartition): boolean {
+    if (records === null) return false;
+    const fromOffset = Math.max(this.#startOffset, this.partition.logEndOffset);
+    return this.#tombstones.hasGap(records, fromOffset) && this.#notes.tombstoneLoss === undefined;
+  }
+
   /**
    * Appends what was fetched.
    *
    * @param askedMs - when it was requested
    * @param isFirst - whether it was the first partition of the request: for that partition, brokers send at least one
    *   batch if there is any
+   * @param retentionMs - if {@link needsRetention}: the result of `tombstoneRetentionOf` for the source topic, read
+   *   after the response. If it is unknown, any skipped offset may have been a tombstone.
    */
-  take(response: FetchedPartition, askedMs: number, isFirst: boolean): NextStep {
+  take(response: FetchedPartition, askedMs: number, isFirst: boolean, retentionMs?: number): NextStep {
     const { errorCode, records, lastStableOffset, highWatermark, divergingEpoch } = response;
     if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) return 'find ends';
     if (errorCode !== 0) {
@@ -187,7 +196,7 @@ export class PartitionCopy {
     this.inflow.noteEnd(this.#stableOffset, askedMs);
     const wasEmpty = this.partition.logEndOffset === 0;
     if (records !== null && records.length > 0) {
-      if (!this.#append(records, response)) return 'fetch';
+      if (!this.#append(records, response, retentionMs)) return 'fetch';
     } else if (this.fetchOffset === 0 && this.#isNew) {
       // The log cannot show that this copy has begun at offset 0, so an empty gap does.
       void this.#writeNotes(() => this.#notes.addGap({ fromOffset: 0, toOffset: 0 }));
@@ -227,7 +236,11 @@ export class PartitionCopy {
   }
 
   /** @returns whether records were accepted */
-  #append(records: Uint8Array, { abortedTransactions, highWatermark }: FetchedPartition): boolean {
+  #append(
+    records: Uint8Array,
+    { abortedTransactions, highWatermark }: FetchedPartition,
+    retentionMs?: number,
+  ): boolean {
     const { partition, copiedBytes } = this;
     const fromOffset = Math.max(this.#startOffset, partition.logEndOffset);
     const followsGap = fromOffset > partition.logEndOffset && records.length >= batchHeaderBytes;
@@ -238,11 +251,7 @@ export class PartitionCopy {
       partition,
       this.#notes,
     );
-    const loss = this.#tombstones.findGap(appendable, fromOffset);
-    if (loss !== undefined && this.#notes.tombstoneLoss === undefined) {
-      void this.#writeNotes(() => this.#notes.addTombstoneLoss(loss));
-      return false;
-    }
+    if (!this.#checkTombstones(appendable, fromOffset, retentionMs)) return false;
     if (missingNotes.length > 0) void this.#writeNotes(() => this.#notes.addTransactions(missingNotes));
     if (appendable.length === 0) {
       if (contradictedOffset !== undefined) this.fail(this.#lostMarker(contradictedOffset));
@@ -256,6 +265,21 @@ export class PartitionCopy {
     this.inflow.noteCopied(logEndOffset - fromOffset, this.copiedBytes - copiedBytes);
     this.#sourceEpoch = epochs.findLast(({ endOffset }) => endOffset <= logEndOffset)?.epoch ?? -1;
     return true;
+  }
+
+  /** @returns whether the batches can be appended; otherwise a note is stored first */
+  #checkTombstones(batches: Uint8Array, fromOffset: number, retentionMs: number | undefined): boolean {
+    const notes = this.#notes;
+    const { lowestRetentionMs } = notes;
+    if (retentionMs !== undefined && retentionMs < lowestRetentionMs) {
+      void this.#writeNotes(() => notes.lowerRetention(retentionMs));
+      return false;
+    }
+    const isUnknown = retentionMs === undefined && this.#tombstones.hasGap(batches, fromOffset);
+    const loss = this.#tombstones.findGap(batches, fromOffset, isUnknown ? 0 : lowestRetentionMs);
+    if (loss === undefined || notes.tombstoneLoss !== undefined) return true;
+    void this.#writeNotes(() => notes.addTombstoneLoss(loss));
+    return false;
   }
 
   /** The markers of open transactions may be among the offsets that the source has deleted. */

@@ -1,5 +1,6 @@
 import type { ConfigureTopicCommand, ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
+import { lowestRetentionMs, retentionChanges } from '../topics/tombstone-retention.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
 /** Offsets from `fromOffset` up to, but not including, `toOffset`. */
@@ -99,6 +100,17 @@ export class PartitionNotes {
   /** The time of the topic's `createdNote`; 0 if it has none. */
   get createdMs(): number {
     return Number(/(?:^|,)created:(\d+)/.exec(this.#configs.get(topicMarks.gaps) ?? '')?.[1] ?? 0);
+  }
+
+  /** The lowest `delete.retention.ms` that was seen in the source cluster; Infinity if there is none. */
+  get lowestRetentionMs(): number {
+    return lowestRetentionMs(this.#configs);
+  }
+
+  /** Lowers {@link lowestRetentionMs}. @throws MetadataError */
+  async lowerRetention(retentionMs: number): Promise<void> {
+    const changes = retentionChanges(this.#configs, retentionMs);
+    await this.#store.configureTopic({ name: this.#partition.topic, changes });
   }
 
   #lastRetained(members: readonly string[]): Gap | undefined {

@@ -27,24 +27,49 @@ export class TombstoneCheck {
     if (timeMs <= this.#clock.wallTimeMs()) this.#sinceMs = Math.max(this.#sinceMs, timeMs);
   }
 
-  /** The first range without records that is not harmless, in batches that are to be appended from `fromOffset` on. */
-  findGap(records: Uint8Array, fromOffset: number): Gap | undefined {
+  /** Whether batches that are to be appended from `fromOffset` on skip offsets that follow copied records. */
+  hasGap(records: Uint8Array, fromOffset: number): boolean {
+    if (this.#partition.logEndOffset === 0) return false;
+    for (const { hasGap } of spansOf(records, fromOffset)) if (hasGap) return true;
+    return false;
+  }
+
+  /**
+   * The first range without records that is not harmless, in batches that are to be appended from `fromOffset` on.
+   *
+   * @param sourceRetentionMs - the shortest time for which the source cluster may have kept tombstones
+   */
+  findGap(records: Uint8Array, fromOffset: number, sourceRetentionMs: number): Gap | undefined {
     const { settings, logEndOffset } = this.#partition;
-    const retentionMs = settings.compacted ? settings.compaction?.deleteRetentionMs : undefined;
-    if (retentionMs === undefined) return undefined;
+    const ownMs = settings.compacted ? settings.compaction?.deleteRetentionMs : undefined;
+    const retentionMs = Math.min(sourceRetentionMs, ownMs ?? Number.POSITIVE_INFINITY);
+    if (retentionMs === Number.POSITIVE_INFINITY) return undefined;
     const expiredMs = this.#clock.wallTimeMs() - retentionMs;
-    let nextOffset = fromOffset;
-    for (let at = 0; at + batchHeaderBytes <= records.length; ) {
-      const sizeBytes = batchBytes(records, at);
-      if (sizeBytes < batchHeaderBytes || at + sizeBytes > records.length) break;
-      const toOffset = batchLastOffset(records, at) + 1;
-      const count = batchRecordCount(records, at);
-      const hasGap = count < toOffset - nextOffset;
-      if (hasGap && logEndOffset > 0 && this.#sinceMs < expiredMs) return { fromOffset: nextOffset, toOffset };
-      if (count > 0) this.advance(batchMaxTimestamp(records, at));
-      nextOffset = Math.max(nextOffset, toOffset);
-      at += sizeBytes;
+    for (const { hasGap, timestampMs, ...range } of spansOf(records, fromOffset)) {
+      if (hasGap && logEndOffset > 0 && this.#sinceMs < expiredMs) return range;
+      if (timestampMs !== undefined) this.advance(timestampMs);
     }
     return undefined;
+  }
+}
+
+/** The offsets from the end of the previous batch to the end of a batch. */
+interface Span extends Gap {
+  readonly hasGap: boolean;
+  /** Undefined for a batch without records. */
+  readonly timestampMs: number | undefined;
+}
+
+function* spansOf(records: Uint8Array, firstOffset: number): Generator<Span> {
+  let fromOffset = firstOffset;
+  for (let at = 0; at + batchHeaderBytes <= records.length; ) {
+    const sizeBytes = batchBytes(records, at);
+    if (sizeBytes < batchHeaderBytes || at + sizeBytes > records.length) return;
+    const toOffset = batchLastOffset(records, at) + 1;
+    const count = batchRecordCount(records, at);
+    const timestampMs = count > 0 ? batchMaxTimestamp(records, at) : undefined;
+    yield { fromOffset, toOffset, hasGap: count < toOffset - fromOffset, timestampMs };
+    fromOffset = Math.max(fromOffset, toOffset);
+    at += sizeBytes;
   }
 }

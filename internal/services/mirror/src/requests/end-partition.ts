@@ -64,7 +64,7 @@ export function lossesOf(store: NotesStore, partition: Partition): readonly stri
     );
   if (tombstoneLoss !== undefined)
     losses.push(
-      `the copy was behind for longer than delete.retention.ms, so it may have missed tombstones from offset ${tombstoneLoss.fromOffset} on and kept deleted keys; delete ${partition.topic} here to copy it again`,
+      `the copy was behind for longer than the lowest delete.retention.ms seen in either cluster, so it may have missed tombstones from offset ${tombstoneLoss.fromOffset} on and kept deleted keys; delete ${partition.topic} here to copy it again`,
     );
   if (unknown.length > 0)
     losses.push(`the outcome of the transactions at offsets ${nameSome(unknown)} is unknown, so a stop aborts them`);

@@ -69,10 +69,11 @@ export class ClusterWork {
     const { also, name } = this.#definition;
     const { clock, topics } = this.#dependencies;
     const startedMs = clock.monotonicMs();
-    if (also.length === 0 || startedMs < this.#extrasDueMs) return;
+    if (startedMs < this.#extrasDueMs) return;
     const following = topics().filter(({ configs }) => !configs.has(topicMarks.state) && !isBeforeTruncation(configs));
     if (also.includes('settings')) await this.#topics.copySettings(following);
     if (also.includes('acls')) this.#rulesProblem = await copyRules(name, this.#source, this.#dependencies);
+    await this.#topics.noteRetentions(following);
     const endedMs = clock.monotonicMs();
     this.#extrasDueMs = endedMs + (endedMs - startedMs) / extrasShare;
   }

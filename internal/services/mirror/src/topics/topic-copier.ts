@@ -18,6 +18,13 @@ import type { SourceCluster, SourceSettings, SourceTopic } from '../source/sourc
 import { nameSome } from './name-some.ts';
 import { changedSettings, copiedSettings, identityProblem, planTopics, withoutLowerMinIsr } from './plan-topics.ts';
 import { keepingMore } from './retention.ts';
+import {
+  lowestRetentionMs,
+  retentionChanges,
+  retentionNote,
+  tombstoneRetentionOf,
+  tombstoneSettings,
+} from './tombstone-retention.ts';
 import { createdNote, topicMarks } from './topic-marks.ts';
 
 /** Topics that are created at the same time. */
@@ -96,6 +103,29 @@ export class TopicCopier {
     if (commands.length > 0) await submitEach(this.#dependencies, commands);
   }
 
+  /**
+   * Remembers the `delete.retention.ms` of compacted source topics, if it is lower than before.
+   * @throws ClientError if the source cluster cannot be read
+   */
+  async noteRetentions(topics: readonly Topic[]): Promise<void> {
+    const { store, effectiveSetting } = this.#dependencies;
+    const compacted = topics.filter(
+      ({ configs }) =>
+        effectiveSetting(configs, 'cleanup.policy')?.includes('compact') || Number.isFinite(lowestRetentionMs(configs)),
+    );
+    if (compacted.length === 0) return;
+    const names = compacted.map(({ name }) => name);
+    const { settings } = await this.#source.settingsOf(names, tombstoneSettings);
+    const commands = [...settings].flatMap(([name, { effective }]): ConfigureTopicCommand[] => {
+      const configs = store.state.topics.get(name)?.configs;
+      // The topic may have been stopped meanwhile.
+      if (configs?.get(topicMarks.name) !== this.#definition.name) return [];
+      const changes = retentionChanges(configs, tombstoneRetentionOf(effective));
+      return changes.length === 0 ? [] : [{ kind: 'configureTopic', name, changes }];
+    });
+    if (commands.length > 0) await submitEach(this.#dependencies, commands);
+  }
+
   #isUnsupportedQueue({ configured }: SourceSettings): boolean {
     return isQueue(configured) && metadataLevel(this.#dependencies.store.state) < queuesFromLevel;
   }
@@ -132,10 +162,12 @@ export class TopicCopier {
     // Brokers that are down count: they get their replicas when they return.
     const replicationFactor = Math.max(1, Math.min(wanted, machineCount(store.state.brokers.values())));
     const isCompacted = settings.effective.get('cleanup.policy')?.includes('compact') === true;
+    const retentionMs = tombstoneRetentionOf(settings.effective);
+    const notes = [createdNote(clock.wallTimeMs()), ...(retentionMs === undefined ? [] : [retentionNote(retentionMs)])];
     const marks = {
       [topicMarks.name]: this.#definition.name,
       ...(id !== '' && { [topicMarks.topicId]: id }),
-      ...(isCompacted && { [topicMarks.gaps]: createdNote(clock.wallTimeMs()) }),
+      ...(isCompacted && { [topicMarks.gaps]: notes.join(',') }),
     };
     await createTopic({
       name,

@@ -1,5 +1,7 @@
 import { type MirrorAction, manageMirrors, mirrorActions, writeMirrorSettings } from '@streambus/broker-api';
+import { describeConfigs } from '@streambus/client/admin';
 import type { RequestInputOf, ResponseOf } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -26,6 +28,7 @@ Examples:
 /** A stop needs many round trips to both clusters, and waits for timeouts if the source is gone. */
 const requestTimeoutMs = 300_000;
 const shownMissing = 30;
+const shownTopics = 5;
 const notCompared = 'the broker has an earlier version that does not compare the clusters';
 
 interface SourceOptions extends CommonOptions {
@@ -208,7 +211,9 @@ function defineStop(command: Command, context: CliContext): void {
     const topics = options.topics?.split(',').map((topic) => topic.trim()) ?? [];
     const { acceptLoss = false } = options;
     const mirror = await stop(options, context, { ...nothingBut(name), topics, acceptLoss });
-    printResult(context, options, mirror, describeEnd(mirror));
+    const unverified =
+      isStopped(mirror) && options.json !== true ? await describeUnverified(options, context, mirror) : '';
+    printResult(context, options, mirror, `${describeEnd(mirror)}${unverified}`);
     if (isStopped(mirror)) return;
     const advice =
       acceptLoss || mirror.missing?.length === 0
@@ -227,6 +232,20 @@ async function stop(options: CommonOptions, context: CliContext, request: Reques
     const offsets = (mirror.missing ?? []).reduce((sum, one) => sum + one.offsets, 0);
     context.stderr.write(`waiting for ${offsets} offsets to be copied\n`);
   }
+}
+
+/** No cluster records the `delete.retention.ms` of earlier compactions, so a stop cannot prove that none was lower. */
+async function describeUnverified(options: CommonOptions, context: CliContext, mirror: Mirror): Promise<string> {
+  const topics = [...new Set(mirror.partitions.map(({ topic }) => topic))];
+  const transport = createTransport(await readConnection(options, context), 'cannot read topic settings');
+  const result = await describeConfigs(transport, 'topic', topics, { keys: ['cleanup.policy'] }).catch(
+    fallbackTo(undefined),
+  );
+  // A topic whose settings cannot be read may be compacted.
+  const compacted = topics.filter((topic) => result?.values.get(topic)?.[0]?.value?.includes('compact') !== false);
+  if (compacted.length === 0) return '';
+  const names = `${compacted.slice(0, shownTopics).join(', ')}${compacted.length > shownTopics ? ', …' : ''}`;
+  return `not verified: keys that were deleted in ${names} can remain here if the source compacted with a lower delete.retention.ms than the mirror ever saw\n`;
 }
 
 /** A broker of an earlier version reports only the partitions. */
