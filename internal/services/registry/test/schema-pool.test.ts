@@ -51,6 +51,23 @@ it('lets owners take turns', async () => {
   expect(finished.indexOf('late')).toBeLessThan(finished.length - 40);
 });
 
+it('retries a task that exhausts the memory of a used process once, and in a new process', async () => {
+  let started = 0;
+  const setTimer = (delayMs: number) => {
+    if (delayMs === timeoutMs) started++;
+    return { cancel() {} };
+  };
+  const pool = new SchemaPool({ ...nodeClock, setTimer } as Clock, { timeoutMs, memoryMb: 32 });
+  onTestFinished(() => pool.stop());
+  await Promise.all(['a', 'b'].map((owner) => pool.run(owner, 'example', quick)));
+  started = 0;
+  const fields = Array.from({ length: 200 }, (_, index) => `string f${index} = ${index + 1};`).join('');
+  const text = `syntax = "proto3"; ${Array.from({ length: 400 }, (_, index) => `message M${index} {${fields}}`).join('')}`;
+  const large = pool.run('a', 'read', { type: 'PROTOBUF', text, references: [] }, true);
+  await expect(large).rejects.toMatchObject({ message: expect.stringContaining('32 MB') });
+  expect(started).toBe(2);
+});
+
 it('fails only the task whose single allocation aborts its process', async () => {
   const pool = new SchemaPool(nodeClock, { timeoutMs: 60_000, memoryMb: 32 });
   onTestFinished(() => pool.stop());

@@ -182,10 +182,11 @@ export class SchemaPool {
   /** Handles the end of a process that the pool has not killed. */
   #handleEnd(child: Child, end: ProcessEnd): void {
     // The cached schemas of other clients may have filled the memory, and a process ignores the signals for its group
-    // only once it has started. In both cases the task gets another process.
+    // only once it has started. In both cases the task gets a new process: among used ones, which other clients keep
+    // supplying, a task that needs too much memory would end one after the other.
     const isRetried = child.isUsed || (!child.isReady && /^SIG(INT|TERM|HUP)$/.test(end.cause));
     const task = isRetried ? this.#release(child) : undefined;
-    if (task !== undefined) this.#waiting.set(task.owner, [task, ...(this.#waiting.get(task.owner) ?? [])]);
+    if (task !== undefined) this.#assign(this.#start(), task);
     this.#end(child, this.#errorOf(child, end));
   }
 
