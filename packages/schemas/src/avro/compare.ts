@@ -162,13 +162,21 @@ export class Comparison {
   }
 
   #readRecord(reader: RecordType, writer: RecordType, path: string, depth: number): boolean {
-    return this.#results.ask(reader, writer, () => {
+    const canRead = this.#results.ask(reader, writer, () => {
       const fields = fieldsByName(writer);
       const wrong = reader.fields.filter(
         (field) => !this.#readField(field, findWriterField(fields, field), path, depth),
       );
       return wrong.length === 0;
     });
+    if (canRead || this.problems.length > 0) return canRead;
+    // The result is memoized, and its problems were discarded because another branch of a union could be read.
+    const roles = this.#roles;
+    return this.#report(
+      'TYPE_MISMATCH',
+      path,
+      `the record ${reader.name} of ${roles.reader} cannot read the fields of ${writer.name} of ${roles.writer}`,
+    );
   }
 
   #readField(reader: Field, writer: Field | undefined, parent: string, depth: number): boolean {

@@ -75,6 +75,19 @@ describe('Avro schemas', () => {
   ])('%s has the fingerprint of the specification', (text, fingerprint) => {
     expect(BigInt.asIntN(64, new AvroSchema(text).fingerprint)).toBe(fingerprint);
   });
+
+  it('report an unreadable record that was first tried as a branch of a union', () => {
+    const record = (name: string, types: object) => ({
+      type: 'record',
+      name,
+      fields: Object.entries(types).map(([field, type]) => ({ name: field, type })),
+    });
+    const order = (types: object) => new AvroSchema(JSON.stringify(record('Order', types)));
+    const [v1, v2] = [record('v1.Address', { zip: 'int' }), record('v2.Address', { zip: 'string' })];
+    const writer = order({ shipping: v1, billing: 'v1.Address' });
+    const reader = order({ shipping: [v2, v1], billing: 'v2.Address' });
+    expect(reader.findReadProblems(writer)).toMatchObject([{ code: 'TYPE_MISMATCH', path: 'billing' }]);
+  });
 });
 
 describe('hostile Avro schemas and records', () => {
