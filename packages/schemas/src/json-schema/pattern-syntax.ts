@@ -127,6 +127,9 @@ export function toRe2(tokens: Tokens): string {
   const inside = (part: string): string => sets.get(part) ?? { '[': '\\[', '\\b': '\\x08' }[part] ?? single(part);
   const translate = (token: string): string => {
     if (isClass(token)) return `[${partsOf(token).map(inside).join('')}]`;
+    // RE2 reads a count with a leading zero as text, and rejects two groups with one name.
+    if (token.startsWith('{')) return token.replace(/\b0+(?=\d)/g, '');
+    if (token.startsWith('(?<')) return '(?:';
     return sets.has(token) ? `[${sets.get(token)}]` : single(token);
   };
   /** Whether each open group has the flag `s`, with which a dot matches line ends. */

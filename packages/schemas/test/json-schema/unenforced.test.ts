@@ -78,3 +78,11 @@ it.each([
   expect(() => schema.validate(Buffer.from('{"a":1,"c":1}'))).toThrow('"b" is missing');
   expect(() => schema.validate(Buffer.from('{"a":1,"b":1}'))).toThrow('"c" is missing');
 });
+
+it.each(['^a{01,010}b*$', '^(?:(?<n>a)|(?<n>c))b*$'])('enforces %s alike in short and long strings', (source) => {
+  const schema = parse({ pattern: source });
+  for (const rest of ['', 'b'.repeat(10_000)]) {
+    schema.validate(Buffer.from(`"a${rest}"`));
+    expect(() => schema.validate(Buffer.from(`"x${rest}"`))).toThrow('does not match');
+  }
+});
