@@ -6,10 +6,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { SchemaChecks } from '../src/schema-checks/schema-checks.ts';
 import { startTestRegistry } from './test-registry.ts';
 
-/** A follower that knows schema 1 in subject `other`, and learns of `orders-value` only when it asks the leader. */
-async function startLagging() {
+/** A follower that knows schema 1 in `known`, and learns of `orders-value` only when it asks the leader. */
+async function startLagging(known = 'other', schema = 'int') {
   const leader = await startTestRegistry();
-  await leader.register('other', 'int');
+  await leader.register(known, schema);
   const asked = defer<void>();
   const log = leader.log.follower();
   const { read, endOffset } = log;
@@ -19,7 +19,7 @@ async function startLagging() {
       yield chunk;
     }
   };
-  const { send, registry } = await startTestRegistry({ log, caller: { allows: (_, name) => name === 'orders-value' } });
+  const { send, registry } = await startTestRegistry({ log, caller: { allows: (_, name) => name !== 'other' } });
   onTestFinished(() => asked.resolve());
   await send('GET', '/subjects');
   await leader.register('orders-value', 'int');
@@ -47,6 +47,11 @@ async function startLagging() {
 it('asks the leader before it denies access to a schema', async () => {
   const { send } = await startLagging();
   expect(await send('GET', '/schemas/ids/1')).toMatchObject({ status: 200 });
+});
+
+it('asks the leader before it takes a schema from another context', async () => {
+  const { send } = await startLagging(':.staging:orders-value', 'long');
+  expect((await send('GET', '/schemas/ids/1?subject=orders-value')).body).toMatchObject({ schema: '"int"' });
 });
 
 it('rejects a record for good only if the leader confirms that its subject lacks the schema', async () => {

@@ -61,6 +61,17 @@ it('keeps nothing for an unknown context in a lookup by id', async () => {
   expect(create).not.toHaveBeenCalled();
 });
 
+it('finds an id in the context where the subject or the target of its alias has it', async () => {
+  const { send, register } = await startTestRegistry();
+  await register('payments', 'int');
+  await register(':.staging:orders', 'long');
+  await register(':.staging:payments', 'long');
+  await send('PUT', '/config/sales', { alias: ':.staging:orders' });
+  const expected = { orders: 'long', sales: 'long', payments: 'int', unknown: 'int', ':.staging:unknown': 'long' };
+  for (const [subject, schema] of Object.entries(expected))
+    expect([subject, (await send('GET', `/schemas/ids/1/schema?subject=${subject}`)).body]).toEqual([subject, schema]);
+});
+
 it('resolves an alias in its own context', async () => {
   const { send, register } = await startTestRegistry();
   await register('orders', 'int');

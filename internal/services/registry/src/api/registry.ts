@@ -196,7 +196,7 @@ export class Registry implements Startable {
     const query = new Query(request.query);
     const details = { parameters, query, body: readBody(request), caller, context, operation: route.operation };
     await yieldIfLong(this.#options.clock, request.body);
-    if (route.isLasting && !query.flag('fetchMaxId')) {
+    if (route.isLasting?.(details)) {
       try {
         return await route.run(details);
       } catch (error) {

@@ -28,7 +28,7 @@ export interface Route {
    * Whether a successful response never goes stale, so that the leader is consulted only when this broker lacks the
    * data.
    */
-  readonly isLasting?: boolean;
+  isLasting?(request: RouteRequest): boolean;
   /** The permission that the client needs on the subject in the path, or else on the registry. */
   readonly operation?: RegistryOperation;
   run(request: RouteRequest): Promise<RouteResponse> | RouteResponse;

@@ -4,30 +4,51 @@ import type { Scope } from '../schemas/catalog.ts';
 import type { Registered } from '../state/context.ts';
 import { type Found, findByGuid } from '../state/guid.ts';
 import type { Version } from '../state/model.ts';
-import { defaultContext, parseSubject, subjectInContext } from '../state/subject-name.ts';
+import { resolveAlias } from '../state/settings.ts';
+import type { RegistryState } from '../state/state.ts';
+import {
+  contextOf,
+  defaultContext,
+  formatSubject,
+  parseSubject,
+  type SubjectName,
+  subjectInContext,
+} from '../state/subject-name.ts';
 import { describeSchema, formatSchema, json } from './responses.ts';
 import type { Services } from './services.ts';
 
 /**
- * Finds a schema by its id. With the name of a subject, and without a context, other contexts that have the subject are
- * searched too.
+ * Finds a schema by its id. Each context has its own ids, so the context in which the request's subject has the id is
+ * preferred, as in Confluent's registry. For a subject in the default context, that may be any other.
  *
  * @throws RegistryError SCHEMA_NOT_FOUND
  */
-function findById({ reader }: Services, { parameters, query, context }: RouteRequest): Found {
-  const id = Number(parameters['id']);
-  const { state } = reader;
-  const wanted = parseSubject(subjectInContext(query.text('subject') ?? '', context));
-  const found = state.findContext(wanted.context)?.get(id);
-  if (found !== undefined) return { ...found, context: wanted.context };
-  if (wanted.context === defaultContext && wanted.name !== '') {
-    for (const name of state.contextNames()) {
-      const other = state.context(name).get(id);
-      if (other !== undefined && [...other.versions].some(({ subject }) => parseSubject(subject).name === wanted.name))
-        return { ...other, context: name };
-    }
-  }
-  return refuse('SCHEMA_NOT_FOUND', `no schema has the id ${id}`);
+function findById({ reader: { state } }: Services, request: RouteRequest): Found {
+  const id = Number(request.parameters['id']);
+  const given = subjectOf(request);
+  const target = parseSubject(resolveAlias(state, given));
+  const isSearched = target.context === defaultContext && target.name !== '';
+  const contexts = isSearched ? state.contextNames() : [target.context];
+  const context = contexts.find((one) => hasId(state, { ...target, context: one }, id)) ?? contextOf(given);
+  const found = state.findContext(context)?.get(id);
+  return found === undefined ? refuse('SCHEMA_NOT_FOUND', `no schema has the id ${id}`) : { ...found, context };
+}
+
+function subjectOf({ query, context }: RouteRequest): string {
+  return subjectInContext(query.text('subject') ?? '', context);
+}
+
+function hasId(state: RegistryState, name: SubjectName, id: number): boolean {
+  const wanted = formatSubject(name);
+  return [...(state.findContext(name.context)?.get(id)?.versions ?? [])].some(({ subject }) => subject === wanted);
+}
+
+/** False if a version that this broker has yet to read could select another context. */
+function isContextCertain({ reader: { state } }: Services, request: RouteRequest): boolean {
+  const target = parseSubject(resolveAlias(state, subjectOf(request)));
+  return (
+    target.name === '' || hasId(state, target, Number(request.parameters['id'])) || state.contextNames().length === 1
+  );
 }
 
 /** @throws RegistryError SCHEMA_NOT_FOUND */
@@ -65,7 +86,7 @@ export function schemaRoutes(services: Services): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas/ids/:id',
-      isLasting: true,
+      isLasting: (request) => !request.query.flag('fetchMaxId') && isContextCertain(services, request),
       async run(request) {
         const found = readable(request);
         const response = await describe(found, request);
@@ -76,7 +97,7 @@ export function schemaRoutes(services: Services): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas/ids/:id/schema',
-      isLasting: true,
+      isLasting: (request) => isContextCertain(services, request),
       async run(request) {
         const found = readable(request);
         return { text: await formatSchema(catalog, scopeOf(found), found.schema, request) };
