@@ -125,6 +125,24 @@ describe('streambus schemas import', () => {
     });
   });
 
+  it.each([
+    ['rules', 9010, { ruleSet: { domainRules: [{ name: 'mask', kind: 'TRANSFORM', type: 'CEL_FIELD' }] } }],
+    ['tags', 9011, { metadata: { tags: { 'A.name': ['PII'] } } }],
+    ['references', 9012, { references: [{ name: 'Part', subject: 'references', version: 1 }] }],
+  ])('does not count a version with other %s as present', async (subject, id, extras) => {
+    for (const broker of [old, next]) {
+      const path = `/subjects/${subject}/versions`;
+      await ask(broker, 'PUT', `/mode/${subject}`, { mode: 'IMPORT' });
+      await ask(broker, 'POST', path, { id: 9009, version: 1, schema: record('Part') });
+      await ask(broker, 'POST', path, { id, version: 2, schema: record('A'), ...(broker === old && extras) });
+      await ask(broker, 'DELETE', `/mode/${subject}`);
+    }
+    expect(await run('--subject', subject)).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining(`has this version with other ${subject}`),
+    });
+  });
+
   it('copies GUIDs, and the settings of a read-only subject', async () => {
     const guid = '0f8fad5b-d9cb-469f-a165-70867728950e';
     await ask(old, 'PUT', '/mode/frozen', { mode: 'IMPORT' });

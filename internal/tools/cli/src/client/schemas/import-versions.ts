@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Clock, mapLimited } from '@streambus/runtime';
-import { type RegisteredVersion, subjectPath } from './registered-versions.ts';
+import { type RegisteredVersion, referencesOf, subjectPath } from './registered-versions.ts';
 import { RefusedRequest, type RegistryClient } from './registry-client.ts';
 
 const maxConcurrent = 16;
@@ -36,15 +37,40 @@ export async function compareVersions(
   };
   for (const [index, version] of versions.entries()) {
     const other = known[index];
-    const refuse = (what: string): void =>
-      void result.failed.push({ ...version, reason: `${target.url} has this version with ${what}` });
-    if (other === undefined || (other.id === version.id && unfinished.has(version.subject)))
+    if (other === undefined || (other.id === version.id && unfinished.has(version.subject))) {
       result.imported.push(version);
-    else if (other.id !== version.id) refuse(`the id ${other.id}`);
-    else if (other.schema === version.schema || (await hasSchema(target, version))) result.present.push(version);
-    else refuse('another schema');
+      continue;
+    }
+    const difference = await findDifference(target, version, other);
+    if (difference === undefined) result.present.push(version);
+    else result.failed.push({ ...version, reason: `${target.url} has this version with ${difference}` });
   }
   return result;
+}
+
+/** @param other - the version with the same subject and number in the target registry */
+async function findDifference(
+  target: RegistryClient,
+  version: RegisteredVersion,
+  other: RegisteredVersion,
+): Promise<string | undefined> {
+  if (other.id !== version.id) return `the id ${other.id}`;
+  if (other.schema !== version.schema && !(await hasSchema(target, version))) return 'another schema';
+  const [wanted, found] = [partsOf(version), partsOf(other)];
+  const part = (['references', 'rules', 'tags'] as const).find((name) => !isDeepStrictEqual(wanted[name], found[name]));
+  return part && `other ${part}`;
+}
+
+/** What decides, beside the text, how serializers write and read records. Registries may leave out empty fields. */
+function partsOf(version: RegisteredVersion): Readonly<Record<'references' | 'rules' | 'tags', unknown>> {
+  const { migrationRules, domainRules, encodingRules } = version.ruleSet ?? {};
+  const withoutEmpty = (rule: object): object =>
+    Object.fromEntries(Object.entries(rule).filter(([, value]) => value !== null && value !== false));
+  return {
+    references: new Set(referencesOf(version)),
+    rules: [migrationRules, domainRules, encodingRules].map((rules) => (rules ?? []).map(withoutEmpty)),
+    tags: version.metadata?.tags ?? {},
+  };
 }
 
 /** Whether a registry has a schema with its id, perhaps written in another way. */

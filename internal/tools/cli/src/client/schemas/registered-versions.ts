@@ -13,8 +13,10 @@ export interface RegisteredVersion {
   readonly schema: string;
   readonly schemaType?: string;
   readonly references?: readonly { readonly name: string; readonly subject: string; readonly version: number }[];
-  readonly metadata?: object | null;
-  readonly ruleSet?: object | null;
+  readonly metadata?: { readonly tags?: object | null } | null;
+  readonly ruleSet?: Partial<
+    Record<'migrationRules' | 'domainRules' | 'encodingRules', readonly object[] | null>
+  > | null;
   readonly isDeleted: boolean;
 }
 
@@ -67,7 +69,7 @@ async function readSubject(client: RegistryClient, subject: string): Promise<rea
 const placeOf = (subject: string, version: number): string => `${subject}|${version}`;
 
 /** A referenced subject without a context inherits the context of the referencing schema. */
-function referencesOf({ subject, references }: RegisteredVersion): { subject: string; version: number }[] {
+export function referencesOf({ subject, references }: RegisteredVersion): { subject: string; version: number }[] {
   const context = /^:\.[^:]*:/.exec(subject)?.[0] ?? '';
   return (references ?? []).map((one) => ({
     subject: one.subject.startsWith(':.') ? one.subject : `${context}${one.subject}`,
