@@ -1,5 +1,5 @@
 import { assert, defer, fallbackTo, type Timer, toError } from '@streambus/runtime';
-import type { Abandoned, GroupPartition } from '../closing/close-error.ts';
+import type { Abandoned } from '../closing/close-error.ts';
 import { Deadline } from '../closing/deadline.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
@@ -19,10 +19,10 @@ import { Subscription } from '../topics/subscription.ts';
 import type { Topic } from '../topics/topic.ts';
 import type { GroupMember } from '../transactions/commit-offsets.ts';
 import { CommitLoop } from './commit-loop.ts';
-import { partitionName } from './core/assignors.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
 import { isOutdated } from './group-offsets.ts';
 import type { GroupConsumerOptions } from './group-options.ts';
+import { GroupShutdown } from './group-shutdown.ts';
 import { GroupWork, type OnWorkEnd } from './group-work.ts';
 import type { HeldPartition } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
@@ -31,8 +31,6 @@ import { Rebalancing } from './rebalancing.ts';
 import { SharedMember, type Subscriber } from './shared-member.ts';
 import { loadTopics, watchTopics } from './topic-discovery.ts';
 
-/** How long `close` tries to commit at most. After much longer, the group has removed the member anyway. */
-const lastCommitMs = 20_000;
 /** A revocation waits for the check of a seek, so a partition without a leader must not delay it for long. */
 const seekCheckMs = 5000;
 /** The first assignment is often empty, so a consumer without partitions counts as ready only after this time. */
@@ -61,15 +59,10 @@ export class GroupConsumer implements Subscriber, Closable {
   readonly #commits: CommitLoop;
   readonly #rebalancing: Rebalancing;
   readonly #codecTimeouts: CallbackTimeouts;
+  readonly #shutdown: GroupShutdown;
   readonly #stop = new AbortController();
   readonly #ready = defer<void>();
   readonly #stopped = defer<void>();
-  readonly #drained = defer<void>();
-  readonly #handlersDue = defer<void>();
-  readonly #due = defer<void>();
-  /** By name, because a partition that was lost and assigned again can have handlers of both assignments. */
-  readonly #unfinished = new Map<string, HeldPartition>();
-  readonly #uncommitted = new Set<HeldPartition>();
   #positions: PartitionPositions | undefined;
   #member: SharedMember | undefined;
   #readyTimer: Timer | undefined;
@@ -77,7 +70,6 @@ export class GroupConsumer implements Subscriber, Closable {
   #isOver = false;
   #state: 'joining' | 'running' | 'closing' | 'closed' = 'joining';
   #failure: unknown;
-  #flushed: Promise<void> | undefined;
   #closing: Promise<Partial<Abandoned>> | undefined;
 
   constructor(link: ClusterLink, topics: Subscription | Topic<AnyCodec, AnyCodec>, options: GroupConsumerOptions) {
@@ -120,6 +112,14 @@ export class GroupConsumer implements Subscriber, Closable {
         this.lastError = thrown;
       },
     });
+    this.#shutdown = new GroupShutdown({
+      clock: link.ports.clock,
+      options,
+      partitions: this.partitions,
+      rebalancing: this.#rebalancing,
+      codecTimeouts: this.#codecTimeouts,
+      onChange: () => this.notifyChange(),
+    });
   }
 
   /** Begins to join the group. @throws ClientError if a topic does not exist, or no broker responds */
@@ -156,12 +156,12 @@ export class GroupConsumer implements Subscriber, Closable {
   }
 
   get drained(): Promise<void> {
-    return this.#drained.promise;
+    return this.#shutdown.drained;
   }
 
   /** Whether it is closed together with its client, and so waits for all of the client's handlers. */
   get closesWithClient(): boolean {
-    return this.#flushed !== undefined;
+    return this.#shutdown.flushed !== undefined;
   }
 
   /** Aborted when no further record is taken. */
@@ -307,16 +307,15 @@ export class GroupConsumer implements Subscriber, Closable {
 
   /** Makes a {@link close} that has begun report these partitions as uncommitted. */
   noteFailedCommit(partitions: Iterable<HeldPartition>): void {
-    for (const held of partitions) this.#uncommitted.add(held);
+    this.#shutdown.noteUncommitted(partitions);
   }
 
   /** Stops taking records, waits for those in progress, commits, and leaves the group. */
   close(shared?: Deadline, flushed?: Promise<void>): Promise<Partial<Abandoned>> {
     if (shared === undefined && this.#closing !== undefined) return this.#closing;
     const deadline = shared ?? Deadline.of(this.#link);
-    void deadline.handlersDue.then(() => this.#abandonHandlers());
-    void deadline.due.then(() => this.#due.resolve());
-    this.#flushed ??= flushed;
+    this.#shutdown.addDeadline(deadline);
+    this.#shutdown.flushed ??= flushed;
     this.#closing ??= this.#close().finally(() => shared ?? deadline.cancel());
     return this.#closing;
   }
@@ -338,7 +337,8 @@ export class GroupConsumer implements Subscriber, Closable {
 
   loseAll(): void {
     const lost = [...this.partitions];
-    if (this.#state === 'closing') this.#noteUncommitted(lost);
+    if (this.#state === 'closing' && !this.options.isTransactional)
+      this.#shutdown.noteUncommitted(lost.filter(({ hasNews }) => hasNews));
     this.#rebalancing.lose(lost);
   }
 
@@ -431,7 +431,7 @@ export class GroupConsumer implements Subscriber, Closable {
     if (this.options.isTransactional) return;
     for (const { seekCheck, isLost } of partitions) if (seekCheck !== undefined && !isLost) await seekCheck;
     if (!partitions.some(({ hasNews }) => hasNews)) return;
-    if (this.#flushed !== undefined) await this.#flushed;
+    if (this.#shutdown.flushed !== undefined) await this.#shutdown.flushed;
     await this.#commits.flush(partitions);
   }
 
@@ -442,54 +442,17 @@ export class GroupConsumer implements Subscriber, Closable {
     this.#readyTimer?.cancel();
   }
 
-  #abandonHandlers(): void {
-    const isInHook = this.#rebalancing.expire();
-    const busy = [...this.partitions].filter(({ isBusy }) => isBusy || isInHook);
-    this.#noteUnfinished([...busy, ...this.partitions.lostButBusy]);
-    this.#handlersDue.resolve();
-    this.#codecTimeouts.expire();
-    for (const held of busy) held.abandon();
-    this.notifyChange();
-  }
-
-  #noteUnfinished(partitions: readonly HeldPartition[]): void {
-    for (const held of partitions) this.#unfinished.set(partitionName(held), held);
-  }
-
-  #noteUncommitted(partitions: readonly HeldPartition[]): void {
-    if (this.options.isTransactional) return;
-    for (const held of partitions) if (held.hasNews) this.#uncommitted.add(held);
-  }
-
   async #close(): Promise<Partial<Abandoned>> {
     this.#state = 'closing';
     this.#stopTaking();
     this.#ready.reject(closedError());
     this.#fetcher.close();
-    const held = [...this.partitions];
-    // Handlers of partitions that were lost earlier are waited for too, but they must not delay the report of a failure.
-    const lost = this.hasFailed ? [] : this.partitions.lostButBusy;
-    const released = this.#rebalancing.release(held).then(() => this.#rebalancing.hooksDone());
-    await Promise.race([Promise.all(held.map((each) => each.idle())), this.#due.promise]);
-    await Promise.race([Promise.all(lost.map((each) => each.ended())), this.#handlersDue.promise]);
-    // The handlers of a partition that was lost meanwhile are no longer waited for.
-    this.#noteUnfinished([...held, ...this.partitions.lostButBusy].filter(({ isBusy }) => isBusy));
-    await this.#rebalancing.hooksDone();
-    this.#drained.resolve();
-    await Promise.race([this.#flushed, this.#due.promise]);
-    const timer = this.#link.ports.clock.setTimer(lastCommitMs, () => this.#due.resolve());
-    await Promise.race([released, this.#due.promise]);
-    timer.cancel();
+    await this.#shutdown.release(this.hasFailed);
     this.loseAll();
     this.#commits.stop();
     this.#codecTimeouts.expire();
-    await this.#member?.remove(this, this.#due.promise);
+    await this.#member?.remove(this, this.#shutdown.due);
     this.#state = 'closed';
-    const { group } = this.options;
-    const describe = ({ topic, partition }: HeldPartition): GroupPartition => ({ group, topic, partition });
-    return {
-      unfinished: Array.from(this.#unfinished.values(), describe),
-      uncommitted: Array.from(this.#uncommitted, describe),
-    };
+    return this.#shutdown.abandoned;
   }
 }
