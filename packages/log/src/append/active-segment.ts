@@ -18,14 +18,16 @@ export interface WriteTarget {
   readonly isSyncedByWrite: boolean;
 }
 
-/** Creates, opens and seals the segment that takes the next frames. Used while the writer's turn is held. */
+/**
+ * Creates, opens and seals the segment that takes the next frames. Used while the writer's turn is held.
+ *
+ * An operation reads the sync policy once and passes it on: its steps rely on each other, so they must not mix two.
+ */
 export class ActiveSegment {
   readonly #context: LogContext;
   readonly #state: LogState;
   readonly #syncer: LogSyncer;
   readonly #checkpoints: CheckpointWriter;
-  /** The policy when the running operation began. Its steps rely on each other, so they must not mix two. */
-  #isSyncedByWrite = false;
 
   constructor(context: LogContext, state: LogState, syncer: LogSyncer, checkpoints: CheckpointWriter) {
     this.#context = context;
@@ -40,9 +42,9 @@ export class ActiveSegment {
     const segment = segments.last;
     const isSyncedByWrite = this.#readPolicy();
     if (segment === undefined || segment.sealed) return undefined;
-    if (segment.unsyncedLease?.mode !== this.#modeOf(segment)) return undefined;
+    if (segment.unsyncedLease?.mode !== this.#modeOf(segment, isSyncedByWrite)) return undefined;
     if (tail.waitingFrames === 0 || this.#mustRoll(segment, tail.waitingFrame(0))) return undefined;
-    if (this.#mustSave || this.#mustName(segment)) return undefined;
+    if (this.#mustSave(isSyncedByWrite) || this.#mustName(segment, isSyncedByWrite)) return undefined;
     const lease = segment.unsyncedLease.share();
     return lease && { segment, lease, isSyncedByWrite };
   }
@@ -50,13 +52,13 @@ export class ActiveSegment {
   /** @returns undefined if the queue is empty */
   async prepare(): Promise<WriteTarget | undefined> {
     const isSyncedByWrite = this.#readPolicy();
-    if (this.#mustSave) await this.#checkpoints.save();
+    if (this.#mustSave(isSyncedByWrite)) await this.#checkpoints.save();
     if (this.#context.directory.mayBeUnsynced) await this.#context.directory.sync();
     // A background sync may fail during any wait, and a failure empties the queue.
     if (this.#state.tail.waitingFrames === 0) return undefined;
-    const segment = await this.#writableSegment(this.#state.tail.waitingFrame(0));
-    if (this.#mustName(segment)) await this.#name(segment);
-    const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment));
+    const segment = await this.#writableSegment(this.#state.tail.waitingFrame(0), isSyncedByWrite);
+    if (this.#mustName(segment, isSyncedByWrite)) await this.#name(segment);
+    const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment, isSyncedByWrite));
     return { segment, lease, isSyncedByWrite };
   }
 
@@ -69,23 +71,22 @@ export class ActiveSegment {
 
   /** Closes the last segment for further frames. */
   seal(segment: Segment): Promise<void> {
-    this.#readPolicy();
-    return this.#seal(segment);
+    return this.#seal(segment, this.#readPolicy());
   }
 
-  async #seal(segment: Segment): Promise<void> {
+  async #seal(segment: Segment, isSyncedByWrite: boolean): Promise<void> {
     segment.sealed = true;
     this.#context.counters.rolls++;
-    if (this.#isSyncedByWrite) await this.#syncer.sync();
+    if (isSyncedByWrite) await this.#syncer.sync();
     else this.#syncer.syncInBackground();
     await segment.index.spill(segment);
     // With synchronous writes, the checkpoint that adds the next segment also records this one.
-    if (!this.#isSyncedByWrite) this.#checkpoints.saveInBackground();
+    if (!isSyncedByWrite) this.#checkpoints.saveInBackground();
   }
 
   /** Truncates what a rejected write left behind, and syncs the file so that it does not reappear after a crash. */
-  async cutBack(segment: Segment): Promise<void> {
-    const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment));
+  async cutBack({ segment, isSyncedByWrite }: WriteTarget): Promise<void> {
+    const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment, isSyncedByWrite));
     try {
       await lease.file.truncate(segment.sizeBytes);
       // Linux reports an error to only one of two concurrent syncs, so all go through the syncer.
@@ -100,9 +101,9 @@ export class ActiveSegment {
    * Frames that are acknowledged when they are durable are written with O_DSYNC: a separate sync would be a second
    * round trip to the disk. Small writes are made durable by the journal instead.
    */
-  #modeOf({ revision }: Pick<Segment, 'revision'>): 'durable' | 'write' {
+  #modeOf({ revision }: Pick<Segment, 'revision'>, isSyncedByWrite: boolean): 'durable' | 'write' {
     // Journal entries do not name a revision. A rewritten segment becomes the last one through a truncation.
-    return this.#isSyncedByWrite && (revision > 0 || !this.#usesJournal) ? 'durable' : 'write';
+    return isSyncedByWrite && (revision > 0 || !this.#usesJournal) ? 'durable' : 'write';
   }
 
   /** A journaled frame is durable only once all earlier frames are, so those must be durable first. */
@@ -112,27 +113,26 @@ export class ActiveSegment {
   }
 
   #readPolicy(): boolean {
-    this.#isSyncedByWrite = this.#context.settings.sync.kind === 'acked';
-    return this.#isSyncedByWrite;
+    return this.#context.settings.sync.kind === 'acked';
   }
 
   /**
    * Before the first unsynced write, the checkpoint must record that writes may reach the disk out of order. Otherwise
    * recovery would report a lost write as damage.
    */
-  get #mustSave(): boolean {
-    return this.#checkpoints.isInvalid || (!this.#isSyncedByWrite && this.#checkpoints.savedOrder !== false);
+  #mustSave(isSyncedByWrite: boolean): boolean {
+    return this.#checkpoints.isInvalid || (!isSyncedByWrite && this.#checkpoints.savedOrder !== false);
   }
 
-  #mustName(segment: Segment): boolean {
-    return this.#isSyncedByWrite && !this.#checkpoints.names(segment);
+  #mustName(segment: Segment, isSyncedByWrite: boolean): boolean {
+    return isSyncedByWrite && !this.#checkpoints.names(segment);
   }
 
-  async #writableSegment(frame: TailFrame): Promise<Segment> {
+  async #writableSegment(frame: TailFrame, isSyncedByWrite: boolean): Promise<Segment> {
     const last = this.#state.segments.last;
     if (last !== undefined && !last.sealed && !this.#mustRoll(last, frame)) return last;
-    if (last !== undefined && !last.sealed) await this.#seal(last);
-    return this.#createSegment(frame.firstOffset);
+    if (last !== undefined && !last.sealed) await this.#seal(last, isSyncedByWrite);
+    return this.#createSegment(frame.firstOffset, isSyncedByWrite);
   }
 
   /**
@@ -151,14 +151,14 @@ export class ActiveSegment {
     return !this.fits(segment, frame, 0) || this.#context.clock.wallTimeMs() - segment.createdMs >= segmentAgeMs;
   }
 
-  async #createSegment(baseOffset: number): Promise<Segment> {
+  async #createSegment(baseOffset: number, isSyncedByWrite: boolean): Promise<Segment> {
     const { folder, directory, disk, clock, resources } = this.#context;
     const path = `${folder}/${segmentFileName(baseOffset)}`;
     await directory.make();
-    const lease = await resources.files.acquire(path, this.#modeOf({ revision: 0 }));
+    const lease = await resources.files.acquire(path, this.#modeOf({ revision: 0 }, isSyncedByWrite));
     try {
       if ((await lease.file.size()) > 0) await empty(lease.file);
-      if (!this.#isSyncedByWrite) await disk.syncDirectory(folder);
+      if (!isSyncedByWrite) await disk.syncDirectory(folder);
     } finally {
       lease.release();
     }

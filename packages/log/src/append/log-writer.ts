@@ -193,7 +193,7 @@ export class LogWriter {
       this.#endWrite(write, await this.#writeToDisk(write));
     } catch (thrown) {
       write?.lease.release();
-      await this.#recover(toError(thrown), write?.segment);
+      await this.#recover(toError(thrown), write);
       return;
     }
     write.lease.release();
@@ -319,10 +319,9 @@ export class LogWriter {
   }
 
   /**
-   * @param segment - the segment that was being written; undefined when the failure came before the write, so that
-   * nothing has to be undone
+   * @param write - undefined when the failure came before the write, so that nothing has to be undone
    */
-  async #recover(cause: Error, segment: Segment | undefined): Promise<void> {
+  async #recover(cause: Error, write: WriteTarget | undefined): Promise<void> {
     if (!(cause instanceof DiskError || cause instanceof LogError)) throw cause;
     this.#state.tail.abortWrite();
     if (this.#state.failure !== undefined) {
@@ -332,7 +331,7 @@ export class LogWriter {
     const { folder } = this.#context;
     try {
       if (cause.code !== 'DISK_FULL' && cause.code !== 'DISK_TOO_MANY_FILES') throw cause;
-      if (segment !== undefined) await this.#active.cutBack(segment);
+      if (write !== undefined) await this.#active.cutBack(write);
       this.#reject(toLogError(cause, `the log in ${folder} cannot be written`, { outcome: 'rejected' }));
     } catch (thrown) {
       reportIfProgrammingError(thrown);

@@ -64,15 +64,15 @@ export class NodeDiskFile implements DiskFile {
     for (const { file, chunks, position } of sequence) {
       if (!(#descriptor in file) || file.#descriptor === undefined || file.#writing.syncsWrites === true) break;
       const sizeBytes = sizeOf(chunks);
+      if (totalBytes + sizeBytes > maxBatchBytes || writes.length === maxBatchWrites) break;
       totalBytes += sizeBytes;
-      if (totalBytes > maxBatchBytes || writes.length === maxBatchWrites) break;
       files.push(file);
       writes.push({ descriptor: file.#descriptor, chunks, sizeBytes, position });
     }
     const last = files.at(-1);
     if (last === undefined) return { completed: 0 };
     const end = calls.begin('write', last.path);
-    const writing = writeThread.write(writes);
+    const writing = writeThread.write(writes, totalBytes);
     for (const file of files) file.#batchedWrite = writing;
     const { completed, error } = await writing;
     end();
@@ -141,7 +141,7 @@ export class NodeDiskFile implements DiskFile {
     writeThread.start();
     if (descriptor === undefined || !writeThread.isReady) return false;
     const end = this.#activity.writes.begin('write', this.path);
-    const writing = writeThread.write([{ descriptor, chunks, sizeBytes, position }]);
+    const writing = writeThread.write([{ descriptor, chunks, sizeBytes, position }], sizeBytes);
     this.#batchedWrite = writing;
     const { completed, error } = await writing;
     end();

@@ -83,10 +83,12 @@ export class WriteThread {
     this.#thread = { worker, memory, idle: setTimeout(() => this.#endIfIdle(), endAfterIdleMs).unref() };
   }
 
-  /** Makes writes in order, until one fails. A single write waits for the others of this turn. */
-  write(writes: readonly SmallWrite[]): Promise<SequenceResult> {
-    let sizeBytes = 0;
-    for (const write of writes) sizeBytes += write.sizeBytes;
+  /**
+   * Makes writes in order, until one fails. A single write waits for the others of this turn.
+   *
+   * @param sizeBytes - the size of all writes
+   */
+  write(writes: readonly SmallWrite[], sizeBytes: number): Promise<SequenceResult> {
     return new Promise((resolve) => {
       this.#waiting.push({ writes, sizeBytes, resolve });
       if (writes.length > 1) this.#send();
