@@ -1,3 +1,4 @@
+import { makeDurableDirectory } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { Bench } from './support/journal-bench.ts';
 import { appendFrames } from './support/test-log.ts';
@@ -111,4 +112,12 @@ it('the entries of a destroyed log are not replayed into the first segment of it
   appendFrames(successor, 1);
   await clock.until(stopped);
   expect(await countAfter('none', bench)).toBe(0);
+});
+
+it('syncs the name of a directory that a killed process had just created', async () => {
+  const bench = new Bench();
+  await makeDurableDirectory(bench.disk, '/data/logs');
+  await bench.disk.makeDirectory(directory);
+  await bench.append(await (await bench.start()).open('a', options), 3);
+  expect(await countAfter('unsynced', bench)).toBe(3);
 });

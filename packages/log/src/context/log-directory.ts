@@ -1,4 +1,4 @@
-import { type Disk, makeDurableDirectory } from '@streambus/runtime';
+import { type Disk, makeDurableDirectory, parentDirectory } from '@streambus/runtime';
 
 /** The directory of a log. It is created with its first file, because most of a broker's logs may stay empty. */
 export class LogDirectory {
@@ -8,6 +8,8 @@ export class LogDirectory {
   #wasMade = false;
   /** Set if an earlier process may have been killed between a change of the directory and its sync. */
   mayBeUnsynced = false;
+  /** Set if the directory was found empty: a process may have been killed before it synced the name. */
+  wasFoundEmpty = false;
 
   constructor(disk: Disk, path: string) {
     this.#disk = disk;
@@ -35,6 +37,8 @@ export class LogDirectory {
 
   /** Creates the directory if it is missing, durably, so that it survives a power failure. */
   async make(): Promise<void> {
+    if (this.wasFoundEmpty) await this.#disk.syncDirectory(parentDirectory(this.#path));
+    this.wasFoundEmpty = false;
     if (this.#isThere) return;
     await makeDurableDirectory(this.#disk, this.#path);
     this.#isThere = true;

@@ -87,7 +87,9 @@ class Recovery {
     const isNew = this.#options.isNew || !(await this.#context.directory.find());
     const names = isNew ? [] : await this.#listFiles();
     this.#checkpoint = await this.#loadCheckpoint(names);
-    this.#context.directory.mayBeUnsynced = names.includes(checkpointFileName) && this.#closing === undefined;
+    const { directory } = this.#context;
+    directory.mayBeUnsynced = names.includes(checkpointFileName) && this.#closing === undefined;
+    directory.wasFoundEmpty = !isNew && !directory.wasMade && names.length === 0;
     const found = await this.#findSegments(names);
     const startOffset = this.#findStart(found);
     await this.#readSegments(found);

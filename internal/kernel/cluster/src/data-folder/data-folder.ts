@@ -101,6 +101,8 @@ export async function openDataFolder(
   await makeDurableDirectory(disk, topicsFolder);
   const lock = await disk.lock(`${path}/lock`);
   try {
+    // A process may have been killed after it created a directory, and before it synced the name.
+    await Promise.all([disk.syncDirectory(path), disk.syncDirectory(topicsFolder)]);
     let identity = await identify(disk, path, wanted, random);
     const unsynced = await UnsyncedRecords.open(disk, `${path}/unsynced`);
     const writes = new SerialQueue();
