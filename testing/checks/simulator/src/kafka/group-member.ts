@@ -11,6 +11,12 @@ interface Membership {
   readonly generationId: number;
 }
 
+/** The next offset to read, and the leader epoch in which it was reached. */
+interface Position {
+  readonly offset: number;
+  readonly leaderEpoch: number;
+}
+
 /** The group that all members of a run belong to. */
 const groupId = 'workers';
 const protocolType = 'simulated';
@@ -87,7 +93,7 @@ export class GroupMember {
   async #work(membership: Membership, names: readonly string[]): Promise<void> {
     const { client, isStopped } = this.#parts;
     const { process, traits } = client.parts;
-    const positions = new Map<string, number>();
+    const positions = new Map<string, Position>();
     while (!isStopped()) {
       for (const name of names) {
         const target = client.partitions.find(({ topic, partition }) => `${topic}-${partition}` === name);
@@ -103,32 +109,47 @@ export class GroupMember {
     membership: Membership,
     target: KnownPartition,
     name: string,
-    positions: Map<string, number>,
+    positions: Map<string, Position>,
   ): Promise<boolean> {
     const { client, observer } = this.#parts;
     const position = positions.get(name) ?? (await this.#committed(membership, target));
     if (position === undefined) return false;
-    const next = await this.#reader.readFrom(target, position);
-    if (next === undefined) await client.refresh();
-    if (next === undefined || next === position) return true;
-    observer.onHandled(groupId, name, position, next);
+    const leaderEpoch = client.partition(target.topic, target.partition)?.leaderEpoch ?? -1;
+    // A deposed leader lacks the offsets that another member committed in a later epoch (KIP-320).
+    const isDeposed = leaderEpoch < position.leaderEpoch;
+    const offset = isDeposed ? undefined : await this.#reader.readFrom(target, position.offset);
+    if (offset === undefined) await client.refresh();
+    if (offset === undefined || offset === position.offset) return true;
+    observer.onHandled(groupId, name, position.offset, offset);
+    const next = { offset, leaderEpoch };
     positions.set(name, next);
     return await this.#commit(membership, target, next);
   }
 
-  async #committed({ coordinator }: Membership, { topic, partition }: KnownPartition): Promise<number | undefined> {
+  async #committed({ coordinator }: Membership, { topic, partition }: KnownPartition): Promise<Position | undefined> {
     const { client } = this.#parts;
     const request = { groupId, topics: [{ name: topic, partitionIndexes: [partition] }], requireStable: true };
     const response = await client.attempt(() => client.call(coordinator, apis.offsetFetch, 7, request));
     const answer = response?.topics[0]?.partitions[0];
     if (response?.errorCode !== 0 || answer?.errorCode !== 0) return undefined;
-    return Math.max(0, answer.committedOffset);
+    return { offset: Math.max(0, answer.committedOffset), leaderEpoch: answer.committedLeaderEpoch };
   }
 
-  async #commit(membership: Membership, { topic, partition }: KnownPartition, offset: number): Promise<boolean> {
+  async #commit(
+    membership: Membership,
+    { topic, partition }: KnownPartition,
+    { offset, leaderEpoch }: Position,
+  ): Promise<boolean> {
     const { client } = this.#parts;
     const { coordinator, memberId, generationId: generationIdOrMemberEpoch } = membership;
-    const partitions = [{ partitionIndex: partition, committedOffset: offset, committedMetadata: null }];
+    const partitions = [
+      {
+        partitionIndex: partition,
+        committedOffset: offset,
+        committedLeaderEpoch: leaderEpoch,
+        committedMetadata: null,
+      },
+    ];
     const request = { groupId, memberId, generationIdOrMemberEpoch, topics: [{ name: topic, partitions }] };
     const response = await client.attempt(() => client.call(coordinator, apis.offsetCommit, commitVersion, request));
     return this.#heed(response?.topics[0]?.partitions[0]?.errorCode) === 'NONE';
