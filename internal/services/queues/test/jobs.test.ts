@@ -197,6 +197,27 @@ describe('attempts', () => {
     ]);
   });
 
+  it('are not used by crashes after the end of an isolation, which lengthen the next one', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    await clock.until(world.add([{ value: 'a' }]));
+    const timedOut = [{ runsAlone: true }, { endsIsolation: true }, { runsAlone: true }];
+    const counts: number[] = [];
+    for (const renewals of [[], [], [], timedOut, timedOut]) {
+      const job = await fetchOne(world);
+      counts.push(job.crashes);
+      for (const renewal of renewals) await clock.until(job.acknowledge(renew, renewal));
+      await clock.until(world.lose('worker', 'crashed'));
+    }
+    const job = await fetchOne(world);
+    expect([...counts, job.crashes, job.attempt]).toEqual([0, 0, 2, 2, 3, 4, 1]);
+    // A handler that throws RetryAfter has survived the job.
+    await clock.until(job.acknowledge(renew, { endsIsolation: true }));
+    await clock.until(job.acknowledge(release, { isUnused: true, releaseDelayMs: 1 }));
+    await clock.advance(10);
+    expect(await fetchOne(world)).toMatchObject({ isSuspect: false });
+  });
+
   it("end at the group's delivery limit for Kafka's clients", async () => {
     await using world = await createWorld(1);
     await world.clock.until(world.add([{ value: 'a' }]));

@@ -56,6 +56,7 @@ export interface HeldJob {
   readonly offset: number;
   readonly attempt: number;
   readonly isSuspect: boolean;
+  readonly crashes: number;
   readonly headers: Readonly<Record<string, string>>;
   /** Resolves with the error of the acknowledgement, once it is stored. */
   acknowledge(type: number, fields?: Partial<Acknowledgement>): Promise<string | undefined>;
@@ -178,6 +179,7 @@ export async function createWorld(seed: number, configs: Readonly<Record<string,
             offset,
             attempt: range.deliveryCount,
             isSuspect: range.isSuspect === true,
+            crashes: range.crashes ?? 0,
             headers: Object.fromEntries(headers.map((header) => [header.key, text(header.value)])),
             async acknowledge(type, fields) {
               const one = { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [type], ...fields };

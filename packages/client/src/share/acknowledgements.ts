@@ -12,6 +12,8 @@ export interface ReleaseOptions {
   readonly isUnused?: boolean;
   /** For a renewal: the consumer begins to process only this record, so a crash counts against it. Default false. */
   readonly runsAlone?: boolean;
+  /** For a renewal: other records run beside this one after all, so no crash counts against it. Default false. */
+  readonly endsIsolation?: boolean;
   /** For a queue: the error of the job, as JSON. Default: none. */
   readonly failure?: string;
 }
@@ -33,6 +35,7 @@ export interface AcknowledgementBatch {
   readonly longReleaseDelayMs: number;
   readonly isUnused: boolean;
   readonly runsAlone: boolean;
+  readonly endsIsolation: boolean;
   readonly failure: string;
 }
 
@@ -59,6 +62,7 @@ export function toBatches(acknowledgements: Acknowledgement[]): readonly Acknowl
       longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
       isUnused,
       runsAlone,
+      endsIsolation: first.endsIsolation === true,
       failure,
     });
   };
@@ -80,6 +84,7 @@ function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
     (one.releaseDelayMs ?? 0) === (other.releaseDelayMs ?? 0) &&
     (one.isUnused ?? false) === (other.isUnused ?? false) &&
     one.runsAlone === other.runsAlone &&
+    one.endsIsolation === other.endsIsolation &&
     one.failure === other.failure
   );
 }

@@ -21,13 +21,13 @@ export interface OffsetRange {
 /** Offsets that a broker has locked for this consumer. */
 export interface AcquiredRange extends OffsetRange {
   readonly deliveryCount: number;
-  /** Whether a consumer has crashed while it held these records. */
-  readonly isSuspect?: boolean;
+  /** The crash count of records that should be isolated; otherwise 0. */
+  readonly crashes?: number;
 }
 
 /** Receives the contents of {@link AcquiredRange}s. */
 export interface AcquiredHandlers {
-  onRecord(record: KafkaRecord, deliveryCount: number, isSuspect: boolean): void;
+  onRecord(record: KafkaRecord, deliveryCount: number, crashes: number): void;
   /** Offsets without a record: compacted ones, and markers of transactions. They have to be acknowledged as well. */
   onGap(gap: OffsetRange): void;
   /** Offsets after the last received batch. */
@@ -73,7 +73,7 @@ export async function readAcquiredRecords(
     for (const record of decodeRecords(bytes, place, codec === undefined ? {} : { codec })) {
       walk.skipTo(record.offset, handlers.onGap);
       const range = walk.take(record.offset);
-      if (range !== undefined) handlers.onRecord(record, range.deliveryCount, range.isSuspect === true);
+      if (range !== undefined) handlers.onRecord(record, range.deliveryCount, range.crashes ?? 0);
     }
   }
   walk.skipTo(coveredOffset + 1, handlers.onGap);

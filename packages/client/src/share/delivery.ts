@@ -14,6 +14,8 @@ export interface SharedPartition {
 /** Called with the result of an acknowledgement: undefined when the broker has confirmed it. */
 export type OnAcknowledged = (error: ShareError | undefined) => void;
 
+export type IsolationReport = Pick<ReleaseOptions, 'runsAlone' | 'endsIsolation'>;
+
 /** Sends acknowledgements to the broker that has locked the record. */
 export interface Acknowledger {
   /** The highest delivery count with which a record may be prefetched; 0 if the broker counts every delivery. */
@@ -30,13 +32,13 @@ export interface Acknowledger {
   releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void;
   /** Releases the record without counting its delivery. */
   handBack(delivery: Delivery, onAcknowledged: OnAcknowledged, delayMs: number): void;
-  /** Reports that the consumer begins to process only this record. */
-  startAlone(delivery: Delivery, onAcknowledged: OnAcknowledged): void;
+  /** Tells the broker whether a crash counts against the record. */
+  reportIsolation(delivery: Delivery, report: IsolationReport, onAcknowledged: OnAcknowledged): void;
 }
 
 export interface DeliveryOptions {
   readonly deliveryCount: number;
-  readonly isSuspect?: boolean;
+  readonly crashes?: number;
   readonly lockedAtMs: number;
   readonly acknowledger: Acknowledger;
 }
@@ -50,8 +52,10 @@ export class Delivery implements ShareRecord {
   readonly value: Buffer | null;
   readonly headers: readonly ShareRecordHeader[];
   readonly deliveryCount: number;
-  /** Whether a consumer has crashed while it held the record, which therefore must run alone. */
-  readonly isSuspect: boolean;
+  /** The broker's crash count, if it asks for the record to be isolated; otherwise 0. */
+  readonly crashes: number;
+  /** Whether the record must run alone. */
+  isSuspect: boolean;
   /** When the broker locked the record, or renewed the lock, in monotonic milliseconds. */
   lockedAtMs: number;
   /** When the record began to wait for a worker, in monotonic milliseconds. */
@@ -77,7 +81,8 @@ export class Delivery implements ShareRecord {
         ? noHeaders
         : record.headers.map(({ key, value }) => ({ key, value: toBuffer(value) }));
     this.deliveryCount = options.deliveryCount;
-    this.isSuspect = options.isSuspect === true;
+    this.crashes = options.crashes ?? 0;
+    this.isSuspect = this.crashes > 0;
     this.lockedAtMs = options.lockedAtMs;
     this.#acknowledger = options.acknowledger;
   }
@@ -181,7 +186,19 @@ export class Delivery implements ShareRecord {
 
   /** Makes a crash of this consumer count against the record. @returns whether the record is still locked */
   startAlone(): Promise<boolean> {
-    return new Promise((resolve) => this.#acknowledger.startAlone(this, (error) => resolve(error === undefined)));
+    return this.#reportIsolation({ runsAlone: true });
+  }
+
+  /** Makes a suspect an ordinary record. Once this has resolved, no crash counts against it. */
+  async endIsolation(): Promise<void> {
+    this.isSuspect = false;
+    await this.#reportIsolation({ endsIsolation: true });
+  }
+
+  #reportIsolation(report: IsolationReport): Promise<boolean> {
+    return new Promise((resolve) =>
+      this.#acknowledger.reportIsolation(this, report, (error) => resolve(error === undefined)),
+    );
   }
 
   /** Resolves when the broker has responded to the acknowledgement; at once if none was made. Never rejects. */

@@ -9,7 +9,7 @@ const acknowledger = {
   acknowledge() {},
   releaseLater() {},
   handBack() {},
-  startAlone() {},
+  reportIsolation() {},
 };
 
 function deliver(offset: number, timestamp = 0): Delivery {

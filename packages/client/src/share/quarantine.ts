@@ -1,115 +1,176 @@
-import type { Clock, Timer } from '@streambus/runtime';
+import { type Clock, defer, type Random, type Timer } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
 
-/** How long a consumer first waits for its running handlers, so that a suspect can run alone. */
-const firstDrainMs = 1000;
-/** Suspects that wait behind another one are handed back after this time, so that other consumers can run them. */
-const maxWaitMs = 300;
-/** How long a suspect that cannot run now is hidden from all consumers. Otherwise it would come back at once. */
-const hiddenMs = 500;
+/** The crash count from which brokers mark a record as a suspect. */
+const fewestCrashes = 2;
+/** The isolation timeout at that count. It doubles with each further crash. */
+const firstTimeoutMs = 10_000;
+/** The longest wait for a broker's confirmation, before other records start. */
+const maxConfirmationMs = 5000;
 
-/** Shared by the consumers of one client: a crash would count against every suspect that runs in the process. */
-export interface SuspectTurn {
-  isTaken: boolean;
+/** One consumer of the client. */
+export interface QuarantineMember {
+  /** Called when a record of the member may be able to start. */
+  resume(): void;
+  /** Takes back suspects, to run them like any other record. */
+  add(deliveries: readonly Delivery[]): void;
 }
 
-export interface QuarantineDependencies {
-  readonly clock: Clock;
-  readonly turn: SuspectTurn;
-  /** The records that the consumer's handlers have. */
-  readonly inProgress: ReadonlySet<Delivery>;
-  /** Called when a timer has handed suspects back. */
-  onChange(): void;
+interface Suspect {
+  readonly delivery: Delivery;
+  readonly member: QuarantineMember;
 }
 
 /**
- * Runs suspects one at a time, with no other record in progress. A suspect is a record that a consumer held when it
- * crashed: if the next crash happens while it runs alone, it is the cause.
+ * Isolates suspects: records that were in repeated crashes. If the next crash happens while one runs alone, it is the
+ * cause. All consumers of a client share a quarantine, because any of their handlers can crash the process.
  *
- * A consumer with a slow handler must not stay idle for a suspect. It gives up after a timeout and refuses suspects
- * until those handlers have returned. The timeout doubles each time, so that it eventually exceeds any handler.
+ * Invariants:
+ * 1. While the broker would blame a suspect for a crash, no other record is in progress.
+ * 2. No record waits longer than the isolation timeout and a confirmation, whatever the handlers do. Then the brokers
+ *    learn that the isolation has ended, and everything runs. After a crash then, they double the timeout.
  */
 export class Quarantine {
-  readonly #dependencies: QuarantineDependencies;
-  #waiting: Delivery[] = [];
-  #isRunning = false;
-  /** The records that were still in progress at the last timeout. */
-  #blockers: readonly Delivery[] = [];
-  #drainMs = firstDrainMs;
-  #drainTimer: Timer | undefined;
-  #waitTimer: Timer | undefined;
+  readonly #clock: Clock;
+  readonly #random: Random;
+  /** In random order. In a fixed one, a handler that never returns could precede the cause of the crashes every time. */
+  #waiting: Suspect[] = [];
+  #running: Delivery | undefined;
+  /** The members that have had an ordinary record to start. */
+  readonly #blocked = new Set<QuarantineMember>();
+  #inProgress = 0;
+  #phase: 'idle' | 'collecting' | 'isolating' | 'overdue' | 'ending' = 'idle';
+  #timer: Timer | undefined;
+  #startedAtMs = 0;
+  #timeoutMs = 0;
 
-  constructor(dependencies: QuarantineDependencies) {
-    this.#dependencies = dependencies;
+  constructor(clock: Clock, random: Random) {
+    this.#clock = clock;
+    this.#random = random;
   }
 
-  /** Whether no other record may start. */
+  /** Whether no ordinary record may start. */
   get isActive(): boolean {
-    return this.#isRunning || this.#waiting.length > 0;
+    return this.#phase !== 'idle';
   }
 
-  add(suspects: readonly Delivery[]): void {
-    const { clock, turn, inProgress } = this.#dependencies;
-    this.#blockers = this.#blockers.filter((delivery) => inProgress.has(delivery));
-    if (this.#blockers.length > 0 || (turn.isTaken && !this.#isRunning)) {
-      for (const suspect of suspects) suspect.handBack(hiddenMs);
-      return;
+  /** False while the suspects are being released; a further one must then be handed back. */
+  get isOpen(): boolean {
+    return this.#phase !== 'ending';
+  }
+
+  /** Counts any record that a handler gets. */
+  onStarted(): void {
+    this.#inProgress++;
+  }
+
+  onFinished(): void {
+    if (--this.#inProgress === 0) this.#waiting[0]?.member.resume();
+  }
+
+  add(member: QuarantineMember, suspects: readonly Delivery[]): void {
+    for (const delivery of suspects) {
+      this.#waiting.splice(this.#random.below(this.#waiting.length + 1), 0, { delivery, member });
+      const timeoutMs = firstTimeoutMs * 2 ** (delivery.crashes - fewestCrashes);
+      if (this.#phase === 'idle') this.#begin(timeoutMs);
+      else this.#timeoutMs = Math.max(this.#timeoutMs, timeoutMs);
     }
-    this.#waiting.push(...suspects);
-    this.#waitTimer ??= clock.setTimer(maxWaitMs, () => this.#handBackSpare());
-    if (!this.#isRunning) this.#drainTimer ??= clock.setTimer(this.#drainMs, () => this.#stopDraining());
+    this.#update();
   }
 
-  /** Returns a suspect if one can run now. Call {@link end} after it. */
-  take(): Delivery | undefined {
-    const { turn, inProgress } = this.#dependencies;
-    if (this.#isRunning || this.#waiting.length === 0 || inProgress.size > 0) return undefined;
-    if (turn.isTaken) {
-      this.handBack(hiddenMs);
-      return undefined;
-    }
-    this.#drainTimer?.cancel();
-    this.#drainTimer = undefined;
-    this.#drainMs = firstDrainMs;
-    this.#isRunning = true;
-    turn.isTaken = true;
-    return this.#waiting.shift();
+  /** Notes that the member has ordinary records to start. It need not fetch more until it is resumed. */
+  block(member: QuarantineMember): void {
+    this.#blocked.add(member);
+    if (this.#phase === 'overdue') void this.#end();
   }
 
-  /** Called when a crash would no longer count against the suspect that ran. */
-  end(): void {
-    if (this.#isRunning) this.#dependencies.turn.isTaken = false;
-    this.#isRunning = false;
+  isBlocked(member: QuarantineMember): boolean {
+    return this.#blocked.has(member);
+  }
+
+  /** The number of the member's suspects that have not started. */
+  waitingOf(member: QuarantineMember): number {
+    return this.#waiting.reduce((count, each) => count + (each.member === member ? 1 : 0), 0);
+  }
+
+  /** Returns a suspect of the member if it can run now. Call {@link finish} after it. */
+  take(member: QuarantineMember): Delivery | undefined {
+    if (this.#phase !== 'isolating' || this.#running !== undefined || this.#inProgress > 0) return undefined;
+    if (this.#waiting[0]?.member !== member) return undefined;
+    this.#running = this.#waiting.shift()?.delivery;
+    return this.#running;
+  }
+
+  /** Called when a suspect is acknowledged. Until the broker has confirmed that, a crash would count against it. */
+  async finish(delivery: Delivery): Promise<void> {
+    if (this.#running !== delivery) return;
+    await this.#withinTimeout(delivery.confirmation);
+    if (this.#running !== delivery) return;
+    this.#running = undefined;
+    this.#update();
   }
 
   /** Forgets the waiting suspects that are in `lost`, and removes them from it. */
   remove(lost: Set<Delivery>): void {
-    this.#waiting = this.#waiting.filter((suspect) => !lost.delete(suspect));
-    if (this.#waiting.length === 0) this.#cancelTimers();
+    this.#waiting = this.#waiting.filter(({ delivery }) => !lost.delete(delivery));
+    this.#update();
   }
 
-  /** Hands back all waiting suspects. */
-  handBack(delayMs = 0): void {
-    this.#cancelTimers();
-    for (const suspect of this.#waiting.splice(0)) suspect.handBack(delayMs);
+  /** Hands back the member's waiting suspects. */
+  handBack(member: QuarantineMember): void {
+    for (const each of this.#waiting) if (each.member === member) each.delivery.handBack();
+    this.#waiting = this.#waiting.filter((each) => each.member !== member);
+    this.#update();
   }
 
-  #handBackSpare(): void {
-    this.#waitTimer = undefined;
-    for (const suspect of this.#waiting.splice(this.#isRunning ? 0 : 1)) suspect.handBack();
+  #begin(timeoutMs: number): void {
+    this.#startedAtMs = this.#clock.monotonicMs();
+    this.#timeoutMs = timeoutMs;
+    // Isolation has failed before. The cause may be a suspect that arrives later, such as one of another queue.
+    const collects = timeoutMs > firstTimeoutMs;
+    this.#phase = collects ? 'collecting' : 'isolating';
+    this.#timer = this.#clock.setTimer(collects ? timeoutMs / 4 : timeoutMs, () => this.#onTimer());
   }
 
-  #stopDraining(): void {
-    this.#blockers = [...this.#dependencies.inProgress];
-    this.#drainMs *= 2;
-    this.handBack(hiddenMs);
-    this.#dependencies.onChange();
+  #onTimer(): void {
+    const leftMs = this.#startedAtMs + this.#timeoutMs - this.#clock.monotonicMs();
+    this.#phase = leftMs > 0 ? 'isolating' : 'overdue';
+    if (leftMs > 0) this.#timer = this.#clock.setTimer(Math.ceil(leftMs), () => this.#onTimer());
+    this.#update();
   }
 
-  #cancelTimers(): void {
-    this.#drainTimer?.cancel();
-    this.#waitTimer?.cancel();
-    this.#drainTimer = undefined;
-    this.#waitTimer = undefined;
+  #update(): void {
+    if (this.#phase === 'idle' || this.#phase === 'ending') return;
+    if (this.#running === undefined && this.#waiting.length === 0) this.#release();
+    else if (this.#phase !== 'overdue') this.#waiting[0]?.member.resume();
+    // A suspect that delays nothing stays isolated.
+    else if (this.#waiting.length > 0 || this.#blocked.size > 0) void this.#end();
+  }
+
+  async #end(): Promise<void> {
+    this.#phase = 'ending';
+    const reports: Promise<unknown>[] = this.#waiting.map(({ delivery }) => delivery.endIsolation());
+    const running = this.#running;
+    if (running !== undefined) reports.push(running.isSettled ? running.confirmation : running.endIsolation());
+    await this.#withinTimeout(Promise.all(reports));
+    this.#release();
+  }
+
+  #release(): void {
+    const suspects = Map.groupBy(this.#waiting.splice(0), ({ member }) => member);
+    const blocked = [...this.#blocked];
+    this.#blocked.clear();
+    this.#timer?.cancel();
+    this.#running = undefined;
+    this.#phase = 'idle';
+    for (const [member, own] of suspects) member.add(own.map(({ delivery }) => delivery));
+    for (const member of blocked) member.resume();
+  }
+
+  async #withinTimeout(confirmation: Promise<unknown>): Promise<void> {
+    const late = defer<void>();
+    const timer = this.#clock.setTimer(maxConfirmationMs, late.resolve);
+    await Promise.race([confirmation, late.promise]);
+    timer.cancel();
   }
 }

@@ -1,7 +1,8 @@
 import type { Clock } from '@streambus/runtime';
-import { createManualClock } from '@streambus/runtime/testing';
+import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { type Acknowledger, Delivery } from './delivery.ts';
+import { Quarantine } from './quarantine.ts';
 import { RecordStore } from './record-store.ts';
 
 const from = { topicId: 'id', topic: 'orders', partition: 0 };
@@ -9,7 +10,7 @@ const acknowledger: Acknowledger = {
   prefetchDeliveryLimit: 0,
   isLocked: () => true,
   handBack: () => expect.unreachable('this broker counts every delivery'),
-  startAlone: (_delivery, onAcknowledged) => onAcknowledged(undefined),
+  reportIsolation: (_delivery, _report, onAcknowledged) => onAcknowledged(undefined),
   acknowledge: (_delivery, _type, onAcknowledged) => onAcknowledged(undefined),
   releaseLater: (_delivery, _delayMs, onAcknowledged) => onAcknowledged(undefined),
 };
@@ -29,7 +30,7 @@ function makeStore(): { readonly store: RecordStore; setTime(ms: number): void }
     nextTurn() {},
   };
   return {
-    store: new RecordStore(clock),
+    store: new RecordStore(clock, new Quarantine(clock, createSeededRandom(1))),
     setTime(ms) {
       nowMs = ms;
     },
@@ -100,7 +101,7 @@ describe('with a broker that takes records back', () => {
 
   it('hands back records that wait behind a slow handler, and stops prefetching', async () => {
     const clock = createManualClock();
-    const store = new RecordStore(clock);
+    const store = new RecordStore(clock, new Quarantine(clock, createSeededRandom(1)));
     const { handedBack, record } = createBroker();
     const quick = record(1);
     store.add([quick, record(2)]);
@@ -147,78 +148,5 @@ describe('with a broker that takes records back', () => {
     const second = store.take();
     store.add([record(4), record(5, 3)]);
     expect([(await first)?.offset, (await second)?.offset, handedBack]).toEqual([3, 5, [1, 2]]);
-  });
-});
-
-describe('suspects', () => {
-  function setUp(turn = { isTaken: false }) {
-    const clock = createManualClock();
-    const store = new RecordStore(clock, turn);
-    const [started, handedBack]: [Delivery[], number[]] = [[], []];
-    const broker: Acknowledger = {
-      ...acknowledger,
-      prefetchDeliveryLimit: Number.POSITIVE_INFINITY,
-      handBack: ({ offset }) => void handedBack.push(offset),
-    };
-    const record = (offset: number, isSuspect = false): Delivery =>
-      new Delivery(
-        from,
-        { offset, timestamp: 0, key: null, value: null, headers: [] },
-        { deliveryCount: 1, isSuspect, lockedAtMs: 0, acknowledger: broker },
-      );
-    const take = (): void => void store.take().then((delivery) => delivery && started.push(delivery));
-    for (let workers = 3; workers > 0; workers--) take();
-    const finish = (delivery: Delivery): void => {
-      store.finish(delivery);
-      take();
-    };
-    const offsetsAfter = (ms: number) => clock.advance(ms).then(() => started.map(({ offset }) => offset));
-    return { store, handedBack, record, finish, offsetsAfter };
-  }
-
-  it('run one at a time, after the records in progress', async () => {
-    const { store, handedBack, record, finish, offsetsAfter } = setUp();
-    const [running, first] = [record(1), record(2, true)];
-    store.add([running]);
-    store.add([first, record(3, true), record(4)]);
-    expect([await offsetsAfter(1), handedBack, store.reserve(1, true)]).toEqual([[1], [4], undefined]);
-    finish(running);
-    expect(await offsetsAfter(1)).toEqual([1, 2]);
-    finish(first);
-    expect(await offsetsAfter(1)).toEqual([1, 2]);
-    store.endSuspect();
-    expect(await offsetsAfter(1)).toEqual([1, 2, 3]);
-  });
-
-  it('go back to the broker while a slow suspect runs', async () => {
-    const { store, handedBack, record, offsetsAfter } = setUp();
-    store.add([record(1, true), record(2, true), record(3, true)]);
-    expect([await offsetsAfter(300), handedBack]).toEqual([[1], [2, 3]]);
-  });
-
-  it('do not keep a consumer idle behind a slow record, but it waits longer next time', async () => {
-    const { store, handedBack, record, finish, offsetsAfter } = setUp();
-    const [slow, next] = [record(1), record(3)];
-    store.add([slow]);
-    store.add([record(2, true)]);
-    expect([await offsetsAfter(1000), handedBack]).toEqual([[1], [2]]);
-    store.add([record(2, true), next]);
-    expect([await offsetsAfter(1), handedBack]).toEqual([
-      [1, 3],
-      [2, 2],
-    ]);
-    finish(slow);
-    store.add([record(2, true)]);
-    await offsetsAfter(1999);
-    finish(next);
-    expect(await offsetsAfter(0)).toEqual([1, 3, 2]);
-  });
-
-  it('do not run in two consumers of a client at once', async () => {
-    const turn = { isTaken: false };
-    const [one, other] = [setUp(turn), setUp(turn)];
-    one.store.add([one.record(1, true)]);
-    other.store.add([other.record(2, true), other.record(3)]);
-    expect([await one.offsetsAfter(1), await other.offsetsAfter(1), other.handedBack]).toEqual([[1], [3], [2]]);
   });
 });

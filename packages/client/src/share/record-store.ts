@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
-import { Quarantine, type SuspectTurn } from './quarantine.ts';
+import type { Quarantine, QuarantineMember } from './quarantine.ts';
 import { ReadAhead } from './read-ahead.ts';
 
 /** Records that wait for redelivery are held too. Fetching stops while there are this many. */
@@ -17,7 +17,7 @@ export interface Demand {
 }
 
 /** The records that were fetched for the workers of a consumer, and the workers that wait for one. */
-export class RecordStore {
+export class RecordStore implements QuarantineMember {
   readonly #clock: Clock;
   readonly #readAhead = new ReadAhead();
   #records: Delivery[] = [];
@@ -35,10 +35,10 @@ export class RecordStore {
   #isClosed = false;
 
   /** @param onWanted - called when records are wanted again after suspects */
-  constructor(clock: Clock, turn: SuspectTurn = { isTaken: false }, onWanted: () => void = () => {}) {
+  constructor(clock: Clock, quarantine: Quarantine, onWanted: () => void = () => {}) {
     this.#clock = clock;
     this.#onWanted = onWanted;
-    this.#quarantine = new Quarantine({ clock, turn, inProgress: this.#inProgress, onChange: () => this.#resume() });
+    this.#quarantine = quarantine;
   }
 
   /** Whether no further records are requested for now. */
@@ -91,14 +91,21 @@ export class RecordStore {
 
   /** Called when a worker has finished with the record. */
   finish(delivery: Delivery): void {
-    this.#inProgress.delete(delivery);
+    if (!this.#inProgress.delete(delivery)) return;
     this.#readAhead.worked(this.#clock.monotonicMs() - delivery.takenAtMs);
+    this.#quarantine.onFinished();
+    // The caller acknowledges the record next.
+    if (delivery.isSuspect) queueMicrotask(() => void this.#quarantine.finish(delivery));
   }
 
-  /** Lets other records start again. Called after a suspect is finished, once the broker knows its result. */
-  endSuspect(): void {
-    this.#quarantine.end();
-    this.#resume();
+  /** Serves the waiting workers after the quarantine has changed. */
+  resume(): void {
+    while (this.#workers.length > 0) {
+      const record = this.#next();
+      if (record === undefined) break;
+      this.#workers.shift()?.(record);
+    }
+    this.#onWanted();
   }
 
   /** @returns the records that a worker had already taken */
@@ -108,7 +115,7 @@ export class RecordStore {
     this.#records = kept;
     this.#first = 0;
     this.#quarantine.remove(removed);
-    this.#resume();
+    this.resume();
     return [...removed];
   }
 
@@ -123,12 +130,15 @@ export class RecordStore {
   /** Reserves one broker's share of the wanted records. Returns undefined if none are wanted. */
   reserve(brokers: number, mayPrefetch: boolean): Demand | undefined {
     if (this.#isClosed || this.#isDraining || this.#isPaused || this.#postponed >= maxPostponed) return undefined;
-    if (this.#quarantine.isActive) return undefined;
-    const readAhead = mayPrefetch ? this.#readAhead.size(this.#workers.length + this.#inProgress.size) : 0;
+    // During a quarantine it fetches until it gets an ordinary record, because its next ones may be suspects too.
+    const { isActive } = this.#quarantine;
+    if (isActive && this.#quarantine.isBlocked(this)) return undefined;
+    const free = this.#workers.length - (isActive ? this.#quarantine.waitingOf(this) : 0);
+    const readAhead = mayPrefetch && !isActive ? this.#readAhead.size(free + this.#inProgress.size) : 0;
     const stored = this.#records.length - this.#first;
     // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;
-    const wanted = this.#workers.length + readAhead - stored - this.#reserved;
+    const wanted = free + readAhead - stored - this.#reserved;
     if (wanted <= 0) return undefined;
     const count = Math.ceil(wanted / brokers);
     this.#reserved += count;
@@ -170,15 +180,18 @@ export class RecordStore {
     if (this.#isClosed || this.#isDraining || this.#isPaused)
       return handBack(deliveries, ({ canHandBack }) => canHandBack);
     const suspects = deliveries.filter(({ isSuspect }) => isSuspect);
-    if (suspects.length === 0) return this.#admitOrdinary(deliveries);
-    this.#quarantine.add(suspects);
-    if (this.#quarantine.isActive) this.#handBackStored();
-    this.#resume();
-    return this.#admitOrdinary(deliveries.filter(({ isSuspect }) => !isSuspect));
+    if (suspects.length === 0 || !this.#quarantine.isOpen) return this.#admitOrdinary(deliveries);
+    const ordinary = deliveries.filter(({ isSuspect }) => !isSuspect);
+    this.#handBackStored();
+    this.#quarantine.add(this, suspects);
+    return this.#admitOrdinary(ordinary);
   }
 
   #admitOrdinary(deliveries: readonly Delivery[]): readonly Delivery[] {
-    if (this.#quarantine.isActive) return handBack(deliveries, ({ canHandBack }) => canHandBack);
+    if (this.#quarantine.isActive && deliveries.length > 0) {
+      this.#quarantine.block(this);
+      return handBack(deliveries, ({ canHandBack }) => canHandBack);
+    }
     const needsFreeWorker = (delivery: Delivery): boolean => delivery.needsFreeWorker;
     if (deliveries.filter(needsFreeWorker).length <= this.#workers.length) return deliveries;
     // Hold off on all of these records: one could crash the process before the others are handed back.
@@ -187,10 +200,10 @@ export class RecordStore {
 
   /** Removes the record that may start now, if there is one. */
   #next(): Delivery | undefined {
-    const suspect = this.#quarantine.take();
-    const record = this.#quarantine.isActive ? suspect : this.#records[this.#first];
+    if (this.#quarantine.isActive) return this.#nextSuspect();
+    const record = this.#records[this.#first];
     if (record === undefined) return undefined;
-    if (suspect === undefined && ++this.#first === this.#records.length) {
+    if (++this.#first === this.#records.length) {
       this.#records = [];
       this.#first = 0;
     }
@@ -198,19 +211,16 @@ export class RecordStore {
     return record;
   }
 
-  /** Serves the waiting workers after the quarantine has changed. */
-  #resume(): void {
-    while (this.#workers.length > 0) {
-      const record = this.#next();
-      if (record === undefined) break;
-      this.#workers.shift()?.(record);
-    }
-    this.#onWanted();
+  #nextSuspect(): Delivery | undefined {
+    if (this.#first < this.#records.length) this.#quarantine.block(this);
+    const suspect = this.#quarantine.take(this);
+    if (suspect !== undefined) this.#give(suspect);
+    return suspect;
   }
 
   #handBackAll(): void {
-    this.#quarantine.handBack();
     this.#handBackStored();
+    this.#quarantine.handBack(this);
   }
 
   #isOverdue(delivery: Delivery | undefined): boolean {
@@ -245,6 +255,7 @@ export class RecordStore {
 
   #give(delivery: Delivery): void {
     this.#inProgress.add(delivery);
+    this.#quarantine.onStarted();
     delivery.takenAtMs = this.#clock.monotonicMs();
   }
 }

@@ -6,7 +6,13 @@ import { AcknowledgementSender, type Groups } from './acknowledgement-sender.ts'
 import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions, toBatches } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
 import { byTopic } from './by-topic.ts';
-import { type Acknowledger, Delivery, type OnAcknowledged, type SharedPartition } from './delivery.ts';
+import {
+  type Acknowledger,
+  Delivery,
+  type IsolationReport,
+  type OnAcknowledged,
+  type SharedPartition,
+} from './delivery.ts';
 import { HeldRecords } from './held-records.ts';
 import { KnownRecords } from './known-records.ts';
 import { PrefetchGate } from './prefetch-gate.ts';
@@ -160,12 +166,12 @@ export class ShareSession implements Acknowledger {
     this.acknowledge(delivery, acknowledgeTypes.release, settle, { isUnused: true, releaseDelayMs });
   }
 
-  startAlone(delivery: Delivery, onAcknowledged: OnAcknowledged): void {
+  reportIsolation(delivery: Delivery, report: IsolationReport, onAcknowledged: OnAcknowledged): void {
     if (!this.#held.has(delivery)) onAcknowledged(lockLost());
     // A broker refuses a request that names a record twice.
     else if (this.#renewing.has(delivery))
-      this.#options.clock.setTimer(minWaitMs, () => this.startAlone(delivery, onAcknowledged));
-    else this.#renew(delivery, { runsAlone: true }, onAcknowledged);
+      this.#options.clock.setTimer(minWaitMs, () => this.reportIsolation(delivery, report, onAcknowledged));
+    else this.#renew(delivery, report, onAcknowledged);
   }
 
   /** Makes a StreamBus broker respond to the open fetch now. */
@@ -358,8 +364,8 @@ export class ShareSession implements Acknowledger {
     deliveries: Delivery[],
   ): Promise<void> {
     await readAcquiredRecords(records ?? new Uint8Array(), acquiredRecords, this.#options, {
-      onRecord: (record, deliveryCount, isSuspect) =>
-        deliveries.push(new Delivery(from, record, { deliveryCount, isSuspect, lockedAtMs, acknowledger: this })),
+      onRecord: (record, deliveryCount, crashes) =>
+        deliveries.push(new Delivery(from, record, { deliveryCount, crashes, lockedAtMs, acknowledger: this })),
       onGap: (gap) => this.#sender.add(from, { ...gap, type: acknowledgeTypes.gap }),
       onMissing: (missing) => this.#sender.add(from, { ...missing, type: acknowledgeTypes.release }),
       onUnreadable: (range) => {

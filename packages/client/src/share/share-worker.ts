@@ -4,7 +4,7 @@ import type { Delivery, SharedPartition } from './delivery.ts';
 import { ErrorReports } from './error-reports.ts';
 import { GroupReader } from './group-reader.ts';
 import type { QueueMembership, StartSetting } from './group-settings.ts';
-import type { SuspectTurn } from './quarantine.ts';
+import { Quarantine } from './quarantine.ts';
 import { RecordStore } from './record-store.ts';
 import { ShareError } from './share-error.ts';
 import { UnconfirmedWork } from './unconfirmed-work.ts';
@@ -29,15 +29,12 @@ export interface ShareWorkerOptions {
 /** A fetch returns within half a second unless its broker hangs. */
 const lastFetchMs = 2000;
 
-/** The longest wait for the broker to confirm the result of a suspect, before other records start. */
-const maxConfirmationMs = 5000;
+const quarantines = new WeakMap<ClusterLink, Quarantine>();
 
-const suspectTurns = new WeakMap<ClusterLink, SuspectTurn>();
-
-function suspectTurnOf(link: ClusterLink): SuspectTurn {
-  const turn = suspectTurns.get(link) ?? { isTaken: false };
-  suspectTurns.set(link, turn);
-  return turn;
+function quarantineOf(link: ClusterLink): Quarantine {
+  const quarantine = quarantines.get(link) ?? new Quarantine(link.ports.clock, link.ports.random);
+  quarantines.set(link, quarantine);
+  return quarantine;
 }
 
 /** The share group member behind `work` and `ShareConsumer`. It hands out records and handles shutdown. */
@@ -64,7 +61,7 @@ export class ShareWorker {
 
   constructor({ link, onError, onAssigned, onAbandoned, ...options }: ShareWorkerOptions) {
     this.#clock = link.ports.clock;
-    this.#store = new RecordStore(this.#clock, suspectTurnOf(link), () => this.#reader.poke());
+    this.#store = new RecordStore(this.#clock, quarantineOf(link), () => this.#reader.poke());
     this.#isPrefetchForced = options.prefetch === true;
     this.#isQueue = options.queue !== undefined;
     this.#onAbandoned = onAbandoned;
@@ -162,8 +159,6 @@ export class ShareWorker {
     this.#store.finish(record);
     this.#inProgress.get(record)?.resolve(isProcessed);
     this.#inProgress.delete(record);
-    // The caller acknowledges the record next.
-    if (record.isSuspect) queueMicrotask(() => void this.#endSuspect(record));
   }
 
   /** Releases a record for redelivery after a delay. */
@@ -212,17 +207,8 @@ export class ShareWorker {
       if (this.#isQueue) record.handBack();
       else void record.release();
       record.lose(error);
-      if (record.isSuspect) this.#store.endSuspect();
+      this.#store.finish(record);
     }
-  }
-
-  /** Until the broker has the result of a suspect, a crash that another record causes would count against it. */
-  async #endSuspect({ confirmation }: Delivery): Promise<void> {
-    const late = defer<void>();
-    const timer = this.#clock.setTimer(maxConfirmationMs, late.resolve);
-    await Promise.race([confirmation, late.promise]);
-    timer.cancel();
-    this.#store.endSuspect();
   }
 
   /** Handles records that lost their locks while in progress. */

@@ -17,7 +17,7 @@ function deliver(offset: number, value: string, deliveryCount: number): Delivery
       acknowledge() {},
       releaseLater() {},
       handBack() {},
-      startAlone() {},
+      reportIsolation() {},
     },
   });
 }

@@ -204,12 +204,12 @@ it('does not start a job whose lock has expired while another handler blocked th
 it('fails only the job that crashes its workers', async () => {
   const queue = open();
   await Promise.all(Array.from({ length: 20 }, (_, index) => queue.add(index)));
-  for (let crashes = 0; crashes < 3; crashes++) {
+  for (let crashes = 0; crashes < 4; crashes++) {
     const { ports, crash } = createCrashingPorts();
     const cluster = real.connect({}, ports);
     const crashed = defer<void>();
     cluster.queue(queue.name, { attempts: 1 }).work({ concurrency: 10 }, ({ data }) => {
-      if (data !== 4) return crashes === 0 ? forever() : undefined;
+      if (data !== 4) return crashes < 2 ? forever() : undefined;
       crash();
       crashed.resolve();
       return forever();
@@ -220,6 +220,24 @@ it('fails only the job that crashes its workers', async () => {
   queue.work(() => {});
   await settled(queue, { failed: 1 });
   expect(await collect(queue.failed())).toMatchObject([{ data: 4 }]);
+});
+
+it('runs the jobs of a crashed worker side by side, in all of its queues', async () => {
+  const queues = [open(), open()];
+  await Promise.all(queues.flatMap((queue) => [queue.add(1), queue.add(2)]));
+  for (let run = 0; run < 2; run++) {
+    const { ports, crash } = createCrashingPorts();
+    const cluster = real.connect({}, ports);
+    let started = 0;
+    const handler = (): Promise<unknown> => {
+      started++;
+      return forever();
+    };
+    for (const { name } of queues) cluster.queue(name).work({ concurrency: 2 }, handler);
+    await expect.poll(() => started).toBe(4);
+    crash();
+    await cluster.close({ timeoutMs: 0 }).catch(() => {});
+  }
 });
 
 it('pauses and limits all workers', async () => {

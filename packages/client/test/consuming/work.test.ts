@@ -231,12 +231,12 @@ it('archives only the record that crashes its workers', async () => {
   await real.connect().sendAll(name, numbered(30));
   const attempts = new Map<number, number>();
   const poisonAttempts: number[] = [];
-  for (let crashes = 0; crashes < 6; crashes++) {
+  for (let crashes = 0; crashes < 7; crashes++) {
     const { ports, crash } = createCrashingPorts();
     const cluster = real.connect({}, ports);
     const crashed = defer<void>();
     cluster.work(name, { group, concurrency: 10 }, ({ offset }, { attempt }) => {
-      if (offset !== 4) return crashes === 0 ? forever() : void attempts.set(offset, attempt);
+      if (offset !== 4) return crashes < 2 ? forever() : void attempts.set(offset, attempt);
       poisonAttempts.push(attempt);
       crash();
       crashed.resolve();
@@ -249,7 +249,7 @@ it('archives only the record that crashes its workers', async () => {
     .connect()
     .work(name, { group, concurrency: 10 }, ({ offset }, { attempt }) => void attempts.set(offset, attempt));
   await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
-  expect(poisonAttempts).toEqual([1, 1, 2, 3, 4, 5]);
+  expect(poisonAttempts).toEqual([1, 1, 1, 2, 3, 4, 5]);
   expect([...attempts.values()]).toEqual(Array(29).fill(1));
 });
 

@@ -15,6 +15,8 @@ export interface Acknowledgement {
   readonly isUnused?: boolean;
   /** The member begins to process only the renewed records, so its crash counts against them. Default false. */
   readonly runsAlone?: boolean;
+  /** The member no longer isolates the renewed records, whatever `runsAlone` says before or after. Default false. */
+  readonly endsIsolation?: boolean;
   /** Why the records failed. Only job queues keep it. */
   readonly failure?: string;
 }

@@ -1,4 +1,5 @@
 import type { ShareGroupSettings } from '../api/group-settings.ts';
+import { isolatedFromCrashes } from './crashes.ts';
 import { type RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
 /** The settings of a group that its deliveries depend on. They may change at any time. */
@@ -39,8 +40,10 @@ export interface AcquiredRecords {
   readonly lastOffset: number;
   /** The number of deliveries, this one included. */
   readonly deliveryCount: number;
-  /** Set for a member that reports attempts, if a member has crashed with these records. */
+  /** Set for a member that reports attempts, if it should isolate these records. */
   readonly isSuspect?: true;
+  /** The crash count of suspects. */
+  readonly crashes?: number;
 }
 
 /** Maximum number of records delivered together in the second to last attempt. */
@@ -88,7 +91,7 @@ export function acquireRecords(
 }
 
 function isSameKind(one: AcquiredRecords, other: AcquiredRecords): boolean {
-  return one.deliveryCount === other.deliveryCount && one.isSuspect === other.isSuspect;
+  return one.deliveryCount === other.deliveryCount && one.crashes === other.crashes;
 }
 
 interface Acquisition {
@@ -114,15 +117,15 @@ function createAcquisition(
     isChanged: true,
   } as const;
   const acquire = (firstOffset: number, lastOffset: number, before: RecordStatus): AcquiredRecords | undefined => {
-    const { isSuspect } = before;
+    const { crashes } = before;
     const deliveryCount = before.deliveryCount + 1;
     if (!reportsAttempts) limit = Math.min(limit, maxTogether(deliveryCount, deliveryCountLimit));
     if (count >= limit) return undefined;
     const last = Math.min(lastOffset, firstOffset + limit - count - 1);
-    runs.set(firstOffset, last, { ...lock, deliveryCount, isSuspect });
+    runs.set(firstOffset, last, { ...lock, deliveryCount, crashes });
     count += last - firstOffset + 1;
     const acquired = { firstOffset, lastOffset: last, deliveryCount };
-    return isSuspect && reportsAttempts ? { ...acquired, isSuspect } : acquired;
+    return crashes >= isolatedFromCrashes && reportsAttempts ? { ...acquired, isSuspect: true, crashes } : acquired;
   };
   return {
     get count() {

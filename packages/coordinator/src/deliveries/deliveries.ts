@@ -8,6 +8,7 @@ import {
   freeLocks,
   maxRuns,
 } from './acquire-records.ts';
+import { countCrash, isolatedFromCrashes } from './crashes.ts';
 import { isFinished, type RecordRun, RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
 /** Once a member holds this many ranges, its finished ones are pruned. */
@@ -120,10 +121,10 @@ export class Deliveries {
     return this.#runs.size >= maxRuns && this.#runs.delayed > 0;
   }
 
-  /** Whether there are backoffs or suspects that exist only in memory. */
+  /** Whether there are backoffs or crash counts that exist only in memory. */
   get hasVolatileState(): boolean {
-    if (this.#wallClockOffsetMs() !== undefined) return false;
-    return this.#runs.delayed > 0 || this.#runs.find(this.#startOffset, ({ isSuspect }) => isSuspect) !== undefined;
+    if (this.#runs.delayed > 0 && this.#wallClockOffsetMs() === undefined) return true;
+    return this.#runs.find(this.#startOffset, ({ crashes }) => crashes > 0) !== undefined;
   }
 
   /** No lock or backoff ends before this time; infinite without any. */
@@ -299,9 +300,11 @@ export class Deliveries {
     this.#held.set(memberId, [...present, ...acquired]);
   }
 
-  #renew(run: RecordRun, { runsAlone }: Acknowledgement, nowMs: number): void {
+  #renew(run: RecordRun, { runsAlone, endsIsolation }: Acknowledgement, nowMs: number): void {
     const lockedUntilMs = nowMs + this.#settings().recordLockDurationMs;
-    const counting = runsAlone && run.counting === 'on-release' ? 'on-crash' : run.counting;
+    let { counting } = run;
+    if (endsIsolation && counting !== 'always') counting = 'after-isolation';
+    else if (runsAlone && counting === 'on-release') counting = 'on-crash';
     this.#runs.set(run.firstOffset, run.lastOffset, { ...run, lockedUntilMs, counting });
   }
 
@@ -317,14 +320,14 @@ export class Deliveries {
     const { deliveryCountLimit, releaseDelayMaxMs = Number.POSITIVE_INFINITY } = this.#settings();
     const delayMs = Math.min(Math.max(source.releaseDelayMs ?? 0, source.longReleaseDelayMs ?? 0), releaseDelayMaxMs);
     // A suspect is cleared once a handler has survived it.
-    const isSuspect = run.isSuspect && source.isUnused === true && run.counting !== 'on-crash';
-    const released = { ...(source.isUnused ? uncounted(run) : counted(run)), isSuspect };
+    const crashes = source.isUnused && run.counting !== 'on-crash' ? run.crashes : 0;
+    const released = { ...(source.isUnused ? uncounted(run) : counted(run)), crashes };
     if (delayMs <= 0 || released.deliveryCount >= deliveryCountLimit) this.#release(released);
     else this.#delay(released, endOfBackoff(nowMs, delayMs));
   }
 
-  #delay({ firstOffset, lastOffset, deliveryCount, isSuspect }: RecordRun, lockedUntilMs: number): void {
-    const status = { ...untouched, state: recordStates.delayed, deliveryCount, isSuspect, lockedUntilMs };
+  #delay({ firstOffset, lastOffset, deliveryCount, crashes }: RecordRun, lockedUntilMs: number): void {
+    const status = { ...untouched, state: recordStates.delayed, deliveryCount, crashes, lockedUntilMs };
     this.#runs.set(firstOffset, lastOffset, { ...status, isChanged: true });
     this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
   }
@@ -334,14 +337,16 @@ export class Deliveries {
    * so the delivery counts only for a record that ran alone.
    */
   #releaseLost(run: RecordRun): void {
+    const crashes = countCrash(run.crashes, run.counting === 'after-isolation');
     if (run.counting === 'always') this.#release(run);
-    else this.#release({ ...(run.counting === 'on-crash' ? counted(run) : uncounted(run)), isSuspect: true });
+    else this.#release({ ...(run.counting === 'on-crash' ? counted(run) : uncounted(run)), crashes });
   }
 
   #restore({ deliveryState: state, deliveryCount, isSuspect = false, availableAtMs }: ShareStateBatch): RecordStatus {
     if (state !== recordStates.available) return { ...untouched, state };
     const offsetMs = this.#wallClockOffsetMs();
-    if (!availableAtMs || offsetMs === undefined) return { ...untouched, deliveryCount, isSuspect };
+    const crashes = isSuspect ? isolatedFromCrashes : 0;
+    if (!availableAtMs || offsetMs === undefined) return { ...untouched, deliveryCount, crashes };
     const lockedUntilMs = availableAtMs - offsetMs;
     this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
     return { ...untouched, state: recordStates.delayed, deliveryCount, lockedUntilMs };
@@ -356,7 +361,7 @@ export class Deliveries {
 
   /** Makes records available, except those that were delivered too often or that the log has lost. */
   #release(run: RecordRun): void {
-    const { firstOffset, lastOffset, deliveryCount, isSuspect, isChanged } = run;
+    const { firstOffset, lastOffset, deliveryCount, crashes, isChanged } = run;
     if (deliveryCount >= this.#settings().deliveryCountLimit) {
       this.#refuse(run, 'limit');
       return;
@@ -365,7 +370,7 @@ export class Deliveries {
     if (first > firstOffset) this.#remove(firstOffset, Math.min(lastOffset, first - 1));
     if (first > lastOffset) return;
     // An acquired record is stored as available, so that nothing has to be stored now.
-    this.#runs.set(first, lastOffset, { ...untouched, deliveryCount, isSuspect, isChanged });
+    this.#runs.set(first, lastOffset, { ...untouched, deliveryCount, crashes, isChanged });
     this.#searchFrom = Math.min(this.#searchFrom, first);
   }
 
@@ -387,7 +392,7 @@ export class Deliveries {
 
 /** An acquired run whose delivery has failed. */
 function counted(run: RecordRun): RecordRun {
-  return run.counting === 'always' && !run.isSuspect ? run : { ...run, isChanged: true };
+  return run.counting === 'always' && run.crashes === 0 ? run : { ...run, isChanged: true };
 }
 
 /** An acquired run without its current delivery. */

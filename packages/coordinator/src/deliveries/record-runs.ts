@@ -12,8 +12,9 @@ export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3
  * - `always`: as in Kafka. It is counted in storage before the member receives the record.
  * - `on-release`: only if the member releases the record.
  * - `on-crash`: also if the member crashes, because it has reported that it processes only this record.
+ * - `after-isolation`: like `on-release`, for a record whose isolation has timed out.
  */
-export type Counting = 'always' | 'on-release' | 'on-crash';
+export type Counting = 'always' | 'on-release' | 'on-crash' | 'after-isolation';
 
 export type RecordState = (typeof recordStates)[keyof typeof recordStates];
 
@@ -30,8 +31,8 @@ export interface RecordRun {
   readonly lockedUntilMs: number;
   /** `always` unless the records are acquired. */
   readonly counting: Counting;
-  /** Whether a member crashed while it held the records, and no handler has survived them since. */
-  readonly isSuspect: boolean;
+  /** The crash count, as `countCrash` keeps it; 0 again once a handler has survived the records. */
+  readonly crashes: number;
   /** Whether the state has still to be stored. */
   readonly isChanged: boolean;
 }
@@ -46,7 +47,7 @@ export const untouched: RecordStatus = {
   memberId: '',
   lockedUntilMs: Number.POSITIVE_INFINITY,
   counting: 'always',
-  isSuspect: false,
+  crashes: 0,
   isChanged: false,
 };
 
@@ -246,8 +247,8 @@ export class RecordRuns {
 }
 
 function runOf(firstOffset: number, lastOffset: number, status: RecordStatus): RecordRun {
-  const { state, deliveryCount, memberId, lockedUntilMs, counting, isSuspect, isChanged } = status;
-  return { firstOffset, lastOffset, state, deliveryCount, memberId, lockedUntilMs, counting, isSuspect, isChanged };
+  const { state, deliveryCount, memberId, lockedUntilMs, counting, crashes, isChanged } = status;
+  return { firstOffset, lastOffset, state, deliveryCount, memberId, lockedUntilMs, counting, crashes, isChanged };
 }
 
 /** Adds a run at the end, or its records to the last one. */
@@ -264,17 +265,17 @@ function isSameStatus(a: RecordStatus, b: RecordStatus): boolean {
     a.lockedUntilMs === b.lockedUntilMs &&
     a.isChanged === b.isChanged &&
     a.counting === b.counting &&
-    a.isSuspect === b.isSuspect &&
+    a.crashes === b.crashes &&
     a.memberId === b.memberId
   );
 }
 
 function storedForm(run: RecordRun, wallClockOffsetMs: number | undefined): ShareStateBatch {
-  const { firstOffset, lastOffset, state, isSuspect } = run;
+  const { firstOffset, lastOffset, state, crashes } = run;
   const deliveryState = state === recordStates.accepted || state === recordStates.givenUp ? state : 0;
   const deliveryCount = run.counting === 'always' ? run.deliveryCount : run.deliveryCount - 1;
   const batch = { firstOffset, lastOffset, deliveryState, deliveryCount } as const;
-  if (isSuspect) return wallClockOffsetMs === undefined ? batch : { ...batch, isSuspect };
+  if (crashes > 0) return wallClockOffsetMs === undefined ? batch : { ...batch, isSuspect: true };
   if (state !== recordStates.delayed) return batch;
   // The next leader does not know the backoff and redelivers at once, which must not use up a delivery attempt.
   if (wallClockOffsetMs === undefined) return { ...batch, deliveryCount: Math.max(deliveryCount - 1, 0) };

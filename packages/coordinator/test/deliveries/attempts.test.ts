@@ -88,14 +88,14 @@ describe('a member that reports attempts', () => {
     crash(leaders.deliveries);
     leaders.failOver();
     expect(leaders.acquire(4)).toEqual([
-      { firstOffset: 0, lastOffset: 2, deliveryCount: 1, isSuspect: true },
+      { firstOffset: 0, lastOffset: 2, deliveryCount: 1, isSuspect: true, crashes: 2 },
       { firstOffset: 3, lastOffset: 3, deliveryCount: 1 },
     ]);
     leaders.acknowledge(0, 'renew', { runsAlone: true });
     crash(leaders.deliveries);
     expect(leaders.acquire(2)).toEqual([
-      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, isSuspect: true },
-      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true },
+      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, isSuspect: true, crashes: 2 },
+      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true, crashes: 2 },
     ]);
     leaders.acknowledge(0, 'renew', { runsAlone: true });
     crash(leaders.deliveries);
@@ -104,17 +104,41 @@ describe('a member that reports attempts', () => {
     ]);
   });
 
+  it('isolates a record after two crashes, and for longer after one that followed the end of its isolation', () => {
+    const leaders = new Leaders();
+    const reports = [[], [], [], [{ runsAlone: true }, { endsIsolation: true }, { runsAlone: true }], []];
+    const seen = reports.map((renewals) => {
+      const [range] = leaders.acquire(1);
+      for (const renewal of renewals) leaders.acknowledge(0, 'renew', renewal);
+      leaders.deliveries.releaseMember('a');
+      return range;
+    });
+    expect(seen.map((range) => range?.crashes)).toEqual([undefined, undefined, 2, 2, 3]);
+    expect(seen.at(-1)).toMatchObject({ firstOffset: 0, deliveryCount: 1 });
+  });
+
+  it('stays in memory while a record has a crash count, which is not stored', () => {
+    const leaders = new Leaders();
+    leaders.acquire(1);
+    leaders.deliveries.releaseMember('a');
+    expect(leaders.deliveries.hasVolatileState).toBe(true);
+    leaders.acquire(1);
+    leaders.acknowledge(0, 'accept');
+    expect(leaders.deliveries.hasVolatileState).toBe(false);
+  });
+
   it('clears a suspect whose handler has thrown, and not one that it hands back', () => {
     const leaders = new Leaders();
     leaders.acquire(2);
     leaders.deliveries.releaseMember('a');
+    leaders.failOver();
     leaders.acquire(2);
     leaders.acknowledge(0, 'release');
     leaders.acknowledge(1, 'release', { isUnused: true, releaseDelayMs: 500 });
     leaders.deliveries.expireLocks(1000);
     expect(leaders.acquire(2)).toEqual([
       { firstOffset: 0, lastOffset: 0, deliveryCount: 2 },
-      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true },
+      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true, crashes: 2 },
     ]);
   });
 });

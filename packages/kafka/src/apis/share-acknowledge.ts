@@ -44,6 +44,8 @@ export const shareAcknowledge = {
                 longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
                 /** A StreamBus extension: the member begins to process only the renewed records. */
                 runsAlone: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
+                /** A StreamBus extension: the member no longer isolates the renewed records. It overrides `runsAlone`. */
+                endsIsolation: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false },
               },
             },
           },

@@ -102,8 +102,10 @@ export const shareFetch = {
                 firstOffset: { type: 'int64', versions: '0+' },
                 lastOffset: { type: 'int64', versions: '0+' },
                 deliveryCount: { type: 'int16', versions: '0+' },
-                /** A StreamBus extension: a member has crashed while it held these records. */
+                /** A StreamBus extension: members have crashed repeatedly while they held these records. */
                 isSuspect: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
+                /** A StreamBus extension: the crash count of suspects. Brokers that send it support `endsIsolation`. */
+                crashes: { type: 'int8', versions: '0+', tag: 10_001, tagged: '0+', default: 0 },
               },
             },
             /** A StreamBus extension: the number of records that were deleted before the group finished them. */

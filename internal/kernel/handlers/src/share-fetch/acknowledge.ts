@@ -76,7 +76,8 @@ async function acknowledge(
   const { clock, sharePartitions, groupSettings } = services;
   if (!areValid(acknowledgements, renews)) return { error: 'INVALID_REQUEST', message: null };
   const isRenewal = acknowledgements.some(
-    ({ acknowledgeTypes: types, runsAlone }) => !runsAlone && types.includes(acknowledgeTypes.renew),
+    ({ acknowledgeTypes: types, runsAlone, endsIsolation }) =>
+      !runsAlone && !endsIsolation && types.includes(acknowledgeTypes.renew),
   );
   if (isRenewal && !groupSettings(groupId).share.renewAcknowledgeEnable) {
     return { error: 'INVALID_RECORD_STATE', message: 'share.renew.acknowledge.enable is off for this group' };

@@ -1,4 +1,4 @@
-import type { AcquiredRecords, DeliverySettings } from '@streambus/coordinator';
+import { type AcquiredRecords, type DeliverySettings, isolatedFromCrashes } from '@streambus/coordinator';
 import type { AcquireLimits, SharedPartition, WaitingFetch } from '@streambus/handlers';
 import type { ErrorName } from '@streambus/kafka';
 import type { Clock, Timer } from '@streambus/runtime';
@@ -52,6 +52,8 @@ export class Dispatcher implements SharedPartition, LogListener {
    * the previous leader, and those of closed connections, on which the response with the job may still be in transit.
    */
   readonly #orphanedLocks = new Map<number, number>();
+  /** The crash counts of the jobs that were in a crash under this leader, by offset. */
+  readonly #crashes = new Map<number, number>();
   /** When the locks of the previous leader have expired, on the monotonic clock. */
   readonly #earlierLocksEndMs: number;
   #changes = 0;
@@ -68,7 +70,9 @@ export class Dispatcher implements SharedPartition, LogListener {
     const leases = new Leases({
       settings: dependencies.groupSettings,
       wallTimeMs: () => clock.wallTimeMs(),
-      change(offset, change) {
+      change: (offset, change, crashes) => {
+        if (crashes > 0) this.#crashes.set(offset, crashes);
+        else this.#crashes.delete(offset);
         log.change(offset, change);
         dependencies.onOutcome(change);
       },
@@ -93,6 +97,9 @@ export class Dispatcher implements SharedPartition, LogListener {
       takeBack: (memberId, acquired) => leases.takeBack(memberId, acquired),
       releaseMember: (memberId, cause) => {
         this.#forgetExpiredLocks();
+        // Cancelled and replaced jobs end without a lease.
+        for (const offset of this.#crashes.keys())
+          if (this.#table.rows.at(offset) === undefined) this.#crashes.delete(offset);
         leases.releaseMember(memberId, cause);
       },
     };
@@ -172,34 +179,31 @@ export class Dispatcher implements SharedPartition, LogListener {
     const table = this.#table;
     const { recordLockDurationMs, deliveryCountLimit } = this.#dependencies.groupSettings();
     const { maxAttempts = 0, reportsAttempts = false } = limits;
-    const ranges: { firstOffset: number; lastOffset: number; deliveryCount: number; isSuspect?: true }[] = [];
+    const ranges: (AcquiredRecords & { lastOffset: number })[] = [];
     for (const row of rows) {
       const offset = table.offsetOf(row);
       const attempts = table.get(row, 'attempts');
       const isSuspect = table.has(row, rowFlags.suspect);
+      const crashes = isSuspect ? (this.#crashes.get(offset) ?? isolatedFromCrashes) : 0;
       this.#leases.add(offset, {
         memberId,
         attempts,
         attemptLimit: table.get(row, 'maxAttempts') || (maxAttempts > 0 ? maxAttempts : deliveryCountLimit),
         decidesFailure: maxAttempts > 0,
-        isSuspect,
+        crashes,
         startedMs,
         lockedUntilMs: limits.nowMs + recordLockDurationMs,
         isBlamed: !reportsAttempts,
+        hasIsolationEnded: false,
         isForgiven: reportsAttempts && !table.has(row, rowFlags.lostAlone),
       });
       this.#dependencies.log.change(offset, { type: changeTypes.started, isSuspect });
-      const isMarked = isSuspect && reportsAttempts;
+      const mark =
+        crashes >= isolatedFromCrashes && reportsAttempts ? ({ isSuspect: true, crashes } as const) : undefined;
       const last = ranges.at(-1);
-      if (last?.lastOffset === offset - 1 && last.deliveryCount === attempts + 1 && !!last.isSuspect === isMarked)
+      if (last?.lastOffset === offset - 1 && last.deliveryCount === attempts + 1 && last.crashes === mark?.crashes)
         last.lastOffset = offset;
-      else
-        ranges.push({
-          firstOffset: offset,
-          lastOffset: offset,
-          deliveryCount: attempts + 1,
-          ...(isMarked && { isSuspect: true }),
-        });
+      else ranges.push({ firstOffset: offset, lastOffset: offset, deliveryCount: attempts + 1, ...mark });
     }
     return ranges;
   }

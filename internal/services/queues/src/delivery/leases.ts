@@ -2,6 +2,7 @@ import {
   type Acknowledgement,
   type AcquiredRecords,
   acknowledgeTypes,
+  countCrash,
   type DeliverySettings,
 } from '@streambus/coordinator';
 import { maxAttempts } from '../log/job-options.ts';
@@ -29,13 +30,16 @@ export interface Lease {
   readonly attemptLimit: number;
   /** Whether the worker rejects the job itself after its last attempt. */
   readonly decidesFailure: boolean;
-  readonly isSuspect: boolean;
+  /** The crash count of the job. */
+  readonly crashes: number;
   /** On the wall clock. */
   readonly startedMs: number;
   /** On the monotonic clock. */
   lockedUntilMs: number;
   /** Whether the job is blamed for the loss of the worker: it runs alone, or the worker is one of Kafka's clients. */
   isBlamed: boolean;
+  /** Whether the worker has stopped isolating the job. */
+  hasIsolationEnded: boolean;
   /** Whether the job uses no attempt when it is blamed, because that is the first time. */
   readonly isForgiven: boolean;
 }
@@ -43,8 +47,8 @@ export interface Lease {
 export interface LeasesDependencies {
   settings(): Pick<DeliverySettings, 'recordLockDurationMs'>;
   wallTimeMs(): number;
-  /** Stores how a lease has ended. */
-  change(offset: number, change: JobChange): void;
+  /** Stores how a lease has ended. @param crashes - the new crash count of the job */
+  change(offset: number, change: JobChange, crashes: number): void;
   /** No handler has seen the job. */
   onUnused(lease: Lease): void;
   /** The connection of the job's worker has closed before the lock has expired. */
@@ -87,10 +91,12 @@ export class Leases {
         const lease = this.#leases.get(offset);
         const type = types[offset - firstOffset] ?? types[0];
         if (lease === undefined) continue;
-        if (type !== acknowledgeTypes.renew) this.#end(offset, this.#outcome(lease, type, source, failure));
+        if (type !== acknowledgeTypes.renew)
+          this.#end(offset, this.#outcome(lease, type, source, failure), lease.crashes);
         else {
           lease.lockedUntilMs = nowMs + this.#dependencies.settings().recordLockDurationMs;
-          lease.isBlamed ||= source.runsAlone === true;
+          lease.hasIsolationEnded ||= source.endsIsolation === true;
+          lease.isBlamed = !lease.hasIsolationEnded && (lease.isBlamed || source.runsAlone === true);
         }
       }
     }
@@ -104,7 +110,7 @@ export class Leases {
         const lease = this.#leases.get(offset);
         if (lease?.memberId !== memberId) continue;
         this.#dependencies.onUnused(lease);
-        this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.isSuspect });
+        this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.crashes > 0 }, lease.crashes);
       }
     }
   }
@@ -115,7 +121,7 @@ export class Leases {
       if (cause === 'crashed') {
         this.#dependencies.onDisconnected(offset, lease);
         this.#lose(offset, lease, failures.crashed);
-      } else this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.isSuspect });
+      } else this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.crashes > 0 }, lease.crashes);
     }
   }
 
@@ -139,8 +145,9 @@ export class Leases {
     const later = delayMs > 0 ? { type: changeTypes.delayed, timeMs: nowMs + delayMs } : undefined;
     if (source.isUnused) {
       if (later === undefined) this.#dependencies.onUnused(lease);
-      // A suspect is cleared once a handler has survived it.
-      return { type: changeTypes.waiting, ...later, isSuspect: lease.isSuspect && !lease.isBlamed };
+      // A suspect is cleared once a handler has survived it. Without a delay, it may only have been prefetched.
+      const hasRun = lease.isBlamed || (lease.hasIsolationEnded && later !== undefined);
+      return { type: changeTypes.waiting, ...later, isSuspect: lease.crashes > 0 && !hasRun };
     }
     const isLast = !lease.decidesFailure && attempts >= lease.attemptLimit;
     const next = isLast ? { type: changeTypes.failed } : (later ?? { type: changeTypes.waiting });
@@ -148,20 +155,23 @@ export class Leases {
   }
 
   /**
-   * Any job of a lost worker may be the cause, or may only have been prefetched. So each runs alone next time. Even then
-   * one loss proves nothing: the worker may have been killed just before the handler started, or just after it returned.
+   * Any job of a lost worker may be the cause, or may only have been prefetched, so only one that ran alone is blamed. Even
+   * then one loss proves nothing: the worker may have been killed just before the handler started, or just after it returned.
    */
   #lose(offset: number, lease: Lease, failure: string): void {
-    const attempts = Math.min(lease.attempts + 1, maxAttempts);
-    if (!lease.isBlamed) this.#end(offset, { type: changeTypes.waiting, isSuspect: true });
-    else if (lease.isForgiven) this.#end(offset, { type: changeTypes.waiting, isSuspect: true, wasLostAlone: true });
-    else if (attempts < lease.attemptLimit)
-      this.#end(offset, { type: changeTypes.waiting, attempts, failure, isSuspect: true });
-    else this.#end(offset, { type: changeTypes.failed, attempts, failure, timeMs: this.#dependencies.wallTimeMs() });
+    this.#end(offset, this.#outcomeOfLoss(lease, failure), countCrash(lease.crashes, lease.hasIsolationEnded));
   }
 
-  #end(offset: number, change: JobChange): void {
+  #outcomeOfLoss(lease: Lease, failure: string): JobChange {
+    if (!lease.isBlamed) return { type: changeTypes.waiting, isSuspect: true };
+    if (lease.isForgiven) return { type: changeTypes.waiting, isSuspect: true, wasLostAlone: true };
+    const attempts = Math.min(lease.attempts + 1, maxAttempts);
+    if (attempts < lease.attemptLimit) return { type: changeTypes.waiting, attempts, failure, isSuspect: true };
+    return { type: changeTypes.failed, attempts, failure, timeMs: this.#dependencies.wallTimeMs() };
+  }
+
+  #end(offset: number, change: JobChange, crashes: number): void {
     this.#leases.delete(offset);
-    this.#dependencies.change(offset, change);
+    this.#dependencies.change(offset, change, change.isSuspect ? crashes : 0);
   }
 }
