@@ -1,5 +1,6 @@
-import { isPlain, show, toFloat, toFloat32 } from '../base/json.ts';
+import { show, toFloat, toFloat32 } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
+import { entriesOf, isRecord, readField, refuseEntries } from '../base/objects.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { type ByteWriter, createRecordWriter, encodeText } from '../binary/byte-writer.ts';
 import { encodeDefault } from './defaults.ts';
@@ -73,8 +74,7 @@ class EncoderFactory {
 
   #mapEncoder(encode: Encode): Encode {
     return (value, output) => {
-      if (!isPlain(value)) return refuseData(`${show(value)} is not an object`);
-      const entries = Object.entries(value);
+      const entries = entriesOf(value) ?? refuseEntries(value);
       if (entries.length > 0) output.zigzag(entries.length);
       for (const [key, item] of entries) {
         output.place.push(key);
@@ -93,12 +93,12 @@ class EncoderFactory {
     let fields: readonly FieldEncoder[] | undefined;
     const names = new Set(type.fields.map(({ name }) => name));
     const encode: Encode = (value, output) => {
-      if (!isPlain(value)) return refuseData(`${show(value)} is not a valid ${type.name}`);
+      if (!isRecord(value, type.fields)) return refuseData(`${show(value)} is not a valid ${type.name}`);
       enterRecord(output);
       fields ??= type.fields.map((field) => this.#fieldEncoder(field));
       for (const { name, encode: encodeField } of fields) {
         output.place.push(name);
-        encodeField(Object.hasOwn(value, name) ? value[name] : undefined, output);
+        encodeField(readField(value, name), output);
         output.place.pop();
       }
       output.depth--;

@@ -1,4 +1,5 @@
-import { isPlain, show } from '../base/json.ts';
+import { show } from '../base/json.ts';
+import { isRecord } from '../base/objects.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { formatDate, formatTime, formatTimestamp, parseDate, parseTime, parseTimestamp } from '../base/times.ts';
 import { formatDecimal, maxDecimalDigits, parseDecimal } from './decimal.ts';
@@ -104,6 +105,7 @@ function parseUuid(value: unknown): unknown {
 }
 
 const durationParts = ['months', 'days', 'milliseconds'] as const;
+const durationFields = durationParts.map((name) => ({ name }));
 
 function formatDuration(raw: unknown): Record<string, number> {
   const { buffer, byteOffset } = raw as Uint8Array;
@@ -112,7 +114,7 @@ function formatDuration(raw: unknown): Record<string, number> {
 }
 
 function parseDuration(value: unknown): unknown {
-  if (!isPlain(value)) return value;
+  if (!isRecord(value, durationFields)) return value;
   const unknown = Object.keys(value).find(
     (key) => value[key] !== undefined && !durationParts.some((part) => part === key),
   );

@@ -1,5 +1,4 @@
 import { parseExactly } from '@streambus/runtime';
-import type { Place } from './place.ts';
 import { refuseData, SchemaError, type SchemaErrorCode } from './schema-error.ts';
 
 /** A parsed JSON value. Integers that a `number` would round are `bigint`. */
@@ -108,31 +107,7 @@ export function toFloat32(value: unknown): number {
 }
 
 /** Their content is not in their properties, so they would be encoded as empty objects. */
-const opaqueClasses = [Map, Set, Date, Promise];
-
-/** Whether the properties of a value can be encoded as the fields of a record or the entries of a map. */
-export function isPlain(value: unknown): value is Readonly<Record<string, unknown>> {
-  if (!isObject(value) || value instanceof Uint8Array || exactDigitsOf(value) !== undefined) return false;
-  return !opaqueClasses.some((type) => value instanceof type);
-}
-
-/**
- * Rejects what `JSON.stringify` would silently replace with `{}` or `null`.
- * @param value - has no cycle
- */
-export function checkExpressible(value: unknown, place: Place): void {
-  if (typeof value === 'number' && !Number.isFinite(value)) refuseData(`JSON cannot express ${value}`);
-  if (typeof value !== 'object' || value === null) return;
-  if (value instanceof Date && Number.isNaN(value.getTime())) refuseData('the date is invalid');
-  if ('toJSON' in value && typeof value.toJSON === 'function') return;
-  if (value instanceof Uint8Array || opaqueClasses.some((type) => value instanceof type))
-    refuseData(`JSON cannot express ${show(value)}`);
-  for (const [key, part] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
-    place.push(key);
-    checkExpressible(part, place);
-    place.pop();
-  }
-}
+export const opaqueClasses: readonly (abstract new (...parts: never[]) => object)[] = [Map, Set, Date, Promise];
 
 /** Reads an own property, ignoring inherited ones such as `constructor`. */
 export function own<T>(object: { readonly [key: string]: T }, key: string): T | undefined {
@@ -167,6 +142,8 @@ function showObject(value: unknown): string {
   const opaque = opaqueClasses.find((type) => value instanceof type);
   if (opaque !== undefined) return `a ${opaque.name}`;
   if (isObject(value)) {
+    const type = Object.getPrototypeOf(value)?.constructor?.name;
+    if (typeof type === 'string' && type !== '' && type !== 'Object') return `an instance of ${type}`;
     const keys = Object.keys(value);
     return keys.length === 0 ? '{}' : `an object with ${keys.slice(0, 3).join(', ')}${keys.length > 3 ? ', ...' : ''}`;
   }

@@ -1,6 +1,7 @@
 import { formatExactly } from '@streambus/runtime';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
-import { checkExpressible, isObject, type Json, own, parseJson, sortKeys } from '../base/json.ts';
+import { isObject, type Json, own, parseJson, sortKeys } from '../base/json.ts';
+import { checkExpressible } from '../base/objects.ts';
 import { type Place, withPlace } from '../base/place.ts';
 import type { ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';

@@ -1,6 +1,7 @@
 import type { BinaryWriter } from '@bufbuild/protobuf/wire';
-import { isPlain, show, toFloat, toFloat32 } from '../base/json.ts';
+import { show, toFloat, toFloat32 } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
+import { entriesOf, isRecord, readField, refuseEntries } from '../base/objects.ts';
 import { type Place, withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
 import type { Scalar } from './descriptors.ts';
@@ -23,13 +24,13 @@ export function encodeMessage(value: unknown, message: Message): Uint8Array {
 
 function writeMessage(message: Message, given: unknown, output: Output): void {
   const value = toMessage(message, given);
-  if (!isPlain(value)) refuseData(`${show(value)} is not a valid ${message.fullName}`);
+  if (!isRecord(value, message.fields)) refuseData(`${show(value)} is not a valid ${message.fullName}`);
   const record = value as Readonly<Record<string, unknown>>;
   const { fields, byName } = message.layout;
   enterRecord(output);
   let oneofs: Map<string, string> | undefined;
   for (const field of fields) {
-    const part = Object.hasOwn(record, field.name) ? record[field.name] : undefined;
+    const part = readField(record, field.name);
     if (part === undefined || (part === null && !isNullAValue(field, record, fields))) {
       if (field.label === 'required') refuseData(`the field ${field.name} is missing`);
       continue;
@@ -53,8 +54,8 @@ function writeMessage(message: Message, given: unknown, output: Output): void {
 function isNullAValue(field: Field, record: Readonly<Record<string, unknown>>, fields: readonly Field[]): boolean {
   if (field.label === 'repeated' || field.entry !== undefined || !acceptsNull(field.type)) return false;
   if (field.oneof === undefined) return true;
-  const given = fields.filter(({ oneof, name }) => oneof === field.oneof && Object.hasOwn(record, name));
-  const chosen = given.find(({ name }) => record[name] !== null && record[name] !== undefined);
+  const given = fields.filter(({ oneof, name }) => oneof === field.oneof && readField(record, name) !== undefined);
+  const chosen = given.find(({ name }) => record[name] !== null);
   return (chosen ?? given.find(({ type, name }) => acceptsNull(type) && record[name] === null)) === field;
 }
 
@@ -85,9 +86,9 @@ function isDefault({ type }: Field, value: unknown): boolean {
 }
 
 function writeMap({ number }: Field, entry: Message, value: unknown, output: Output): void {
-  if (!isPlain(value)) refuseData(`${show(value)} is not an object`);
+  const entries = entriesOf(value) ?? refuseEntries(value);
   const [keyField, valueField] = entry.fields as [Field, Field];
-  for (const [key, item] of Object.entries(value)) {
+  for (const [key, item] of entries) {
     output.place.push(key);
     output.writer.tag(number, Wire.length).fork();
     writeTagged(keyField, parseKey(keyField.type as Scalar, key), output);

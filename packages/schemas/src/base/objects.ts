@@ -1,0 +1,102 @@
+import { exactDigitsOf, isObject, opaqueClasses, show } from './json.ts';
+import type { Place } from './place.ts';
+import { refuseData } from './schema-error.ts';
+
+type Properties = Readonly<Record<string, unknown>>;
+
+/** Whether the fields of a record can be read from a value with {@link readField}. */
+export function isRecord(value: unknown, fields: readonly { readonly name: string }[]): value is Properties {
+  if (!isObject(value) || exactDigitsOf(value) !== undefined) return false;
+  if (isLiteral(value)) return true;
+  if (isOpaque(value)) return false;
+  return fields.length === 0 || !isSealed(value) || fields.some(({ name }) => readField(value, name) !== undefined);
+}
+
+/** Reads a field from a property or a getter, own or inherited, except for the members of `Object`. */
+export function readField(record: Properties, name: string): unknown {
+  if (Object.hasOwn(record, name)) return record[name];
+  if (name in Object.prototype) return undefined;
+  const value = record[name];
+  return value === undefined || isGeneratedMessage(record) ? undefined : value;
+}
+
+/**
+ * Returns the entries of a map or a JSON object. No schema says which getters are data and which are derived, so an
+ * object that has one is rejected.
+ *
+ * @returns undefined if the value does not keep its content in properties
+ */
+export function entriesOf(value: unknown): [string, unknown][] | undefined {
+  if (!isObject(value) || exactDigitsOf(value) !== undefined) return undefined;
+  if (isLiteral(value)) return Object.entries(value);
+  if (isOpaque(value) || value instanceof Error) return undefined;
+  const [lost] =
+    inheritedMembers(value).find(
+      ([name, member]) => typeof member.value !== 'function' && !Object.hasOwn(value, name),
+    ) ?? [];
+  if (lost !== undefined)
+    refuseData(`the getter or inherited property ${show(lost)} of ${show(value)} would be lost; pass a plain object`);
+  return isSealed(value) ? undefined : Object.entries(value);
+}
+
+/** Rejects a value for which {@link entriesOf} has no result. */
+export function refuseEntries(value: unknown): never {
+  const isInstance = isObject(value) && !isLiteral(value) && !(value instanceof Uint8Array);
+  return refuseData(`${show(value)} is not an object${isInstance ? ' with its entries as properties' : ''}`);
+}
+
+/**
+ * Rejects what `JSON.stringify` would silently omit, or replace with something else.
+ * @param given - has no cycle
+ */
+export function checkExpressible(given: unknown, place: Place): void {
+  const value = toSerialized(given, place);
+  if (typeof value === 'symbol' || (typeof value === 'number' && !Number.isFinite(value)))
+    refuseData(`JSON cannot express ${show(value)}`);
+  if (typeof value !== 'object' || value === null || exactDigitsOf(value) !== undefined) return;
+  const entries = Array.isArray(value) ? value.entries() : entriesOf(value);
+  for (const [key, part] of entries ?? refuseData(`JSON cannot express ${show(value)}`)) {
+    place.push(key);
+    checkExpressible(part, place);
+    place.pop();
+  }
+}
+
+/** Returns what `JSON.stringify` writes in place of a value. A `Buffer` stays, to be rejected like other bytes. */
+function toSerialized(value: unknown, place: Place): unknown {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+  if (value instanceof Date && Number.isNaN(value.getTime())) refuseData('the date is invalid');
+  if ('toJSON' in value && typeof value.toJSON === 'function') return value.toJSON(String(place.at(-1) ?? ''));
+  return value instanceof Number || value instanceof String || value instanceof Boolean ? value.valueOf() : value;
+}
+
+function isLiteral(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value);
+  return prototype === Object.prototype || prototype === null;
+}
+
+/** Whether it is a collection or a built-in object, such as `Headers`, whose content is not in its properties. */
+function isOpaque(value: object): boolean {
+  if (ArrayBuffer.isView(value) || opaqueClasses.some((type) => value instanceof type)) return true;
+  if (value instanceof Error || Object.keys(value).length > 0) return false;
+  return Symbol.iterator in value || Object.prototype.toString.call(value) !== '[object Object]';
+}
+
+/** Whether an instance has methods or getters but no properties, so that its state, if any, is private. */
+function isSealed(value: object): boolean {
+  return Object.keys(value).length === 0 && !isGeneratedMessage(value) && inheritedMembers(value).length > 0;
+}
+
+/** The classes of protobufjs keep the defaults of unset fields in their prototype. */
+function isGeneratedMessage(value: object): boolean {
+  const type = value.constructor as { readonly encode?: unknown; readonly fromObject?: unknown } | undefined;
+  return typeof type?.encode === 'function' && typeof type.fromObject === 'function';
+}
+
+/** Members are compared with those of `Object` by name, because each realm has its own `Object.prototype`. */
+function inheritedMembers(value: object): [string, PropertyDescriptor][] {
+  const prototype = Object.getPrototypeOf(value) as object | null;
+  if (prototype === null || prototype === Object.prototype) return [];
+  const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  return [...members.filter(([name]) => !(name in Object.prototype)), ...inheritedMembers(prototype)];
+}
