@@ -70,7 +70,7 @@ export class Readings {
       this.#requireOpen();
       checkGroupOptions('read', options);
       const consumer = new GroupConsumer(this.#link, new Subscription(topics), options);
-      return this.#iterate(new GroupReading(this.#link, consumer), consumer, () => this.#register(consumer));
+      return this.#iterate(new GroupReading(this.#link, consumer), consumer, true, () => this.#register(consumer));
     }
     this.#requireReadable();
     checkReadOptions(options);
@@ -78,9 +78,10 @@ export class Readings {
       throw new ClientError('CLIENT_INVALID', 'read without a group takes one topic, not an array or a pattern');
     const reading = new PartitionReading(this.#link, toTopic(topics as string), options);
     const closable = closesAtOnce(reading);
+    const isEndless = options.until !== 'end';
     // An endless loop ends at once, unless a handler contains it: the handler would return as if it had done its work.
-    return this.#iterate(reading, closable, () =>
-      options.until === 'end' || isCalledByWork(this.#link)
+    return this.#iterate(reading, closable, isEndless, () =>
+      !isEndless || isCalledByWork(this.#link)
         ? this.#registerReader(() => reading.interrupt())
         : this.#register(closable),
     );
@@ -207,6 +208,7 @@ export class Readings {
   #iterate(
     source: RecordSource,
     closable: Closable,
+    isEndless: boolean,
     register: () => () => void,
   ): Reading<RecordOf<AnyCodec, AnyCodec>> {
     let isUsed = false;
@@ -219,12 +221,13 @@ export class Readings {
       if (isUsed) throw new ClientError('CLIENT_INVALID', 'these records were read before; call read again');
       isUsed = true;
       const onEnd = register();
-      return new RecordIterator({
+      const tracked: RecordSource = {
         begin: () => source.begin(),
         enter: () => source.enter?.(),
         next: () => source.next(),
         end: () => source.end().finally(onEnd),
-      });
+      };
+      return new RecordIterator(tracked, isEndless);
     };
     return { [Symbol.asyncIterator]: iterate, close, [Symbol.asyncDispose]: close };
   }

@@ -15,6 +15,7 @@ export class GroupReading implements RecordSource {
   readonly #link: ClusterLink;
   #work: GroupWork | undefined;
   #body: CurrentWork | undefined;
+  #hasEnded = false;
 
   constructor(link: ClusterLink, consumer: GroupConsumer) {
     this.#link = link;
@@ -30,6 +31,7 @@ export class GroupReading implements RecordSource {
 
   enter(): void {
     this.#body ??= enterLoop(this.#link);
+    this.#body.isOver = this.#work === undefined;
   }
 
   next(): Next {
@@ -40,6 +42,7 @@ export class GroupReading implements RecordSource {
   }
 
   async end(): Promise<void> {
+    this.#hasEnded = true;
     // The loop exited while processing a record, so the next owner reads that record again.
     this.#work?.abandon();
     this.#deliver(undefined);
@@ -64,6 +67,11 @@ export class GroupReading implements RecordSource {
   }
 
   #deliver(work: GroupWork | undefined): DecodedRecord | undefined {
+    // A call that was pending at the end may still have taken a record, for which `close` would wait.
+    if (work !== undefined && this.#hasEnded) {
+      work.abandon();
+      return undefined;
+    }
     this.#work = work;
     if (this.#body !== undefined) this.#body.isOver = work === undefined;
     return work?.record;
