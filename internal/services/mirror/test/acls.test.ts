@@ -62,3 +62,39 @@ it.each([
   expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
   expect(await rulesHere(name)).toEqual([]);
 });
+
+it('copies the ACLs of the schema registry only with the schemas, and keeps them afterwards', async () => {
+  await using source = await startBroker({ storage: 'temp', config });
+  await using there = connect(source.bootstrap);
+  await using here = connect(target.broker.bootstrap);
+  await there.admin.createTopic('_schemas', { partitions: 1, config: { 'cleanup.policy': 'compact' } });
+  const reader = { principal: 'User:billing', operation: 'read', permission: 'allow' } as const;
+  await there.admin.addAccessRules([
+    { ...reader, resource: 'subject', name: 'revoked' },
+    { ...reader, resource: 'subject', name: 'salaries' },
+    { ...reader, resource: 'registry', name: 'schema-registry' },
+  ]);
+  const mirror = mirrorCalls(target.client, 'registry');
+  const copied = async () => {
+    await compareNow(mirror);
+    return (await here.admin.accessRules({ principal: reader.principal })).map(({ name }) => name).sort();
+  };
+  await mirror.create(source.bootstrap, '*', { also: 'acls' });
+  expect(await copied()).toEqual([]);
+  expect(await mirror.missing()).toEqual([]);
+
+  await mirror.succeed('alter', { topics: '*,_schemas' });
+  expect(await copied()).toEqual(['revoked', 'salaries', 'schema-registry']);
+
+  // The topic stays with the mirror.
+  await mirror.succeed('alter', { topics: '*' });
+  await mirror.succeed('pause');
+  await there.admin.deleteAccessRules({ name: 'revoked' });
+  expect(await mirror.missing()).toContain('1 changes of ACLs are not copied');
+  await mirror.succeed('resume');
+  expect(await copied()).toEqual(['salaries', 'schema-registry']);
+
+  expect(await mirror.stop({ topics: ['_schemas'] })).toMatchObject({ isStopped: true });
+  expect(await copied()).toEqual(['salaries', 'schema-registry']);
+  expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+});

@@ -8,7 +8,7 @@ import {
 import { copiedRulesKey, type MirrorDefinition } from '../definition/mirror-definition.ts';
 import type { DescribedPartition, MirrorDependencies, Missing } from '../ports/dependencies.ts';
 import { unsharedLosses } from '../returning/find-returning.ts';
-import { planRules } from '../rights/rule-copier.ts';
+import { createRuleFilter, planRules } from '../rights/rule-copier.ts';
 import { describeOtherSource, isOtherSource } from '../rights/source-marks.ts';
 import type { SourceTopic } from '../source/source-cluster.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
@@ -194,7 +194,7 @@ function compareRules(
 ): readonly Difference[] {
   if (accessRules === undefined) return [];
   const marks = new Set(definition.settings.get(copiedRulesKey)?.split(','));
-  const { add, remove } = planRules(accessRules, metadata.accessRules, marks);
+  const { add, remove } = planRules(accessRules, metadata.accessRules, marks, createRuleFilter(definition, metadata));
   if (remove.length > 0 && isOtherSource(identity, marks))
     return [difference('acls', describeOtherSource(definition.name, remove.length))];
   const count = add.length + remove.length;

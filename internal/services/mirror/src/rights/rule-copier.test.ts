@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import {
   type AccessRule,
   accessRuleKey,
@@ -67,13 +68,22 @@ it('a right that is taken back disappears from two clusters that mirror each oth
   }
 });
 
+it('hides the marks of registry ACLs from earlier versions, which would delete those ACLs', () => {
+  const isRecognized = (one: AccessRule): boolean => {
+    const earlierMark = createHash('sha256').update(accessRuleKey(one)).digest('base64url').slice(0, 12);
+    return planRules([one], keyed(), new Set()).marks.includes(`${earlierMark}+`);
+  };
+  const types = ['topic', 'subject', 'registry'] as const;
+  expect(types.map((resourceType) => isRecognized({ ...alice, resourceType }))).toEqual([true, false, false]);
+});
+
 /** A target cluster. @returns a function that copies the given ACLs of the source to it */
 function createTarget({ allowsWithoutRule = false, onChange = (_rules: readonly AccessRule[]) => {} } = {}) {
   let state = stateFromContent({ ...contentOf(emptyState()), featureLevels: new Map([['streambus.metadata', 14]]) });
   const settings = new Map<string, string>();
   const store = {
     get state() {
-      return { accessRules: state.accessRules, resourceConfigs: { mirror: new Map([['old', settings]]) } };
+      return { ...state, resourceConfigs: { mirror: new Map([['old', settings]]) } };
     },
     read: async () => state,
     async submit(command: Parameters<typeof applyCommand>[1]) {

@@ -1,8 +1,11 @@
 import { createHash } from 'node:crypto';
-import { type AccessRule, accessRuleKey, accessRuleProblem, submitEach } from '@streambus/metadata';
-import { copiedRulesKey } from '../definition/mirror-definition.ts';
+import { schemasTopicName } from '@streambus/kafka';
+import { type AccessRule, accessRuleKey, accessRuleProblem, type MetadataState, submitEach } from '@streambus/metadata';
+import { copiedRulesKey, type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
+import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
+import { topicMarks } from '../topics/topic-marks.ts';
 import { describeOtherSource, isOtherSource, sourceMarks } from './source-marks.ts';
 
 type Dependencies = Pick<MirrorDependencies, 'clock' | 'store' | 'allowsWithoutRule'>;
@@ -32,16 +35,18 @@ const endings = { changing: '+', left: '=' } as const;
  * copied again: otherwise two clusters that mirror each other would keep restoring each other's ACLs.
  *
  * @param before - the {@link RulePlan.marks} of the last comparison
+ * @param isCopied - the other ACLs are neither added nor removed, and lose their marks
  */
 export function planRules(
   there: readonly AccessRule[],
   here: ReadonlyMap<string, AccessRule> | { get(key: string): AccessRule | undefined; values(): Iterable<AccessRule> },
   before: ReadonlySet<string>,
+  isCopied: (rule: AccessRule) => boolean = () => true,
 ): RulePlan {
-  const wanted = new Map(there.map((rule) => [accessRuleKey(rule), rule]));
+  const wanted = new Map(there.filter(isCopied).map((rule) => [accessRuleKey(rule), rule]));
   const add: AccessRule[] = [];
   const marks = Array.from(wanted, ([key, rule]) => {
-    const mark = markOf(key);
+    const mark = markOf(rule);
     const isHere = here.get(key) !== undefined;
     const isChanging = before.has(`${mark}${endings.changing}`);
     if (isHere && (isChanging || before.has(mark))) return mark;
@@ -50,40 +55,60 @@ export function planRules(
     return `${mark}${endings.changing}`;
   });
   const remove = [...here.values()].filter((rule) => {
-    const key = accessRuleKey(rule);
-    const mark = markOf(key);
-    return !wanted.has(key) && (before.has(mark) || before.has(`${mark}${endings.changing}`));
+    if (!isCopied(rule) || wanted.has(accessRuleKey(rule))) return false;
+    const mark = markOf(rule);
+    return before.has(mark) || before.has(`${mark}${endings.changing}`);
   });
   return { add, remove, marks: marks.sort() };
 }
 
-/** A compact fingerprint of an ACL. */
-function markOf(key: string): string {
+/** Selects the ACLs of a mirror. Those of the schema registry apply only if it has the source's schemas. */
+export function createRuleFilter(
+  { name, topics }: MirrorDefinition,
+  metadata: Pick<MetadataState, 'topics'>,
+): (rule: AccessRule) => boolean {
+  const copiesSchemas =
+    createTopicFilter(topics)(schemasTopicName) ||
+    metadata.topics.get(schemasTopicName)?.configs.get(topicMarks.name) === name;
+  return (rule) => copiesSchemas || !isOfRegistry(rule);
+}
+
+const isOfRegistry = ({ resourceType }: AccessRule): boolean =>
+  resourceType === 'subject' || resourceType === 'registry';
+
+/**
+ * A compact fingerprint of an ACL. Earlier versions do not read the source's registry ACLs, and would delete the copies
+ * if they recognized their marks.
+ */
+function markOf(rule: AccessRule): string {
+  const key = `${isOfRegistry(rule) ? 'registry ' : ''}${accessRuleKey(rule)}`;
   return createHash('sha256').update(key).digest('base64url').slice(0, 12);
 }
 
 /**
- * Copies the ACLs on topics, groups and transactional ids once.
+ * Copies the ACLs once.
  *
  * @returns why they are not copied; empty if they are
  * @throws ClientError if the source cluster cannot be read
  */
 export async function copyRules(name: string, source: SourceCluster, dependencies: Dependencies): Promise<string> {
   const there = await source.accessRules();
-  if (there.length > maxRules) return `the source cluster has ${there.length} ACLs; up to ${maxRules} can be copied`;
   // Afterwards, so that the identity is not that of a cluster which was replaced meanwhile.
   await source.refresh();
-  const { accessRules, resourceConfigs } = dependencies.store.state;
-  const settings = resourceConfigs.mirror.get(name);
+  const { state } = dependencies.store;
+  const settings = state.resourceConfigs.mirror.get(name);
   // The mirror was stopped meanwhile.
   if (settings === undefined) return '';
+  const isCopied = createRuleFilter(readDefinition(name, settings), state);
+  const count = there.filter(isCopied).length;
+  if (count > maxRules) return `the source cluster has ${count} ACLs; up to ${maxRules} can be copied`;
   const before = settings.get(copiedRulesKey) ?? '';
   const marksBefore = new Set(before.split(','));
-  const { add, remove, marks } = planRules(there, accessRules, marksBefore);
+  const { add, remove, marks } = planRules(there, state.accessRules, marksBefore, isCopied);
   const { identity } = source;
   if (remove.length > 0 && isOtherSource(identity, marksBefore)) return describeOtherSource(name, remove.length);
   // A rule without its mark would never be removed, so the mark stays until the next comparison finds the rule gone.
-  const removing = remove.map((rule) => `${markOf(accessRuleKey(rule))}${endings.changing}`);
+  const removing = remove.map((rule) => `${markOf(rule)}${endings.changing}`);
   const value = [...marks, ...removing, ...sourceMarks(identity)].join(',');
   if (value !== before && dependencies.store.state.resourceConfigs.mirror.has(name)) {
     const changes = [{ operation: 'set', key: copiedRulesKey, value } as const];

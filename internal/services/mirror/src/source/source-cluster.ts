@@ -20,6 +20,14 @@ import {
 } from '@streambus/kafka';
 import type { AccessRule } from '@streambus/metadata';
 
+const copiedResources: ReadonlySet<AccessRule['resourceType']> = new Set([
+  'topic',
+  'group',
+  'transactionalId',
+  'subject',
+  'registry',
+]);
+
 /** A topic of the source cluster. */
 export interface SourceTopic {
   readonly name: string;
@@ -243,11 +251,11 @@ export class SourceCluster {
     );
   }
 
-  /** The ACLs on topics, groups and transactional ids. @throws ClientError */
+  /** The ACLs on topics, groups, transactional ids and the schema registry. @throws ClientError */
   async accessRules(): Promise<readonly AccessRule[]> {
     const rules = await listAccessRules(this.link, {});
     return rules.flatMap(({ resource, name, pattern = 'literal', host = '*', principal, operation, permission }) =>
-      resource === 'topic' || resource === 'group' || resource === 'transactionalId'
+      copiedResources.has(resource)
         ? [{ resourceType: resource, resourceName: name, pattern, host, principal, operation, permission }]
         : [],
     );
