@@ -120,3 +120,16 @@ it('remembers the lowest delete.retention.ms of the source, and says what a stop
     code: 0,
   });
 });
+
+it('names the topics that a stop cannot verify in JSON', async () => {
+  await run(source, 'topics', 'create', 'json-compacted', '--config', 'cleanup.policy=compact');
+  await run(source, 'topics', 'create', 'json-plain');
+  await run(target, 'mirror', 'create', 'json', '--from', source.bootstrap, '--topics', 'json-*');
+  const { stdout } = await run(target, 'mirror', 'stop', 'json', '--json');
+  const message = expect.stringContaining('keys that were deleted in json-compacted can remain');
+  expect(JSON.parse(stdout)).toMatchObject({
+    isStopped: true,
+    missing: [],
+    unverified: [{ kind: 'tombstones', topic: 'json-compacted', message }],
+  });
+});

@@ -211,9 +211,10 @@ function defineStop(command: Command, context: CliContext): void {
     const topics = options.topics?.split(',').map((topic) => topic.trim()) ?? [];
     const { acceptLoss = false } = options;
     const mirror = await stop(options, context, { ...nothingBut(name), topics, acceptLoss });
-    const unverified =
-      isStopped(mirror) && options.json !== true ? await describeUnverified(options, context, mirror) : '';
-    printResult(context, options, mirror, `${describeEnd(mirror)}${unverified}`);
+    const compacted = await findUnverified(options, context, mirror);
+    const unverified = compacted.map((topic) => ({ kind: 'tombstones', topic, message: describeUnverified([topic]) }));
+    const caveat = compacted.length === 0 ? '' : `not verified: ${describeUnverified(compacted)}\n`;
+    printResult(context, options, { ...mirror, unverified }, `${describeEnd(mirror)}${caveat}`);
     if (isStopped(mirror)) return;
     const advice =
       acceptLoss || mirror.missing?.length === 0
@@ -234,18 +235,24 @@ async function stop(options: CommonOptions, context: CliContext, request: Reques
   }
 }
 
-/** No cluster records the `delete.retention.ms` of earlier compactions, so a stop cannot prove that none was lower. */
-async function describeUnverified(options: CommonOptions, context: CliContext, mirror: Mirror): Promise<string> {
-  const topics = [...new Set(mirror.partitions.map(({ topic }) => topic))];
+/**
+ * The stopped topics that may be compacted. No cluster records the `delete.retention.ms` of earlier compactions, so a
+ * stop cannot prove that none was lower.
+ */
+async function findUnverified(options: CommonOptions, context: CliContext, mirror: Mirror): Promise<readonly string[]> {
+  const topics = [...new Set(mirror.partitions.filter(({ state }) => state === 'stopped').map(({ topic }) => topic))];
+  if (topics.length === 0) return [];
   const transport = createTransport(await readConnection(options, context), 'cannot read topic settings');
   const result = await describeConfigs(transport, 'topic', topics, { keys: ['cleanup.policy'] }).catch(
     fallbackTo(undefined),
   );
   // A topic whose settings cannot be read may be compacted.
-  const compacted = topics.filter((topic) => result?.values.get(topic)?.[0]?.value?.includes('compact') !== false);
-  if (compacted.length === 0) return '';
-  const names = `${compacted.slice(0, shownTopics).join(', ')}${compacted.length > shownTopics ? ', …' : ''}`;
-  return `not verified: keys that were deleted in ${names} can remain here if the source compacted with a lower delete.retention.ms than the mirror ever saw\n`;
+  return topics.filter((topic) => result?.values.get(topic)?.[0]?.value?.includes('compact') !== false);
+}
+
+function describeUnverified(topics: readonly string[]): string {
+  const names = `${topics.slice(0, shownTopics).join(', ')}${topics.length > shownTopics ? ', …' : ''}`;
+  return `keys that were deleted in ${names} can remain here if the source compacted with a lower delete.retention.ms than the mirror ever saw`;
 }
 
 /** A broker of an earlier version reports only the partitions. */
