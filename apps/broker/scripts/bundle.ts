@@ -23,6 +23,7 @@ import { build } from 'vite';
 const packageFolder = fileURLToPath(new URL('..', import.meta.url));
 const bundleFolder = join(packageFolder, 'dist', 'bundle');
 const pageName = 'console-page';
+const licenseName = 'LICENSE.txt';
 const noticesName = 'THIRD-PARTY-NOTICES.txt';
 /** Files of an earlier bundle that a process may be starting from this very moment are left alone. */
 const keepMs = 10 * 60 * 1000;
@@ -53,7 +54,9 @@ const chunks = [...(await bundleTypes()), ...(await bundleCode())];
 for (const chunk of chunks.toSorted((a, b) => Number(a.isEntry) - Number(b.isEntry)))
   replace(chunk.fileName, chunk.code);
 replace(noticesName, collectNotices(chunks));
-removeLeftovers(new Set([noticesName, pageName, ...chunks.map((chunk) => chunk.fileName)]));
+// `npm pack`, which builds the image and the tarball of the manual, does not add the repository's license.
+replace(licenseName, readFileSync(join(packageFolder, '..', '..', 'LICENSE'), 'utf8'));
+removeLeftovers(new Set([licenseName, noticesName, pageName, ...chunks.map((chunk) => chunk.fileName)]));
 
 /** Files of the console's page have a hash in their names, so that those of an earlier bundle can stay. */
 async function buildPage(): Promise<void> {
