@@ -35,7 +35,7 @@ function loginOf({ login }: SnippetTarget): string | undefined {
 
 export const franzGo: Snippet = {
   client: 'Go (franz-go)',
-  install: 'go get github.com/twmb/franz-go',
+  install: 'go get github.com/twmb/franz-go/pkg/kgo',
   file: 'orders.go',
   code: (target) => {
     const topic = JSON.stringify(target.topic);
