@@ -80,6 +80,11 @@ export const exactNumbers: ReviveNumber = (_key, value, { source }) =>
     ? BigInt(source ?? '')
     : value;
 
+/** The significant digits of a number. */
+export function digitsOf(number: string): string {
+  return /[1-9](?:\d*[1-9])?/.exec(number.replace(/e.*|\./gi, ''))?.[0] ?? '';
+}
+
 function parseObject(line: Buffer): Readonly<Record<string, unknown>> {
   let value: unknown;
   try {

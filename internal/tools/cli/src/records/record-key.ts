@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import { formatExactly, toError } from '@streambus/runtime';
-import { exactNumbers } from './json-notation.ts';
+import { formatExactly, rawJson, toError } from '@streambus/runtime';
+import { digitsOf, exactNumbers } from './json-notation.ts';
 import type { RecordContent } from './record.ts';
 
 /** Returns a reader that takes the key of each record from a field of the JSON in its value. It throws errors as line readers do. */
@@ -10,14 +10,14 @@ export function withKeyField(
 ): (line: Buffer) => RecordContent | undefined {
   return (line) => {
     const record = read(line);
-    return record === undefined ? undefined : { ...record, key: keyOf(record.value, field) };
+    return record === undefined ? undefined : { ...record, ...keyOf(record.value, field) };
   };
 }
 
-function keyOf(value: Buffer | null, field: string): Buffer | null {
+function keyOf(value: Buffer | null, field: string): Pick<RecordContent, 'key' | 'isKeyString'> {
   let parsed: unknown;
   try {
-    parsed = JSON.parse(String(value), exactNumbers as (key: string, value: unknown) => unknown);
+    parsed = JSON.parse(String(value), keepDigits as (key: string, value: unknown) => unknown);
   } catch (thrown) {
     throw new Error(`is not JSON with the key field ${field} (${toError(thrown).message})`);
   }
@@ -25,10 +25,19 @@ function keyOf(value: Buffer | null, field: string): Buffer | null {
     throw new Error(`has no field ${field} for the key`);
   }
   const key = (parsed as Readonly<Record<string, unknown>>)[field];
-  if (key === null) return null;
+  if (key === null) return { key };
   const text = typeof key === 'object' ? formatExactly(key) : String(key);
   // Decoding has replaced the bytes of another encoding, so different keys would become the same.
   if (text.includes('\ufffd') && value !== null && !isUtf8(value))
     throw new Error(`is not UTF-8 text in its key field ${field}; convert the input with iconv`);
-  return Buffer.from(text);
+  if (!text.isWellFormed()) throw new Error(`has a lone surrogate in its key field ${field}`);
+  return { key: Buffer.from(text), isKeyString: typeof key === 'string' };
 }
+
+/** A number that a double may round stays as it is written, so that different keys do not become the same. */
+const keepDigits: typeof exactNumbers = (key, value, context) => {
+  const exact = exactNumbers.call(undefined, key, value, context);
+  const { source = '' } = context;
+  if (typeof exact !== 'number') return exact;
+  return digitsOf(source) === digitsOf(String(exact)) ? exact : rawJson(source);
+};

@@ -4,6 +4,8 @@ export type RecordHeader = readonly [Buffer, Buffer | null];
 /** The fields of a record that a producer sets. */
 export interface RecordContent {
   readonly key: Buffer | null;
+  /** Whether the key is the content of a JSON string or a CSV cell, rather than text that may itself be JSON. */
+  readonly isKeyString?: boolean;
   /** Null: a tombstone, which deletes the key of a compacted topic. */
   readonly value: Buffer | null;
   readonly headers: readonly RecordHeader[];

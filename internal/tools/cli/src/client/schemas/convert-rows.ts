@@ -1,9 +1,19 @@
 import { encodeFramed, type MessageOptions, type Schema, SchemaError } from '@streambus/schemas';
+import { digitsOf } from '../../records/json-notation.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 
 /** Whether the field of a cell accepts a value. */
 type Allows = (value: unknown) => boolean;
+
+/** What the conversion needs of a schema. */
+interface RowFormat {
+  /** Only Avro takes a number for a date or a time, and a string for a decimal. */
+  readonly isAvro: boolean;
+  /** @throws SchemaError whose message begins with the name of the column */
+  readonly check: (row: Row) => void;
+  readonly roundTrip: (row: Row) => Row;
+}
 
 /**
  * Converts the strings of a CSV row to the numbers, booleans and nulls that a schema wants. A string stays a string
@@ -14,14 +24,43 @@ type Allows = (value: unknown) => boolean;
 export function createRowConverter(
   options: MessageOptions,
 ): (json: string, schema: Schema, separator?: string) => unknown {
+  const convertRow = createConverter();
+  return (json, schema, separator) => {
+    const format: RowFormat = {
+      isAvro: schema.type === 'AVRO',
+      check: (row) => encodeFramed(schema, 0, row, options),
+      roundTrip: (row) => schema.decode(schema.encode(row)) as Row,
+    };
+    return convertRow(Object.entries(JSON.parse(json) as Record<string, string>), format, separator);
+  };
+}
+
+/** Like {@link createRowConverter}, for one cell that is a whole key. */
+export function createKeyConverter(): (cell: string, schema: Schema, separator?: string) => unknown {
+  const convertRow = createConverter();
+  return (cell, schema, separator) => {
+    const format: RowFormat = {
+      isAvro: schema.type === 'AVRO',
+      check({ key }) {
+        try {
+          schema.encode(key);
+        } catch (thrown) {
+          throw thrown instanceof SchemaError ? new SchemaError(thrown.code, `key: ${thrown.message}`) : thrown;
+        }
+      },
+      roundTrip: ({ key }) => ({ key: schema.decode(schema.encode(key)) }),
+    };
+    return convertRow([['key', cell]], format, separator)['key'];
+  };
+}
+
+function createConverter(): (cells: readonly [string, string][], format: RowFormat, separator?: string) => Row {
   /** The columns that have needed a conversion, which is then tried first. */
   const converted = new Set<string>();
   /** By Avro column that is decoded as a number: whether it is a date or a time, whose value is then out of range. */
   const timeColumns = new Map<string, boolean>();
-  const assertNoDoubt = (cells: readonly [string, string][], row: Row, schema: Schema, separator?: string): void => {
-    // Only Avro takes a number for a date or a time, and a string for a decimal.
-    const isAvro = schema.type === 'AVRO';
-    const decode = (of: Row): Row => schema.decode(schema.encode(of)) as Row;
+  const assertNoDoubt = (cells: readonly [string, string][], row: Row, format: RowFormat, separator?: string): void => {
+    const { isAvro, roundTrip: decode } = format;
     const decoded = isAvro && cells.some(([name, text]) => row[name] !== text) ? decode(row) : {};
     const isOutOfRange = (name: string): boolean => {
       if (typeof decoded[name] !== 'number' && typeof decoded[name] !== 'bigint') return false;
@@ -29,7 +68,7 @@ export function createRowConverter(
       return timeColumns.get(name) === true;
     };
     const doubtOf = (name: string, text: string): string | undefined => {
-      const allows = (value: unknown): boolean => matches(schema, { ...row, [name]: value }, options);
+      const allows = (value: unknown): boolean => matches(format, { ...row, [name]: value });
       if (row[name] === text) {
         const doubt = isAvro ? findThousandsDoubt(text, separator, allows) : undefined;
         return doubt === undefined || allows('any text') ? undefined : doubt;
@@ -47,18 +86,17 @@ export function createRowConverter(
       if (doubt !== undefined) throw new Error(`${name}: ${JSON.stringify(text)} ${doubt}`);
     }
   };
-  return (json, schema, separator) => {
-    const cells = Object.entries(JSON.parse(json) as Record<string, string>);
+  return (cells, format, separator) => {
     const choices = new Map(cells.map(([name, text]) => [name, choicesOf(text, converted.has(name))]));
     for (;;) {
       const row = Object.fromEntries(
         Array.from(choices, ([name, [value]]) => [name, value]).filter(([, value]) => value !== undefined),
       );
       try {
-        encodeFramed(schema, 0, row, options);
+        format.check(row);
         const filled = cells.filter(([, text]) => text !== '');
         for (const [name, text] of filled) if (row[name] !== text) converted.add(name);
-        assertNoDoubt(filled, row, schema, separator);
+        assertNoDoubt(filled, row, format, separator);
         return row;
       } catch (thrown) {
         if (!(thrown instanceof SchemaError)) throw thrown;
@@ -84,7 +122,6 @@ function findThousandsDoubt(text: string, separator: string | undefined, allows:
 
 /** Only a floating-point field may take a number that has lost digits in its conversion to a double. */
 function findRounding(text: string, value: unknown, isDecimal: boolean, allows: Allows): string | undefined {
-  const digitsOf = (number: string): string => /[1-9](?:\d*[1-9])?/.exec(number.replace(/e.*|\./gi, ''))?.[0] ?? '';
   if (typeof value !== 'number' || digitsOf(text) === digitsOf(String(value))) return undefined;
   if (!isDecimal && !(Number.isInteger(value) && isIntegerField(allows))) return undefined;
   return `would be rounded to ${value}; write it without spaces, an exponent, or more digits than the field has`;
@@ -121,9 +158,9 @@ function explainCase(columns: Iterable<string>, problem: string): void {
   }
 }
 
-function matches(schema: Schema, row: unknown, options: MessageOptions): boolean {
+function matches(format: RowFormat, row: Row): boolean {
   try {
-    encodeFramed(schema, 0, row, options);
+    format.check(row);
     return true;
   } catch (thrown) {
     if (thrown instanceof SchemaError) return false;

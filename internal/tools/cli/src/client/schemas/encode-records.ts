@@ -1,10 +1,10 @@
 import { toError } from '@streambus/runtime';
-import { assertNoWriteTransforms, encodeFramed, parseRecord, type Schema } from '@streambus/schemas';
+import { assertNoWriteTransforms, encodeFramed, parseRecord, type Schema, SchemaError } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import type { RecordContent } from '../../records/record.ts';
 import type { ClientConnection } from '../connection.ts';
-import { createRowConverter } from './convert-rows.ts';
+import { createKeyConverter, createRowConverter } from './convert-rows.ts';
 import { openRegistry } from './open-registry.ts';
 import { subjectPath } from './registered-versions.ts';
 
@@ -22,7 +22,14 @@ export interface EncodingOptions {
 /** @throws Error whose message the caller appends to the name of the line */
 export type EncodeRecord = (record: RecordContent, csvSeparator?: string) => RecordContent;
 
-type EncodePart = (text: Buffer, csvSeparator?: string) => Buffer;
+/** Where the text of a key or a value comes from. */
+interface Origin {
+  readonly csvSeparator: string | undefined;
+  readonly isKeyString: boolean;
+}
+
+type ReadPart = (text: string, schema: Schema, origin: Origin) => unknown;
+type EncodePart = (text: Buffer, origin: Origin) => Buffer;
 
 /**
  * Reads the latest schemas of the subjects, and returns a function that encodes records with them.
@@ -37,35 +44,62 @@ export async function readEncoder(
   const registry = openRegistry('--registry', url, connection);
   const open = async (
     name: string | undefined,
-    read: (text: string, schema: Schema, csvSeparator?: string) => unknown,
+    read: ReadPart,
     options: { readonly message?: string } = {},
   ): Promise<EncodePart | undefined> => {
     if (name === undefined) return undefined;
     const path = `${subjectPath(name)}/versions/latest`;
     const { id, schema, ruleSet } = await readRegistered((place) => registry.ask('GET', place), path);
     if (!ignoreRules) assertNoWriteTransforms(ruleSet);
-    return (text, csvSeparator) => {
+    return (text, origin) => {
       try {
-        return Buffer.from(encodeFramed(schema, id, read(text.toString(), schema, csvSeparator), options));
+        return Buffer.from(encodeFramed(schema, id, read(text.toString(), schema, origin), options));
       } catch (thrown) {
         throw new Error(`does not match the schema of ${name}: ${toError(thrown).message}`);
       }
     };
   };
   try {
-    const encodeKey = await open(keySubject, readKey);
+    const encodeKey = await open(keySubject, createKeyReader());
     const options = message === undefined ? {} : { message };
+    const convertRow = createRowConverter(options);
     const encodeValue = await open(
       subject,
-      csv ? createRowConverter(options) : (text, schema) => parseRecord(text, schema),
+      (text, schema, { csvSeparator }) => (csv ? convertRow(text, schema, csvSeparator) : parseRecord(text, schema)),
       options,
     );
-    return (record, csvSeparator) => encode(encode(record, 'key', encodeKey), 'value', encodeValue, csvSeparator);
+    return (record, csvSeparator) => {
+      const origin = { csvSeparator, isKeyString: record.isKeyString === true };
+      return encode(encode(record, 'key', encodeKey, origin), 'value', encodeValue, origin);
+    };
   } catch (thrown) {
     if (thrown instanceof CliError) throw thrown;
     throw new CliError('CLI_FAILED', `${what}: ${toError(thrown).message}`, { cause: thrown });
   } finally {
     registry.close();
+  }
+}
+
+/** A key that was a string stays one if the schema allows it. Otherwise it is converted like a cell of a value. */
+function createKeyReader(): ReadPart {
+  const convert = createKeyConverter();
+  return (text, schema, { csvSeparator, isKeyString }) => {
+    if (!isKeyString) return readKey(text, schema);
+    // Empty cells would all become the same null key.
+    if (text === '') return text;
+    return /^\s*[[{]/.test(text) && !allows(schema, text)
+      ? parseRecord(text, schema)
+      : convert(text, schema, csvSeparator);
+  };
+}
+
+function allows(schema: Schema, value: unknown): boolean {
+  try {
+    schema.encode(value);
+    return true;
+  } catch (thrown) {
+    if (thrown instanceof SchemaError) return false;
+    throw thrown;
   }
 }
 
@@ -76,12 +110,8 @@ function readKey(text: string, schema: Schema): unknown {
     schema.encode(value);
     return value;
   } catch (thrown) {
-    try {
-      schema.encode(text);
-      return text;
-    } catch {
-      throw thrown;
-    }
+    if (allows(schema, text)) return text;
+    throw thrown;
   }
 }
 
@@ -89,11 +119,11 @@ function encode(
   record: RecordContent,
   part: 'key' | 'value',
   encodePart: EncodePart | undefined,
-  csvSeparator?: string,
+  origin: Origin,
 ): RecordContent {
   const text = record[part];
   if (encodePart === undefined || text === null) return record;
   // A copied record may still name its former schema in a header.
   const headers = record.headers.filter(([name]) => name.toString() !== `__${part}_schema_id`);
-  return { ...record, [part]: encodePart(text, csvSeparator), headers };
+  return { ...record, [part]: encodePart(text, origin), headers };
 }
