@@ -84,3 +84,31 @@ it.each([
     `line 1 has a ${part} that is not UTF-8`,
   ),
 );
+
+const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
+const littleEndian = utf16('\ufeffid,n\r\n');
+const bigEndian = utf16('\ufeffid,n\r\n').swap16();
+
+it.each([
+  ['CRLF', [littleEndian, Buffer.from('2,bo\r\n')]],
+  ['LF', [littleEndian, Buffer.from('2,bob\n')]],
+  ['Latin-1', [littleEndian, Buffer.from('2,Zoé\n', 'latin1')]],
+  ['a blank line', [littleEndian, Buffer.from('\r\n')]],
+  ['lines of odd length', [littleEndian, Buffer.from('2,b\r\n3,c\r\n')]],
+  ['UTF-16 after them', [littleEndian, Buffer.from('2,bob\n'), utf16('3,c\r\n')]],
+  ['big-endian, CRLF', [bigEndian, Buffer.from('2,bo\r\n'), utf16('3,c\r\n').swap16()]],
+  ['big-endian, LF', [bigEndian, Buffer.from('2,bob\n')]],
+])('rejects single-byte lines in UTF-16: %s', async (_name, parts) => {
+  for (const options of [{}, { csv: true as const }])
+    await expect(read('a', Buffer.concat(parts), options)).rejects.toThrow('mixes UTF-16 with another encoding');
+});
+
+it.each(['ਪੰਜਾਬੀ', '上海ਪੰਜਾਬੀ', '😀ਅ', 'a ਅ', 'ગુજરાતી', 'ഊണ്', '在路上', '上海'])('reads %s in UTF-16', async (text) => {
+  for (const bytes of [utf16(`\ufeff${text}\n${text}`), utf16(`\ufeff${text}\n${text}`).swap16()])
+    expect((await read('', bytes)).values).toEqual([text, text]);
+});
+
+it('rejects UTF-16 rows in a UTF-8 table', async () => {
+  const bytes = Buffer.concat([Buffer.from('id,n\r\n'), utf16('2,bo\r\n')]);
+  await expect(read('a.csv', bytes, { csv: true })).rejects.toThrow('line 2 is not UTF-8 text');
+});

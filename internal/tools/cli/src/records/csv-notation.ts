@@ -45,6 +45,8 @@ export function createCsvReader(): CsvReader {
   return {
     read(line) {
       const last = decode(line);
+      // Rows that were appended in UTF-16 are valid UTF-8, with a zero in every second place.
+      if (last.startsWith('\0') || /\0[^\0]\0/.test(last)) throw new Error(notUtf8);
       // Parsing the row again for each line would take quadratic time after a stray quote.
       if (pending.length > 0 && !last.replaceAll('""', '').includes('"')) {
         pending.push(last);

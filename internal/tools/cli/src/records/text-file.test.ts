@@ -51,3 +51,8 @@ it.each([1, 2, 3, 1000])('reads stdin in pieces of %i bytes', async (size) => {
   }
   await expect(read(marked.subarray(0, -1))).rejects.toThrow('stdin is not UTF-16LE text; allowed: UTF-8');
 });
+
+it('rejects a UTF-16 file to which single-byte lines were appended', () => {
+  const bytes = Buffer.concat([Buffer.from('\uFEFFa=1\r\n', 'utf16le'), Buffer.from('b=22\r\n')]);
+  expect(() => decodeText(bytes)).toThrow('mixes UTF-16 with another encoding');
+});

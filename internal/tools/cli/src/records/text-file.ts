@@ -1,5 +1,6 @@
 import { type Disk, DiskError, readWholeFile, toError } from '@streambus/runtime';
 import type { CliContext } from '../base/context.ts';
+import { createMixDetector } from './mixed-encodings.ts';
 
 /**
  * Reads a text file in the encodings that editors use: UTF-8, or UTF-16 with a byte-order mark.
@@ -26,14 +27,22 @@ async function readFailure(disk: Disk, path: string, thrown: unknown): Promise<s
 /** Decodes text according to its byte-order mark, or else as UTF-8. @throws Error as {@link readTextFile} */
 export function decodeText(bytes: Uint8Array): string {
   const encoding = markOf(bytes)?.encoding ?? 'utf-8';
-  try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    // UTF-16 without a mark is valid UTF-8, with a zero in every second place.
-    if (!text.includes('\0')) return text;
-  } catch {
-    // The error is thrown below.
-  }
+  const text = attempt(() => new TextDecoder(encoding, { fatal: true }).decode(bytes));
+  if (text !== undefined && encoding !== 'utf-8' && createMixDetector(encoding)(text, true)) throw new Error(mixed);
+  // UTF-16 without a mark is valid UTF-8, with a zero in every second place.
+  if (text !== undefined && !text.includes('\0')) return text;
   throw new Error(`${notText(encoding)}${encoding === 'utf-8' ? ` (line ${lineWithoutText(bytes)})` : ''}`);
+}
+
+const mixed = 'mixes UTF-16 with another encoding; write all of its lines in one of them';
+
+/** @returns undefined if the bytes are not valid in the encoding */
+function attempt(decode: () => string): string | undefined {
+  try {
+    return decode();
+  } catch {
+    return undefined;
+  }
 }
 
 /** Returns the first line that is not valid UTF-8, or contains a zero byte. */
@@ -93,13 +102,13 @@ function mayBecomeMark(head: Buffer): boolean {
 }
 
 /** The converter for each chunk; an empty one is the end. */
-function utf8From(encoding: TextEncoding, source: string): (chunk: Buffer) => Buffer {
+function utf8From(encoding: Exclude<TextEncoding, 'utf-8'>, source: string): (chunk: Buffer) => Buffer {
   const decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
+  const isMixed = createMixDetector(encoding);
   return (chunk) => {
-    try {
-      return Buffer.from(decoder.decode(chunk, { stream: chunk.length > 0 }));
-    } catch {
-      throw new Error(`${source} ${notText(encoding)}`);
-    }
+    const text = attempt(() => decoder.decode(chunk, { stream: chunk.length > 0 }));
+    if (text === undefined) throw new Error(`${source} ${notText(encoding)}`);
+    if (isMixed(text, chunk.length === 0)) throw new Error(`${source} ${mixed}`);
+    return Buffer.from(text);
   };
 }
