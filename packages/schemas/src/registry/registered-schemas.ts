@@ -27,6 +27,23 @@ export function contextPrefixOf(subject: string): string {
   return /^:\.[^:]*:/.exec(subject)?.[0] ?? '';
 }
 
+/** Whether a response has the form of a schema. The latest version is used for encoding, which needs its id. */
+export function isSchemaResponse(response: unknown, path: string): boolean {
+  const { id, schema, references } = (response ?? {}) as Partial<SchemaResponse>;
+  if (path.endsWith('/versions/latest') && !Number.isInteger(id)) return false;
+  return typeof schema === 'string' && Array.isArray(references ?? []);
+}
+
+/** The error is retriable, because the fault is in the registry or a proxy, and not in the record. */
+export function createResponseError(place: string): Error {
+  return Object.assign(new Error(`${place}: the response is not a schema`), { retriable: true });
+}
+
+function toSchemaResponse(response: unknown, path: string): SchemaResponse {
+  if (!isSchemaResponse(response, path)) throw createResponseError(path);
+  return response as SchemaResponse;
+}
+
 /**
  * Fetches a schema and, recursively, its references.
  *
@@ -37,7 +54,7 @@ export async function readRegistered(
   path: string,
   context = '',
 ): Promise<{ readonly id: number; readonly schema: Schema; readonly ruleSet: RuleSet | undefined }> {
-  const response = (await ask(path)) as SchemaResponse;
+  const response = toSchemaResponse(await ask(path), path);
   const { id = 0, schema, schemaType = 'AVRO', references = [], ruleSet } = response;
   const found = new Map<string, SchemaReference>();
   const seen = new Set<string>();
@@ -52,7 +69,7 @@ export async function readRegistered(
     seen.add(key);
     // Old records may depend on versions that have since been soft-deleted.
     const place = `/subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`;
-    const inner = (await ask(place)) as SchemaResponse;
+    const inner = toSchemaResponse(await ask(place), place);
     // A schema's dependencies must be listed before it.
     for (const one of inner.references ?? []) await read(one, subject);
     found.set(key, { name, text: inner.schema });

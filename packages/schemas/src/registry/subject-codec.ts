@@ -5,7 +5,13 @@ import { refuseData } from '../base/schema-error.ts';
 import { readFrame, type SchemaId } from '../records/frame.ts';
 import { encodeFramed, openFrame, toDatum } from '../records/framed-record.ts';
 import { assertNoWriteTransforms } from '../records/write-rules.ts';
-import { type AskRegistry, contextPrefixOf, readRegistered } from './registered-schemas.ts';
+import {
+  type AskRegistry,
+  contextPrefixOf,
+  createResponseError,
+  isSchemaResponse,
+  readRegistered,
+} from './registered-schemas.ts';
 
 export interface SubjectOptions {
   /**
@@ -109,6 +115,24 @@ function splitCredentials(url: string): { readonly address: string; readonly aut
   return { address: `${origin}${pathname.replace(/\/+$/, '')}`, authorization: `Basic ${btoa(bytes)}` };
 }
 
+/** @returns undefined if the text is not JSON */
+function parseBody(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function toFailure(url: string, { ok, status }: Response, body: unknown): Error {
+  if (ok) return createResponseError(url);
+  // A proxy has responded, so the status says nothing about the schema.
+  if (body === undefined)
+    return Object.assign(new Error(`${url}: status ${status}, and the response is not JSON`), { retriable: true });
+  const message = (body as { readonly message?: string } | null)?.message ?? `status ${status}`;
+  return Object.assign(new Error(`${url}: ${message}`), { status, retriable: status >= 500 || status === 429 });
+}
+
 function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: SubjectOptions): AskRegistry {
   const addresses = [registry ?? []].flat().map(splitCredentials);
   return async (path) => {
@@ -123,17 +147,11 @@ function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: S
           headers: sent,
           signal: request.signal,
         });
-        const body = (await response.json()) as { readonly message?: string };
-        if (response.ok) return body;
-        const message = `${address}${path}: ${body.message ?? `status ${response.status}`}`;
-        failures.push(
-          Object.assign(new Error(message), {
-            status: response.status,
-            retriable: response.status >= 500 || response.status === 429,
-          }),
-        );
+        const body = parseBody(await response.text());
+        if (response.ok && isSchemaResponse(body, path)) return body;
+        failures.push(toFailure(`${address}${path}`, response, body));
         // All addresses serve the same schemas, so another one would return the same client error.
-        if (response.status < 500) break;
+        if (body !== undefined && !response.ok && response.status < 500) break;
       } catch (thrown) {
         const isUrl = URL.canParse(address) && /^https?:/i.test(address);
         const problem = isUrl ? 'does not respond' : 'is not a URL such as http://localhost:9092';

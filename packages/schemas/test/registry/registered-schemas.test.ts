@@ -23,3 +23,10 @@ it('a schema is read with those that it refers to, also with deleted ones, and a
   expect(schema.decode(schema.encode({ other: { other: 'Ulm' } }))).toEqual({ other: { other: 'Ulm' } });
   await expect(readRegistered(ask, '/schemas/ids/8')).rejects.toMatchObject({ code: 'INVALID_SCHEMA' });
 });
+
+it('rejects a response that is not a schema, also for a reference', async () => {
+  const response = { schema: record('Trip', 'Place'), references: [{ name: 'Place', subject: 'a', version: 1 }] };
+  const ask = async (path: string): Promise<unknown> => (path === '/schemas/ids/7' ? response : {});
+  for (const path of ['/schemas/ids/7', '/schemas/ids/8'])
+    await expect(readRegistered(ask, path)).rejects.toThrow('the response is not a schema');
+});

@@ -54,3 +54,31 @@ it('authenticates with the credentials in the URL, and keeps them out of errors'
   });
   await expect(encode('ann:wrong@')).rejects.toThrow(/^\*{3}@127\.0\.0\.1:\d+ is not a URL/);
 });
+
+it.each(['{}', 'null', '[]', '{"id":1,"schema":5}', '<html>'])(
+  'does not take the response %s for a schema',
+  async (body) => {
+    const broken = await listen((_, response) => response.end(body));
+    const record = Uint8Array.of(0, 0, 0, 0, 1, 0, 8, 5);
+    await expect(fromSubject({ registry: broken }).decode(record, place)).rejects.toMatchObject({
+      message: `${broken}/schemas/ids/1: the response is not a schema`,
+      retriable: true,
+    });
+    expect(await fromSubject({ registry: [broken, await startRegistry()] }).decode(record, place)).toEqual({
+      count: 5,
+    });
+  },
+);
+
+it('does not encode with a schema whose id is missing', async () => {
+  const registry = await listen((_, response) => response.end(JSON.stringify({ schemaType: 'PROTOBUF', schema })));
+  await expect(fromSubject({ registry }).encode({}, place)).rejects.toMatchObject({ retriable: true });
+});
+
+it('reports the status of a response that is not JSON', async () => {
+  const registry = await listen((_, response) => response.writeHead(403).end('<html>'));
+  await expect(fromSubject({ registry }).encode({}, place)).rejects.toMatchObject({
+    message: expect.stringContaining('status 403, and the response is not JSON'),
+    retriable: true,
+  });
+});
