@@ -189,6 +189,8 @@ class Parser {
         this.#noteUnenforced(`"${keyword}" without "${needed}"`, path);
     if ((own(json, 'additionalItems') ?? true) !== true && !Array.isArray(own(json, 'items')))
       this.#noteUnenforced('"additionalItems" without an array of "items"', path);
+    if (own(json, 'nullable') === true) this.#noteUnenforced('"nullable" of OpenAPI', path);
+    if (Object.hasOwn(json, 'discriminator')) this.#noteUnenforced('"discriminator" of OpenAPI', path);
     const unique = own(json, 'uniqueItems');
     if (unique !== undefined && typeof unique !== 'boolean')
       this.#noteUnenforced(`"uniqueItems" with the value ${show(unique)}`, path);

@@ -53,6 +53,8 @@ it.each([
 
 it.each([
   [{ else: string }, '"else" without "if"'],
+  [{ ...string, nullable: true }, '"nullable" of OpenAPI'],
+  [{ discriminator: { propertyName: 'kind' } }, '"discriminator" of OpenAPI'],
   [{ maxContains: 1 }, '"maxContains" without "contains"'],
   [{ items: string, additionalItems: false }, '"additionalItems" without an array of "items"'],
   [{ uniqueItems: 'true' }, '"uniqueItems" with the value "true"'],
