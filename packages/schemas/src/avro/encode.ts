@@ -1,3 +1,4 @@
+import { checkBase64, restoreObject } from '../base/base64.ts';
 import { show, toFloat, toFloat32 } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
 import { entriesOf, isRecord, readField, refuseEntries } from '../base/objects.ts';
@@ -73,7 +74,8 @@ class EncoderFactory {
   }
 
   #mapEncoder(encode: Encode): Encode {
-    return (value, output) => {
+    return (given, output) => {
+      const value = restoreObject(given);
       const entries = entriesOf(value) ?? refuseEntries(value);
       if (entries.length > 0) output.zigzag(entries.length);
       for (const [key, item] of entries) {
@@ -92,7 +94,8 @@ class EncoderFactory {
     if (known !== undefined) return known;
     let fields: readonly FieldEncoder[] | undefined;
     const names = new Set(type.fields.map(({ name }) => name));
-    const encode: Encode = (value, output) => {
+    const encode: Encode = (given, output) => {
+      const value = restoreObject(given);
       if (!isRecord(value, type.fields)) return refuseData(`${show(value)} is not a valid ${type.name}`);
       enterRecord(output);
       fields ??= type.fields.map((field) => this.#fieldEncoder(field));
@@ -131,6 +134,7 @@ const encodeString: Encode = (value, output) => {
 };
 
 const encodeBytes: Encode = (value, output) => {
+  checkBase64(value);
   if (!(value instanceof Uint8Array)) return refuseData(`${show(value)} is not a Uint8Array`);
   output.zigzag(value.length);
   output.raw(value);
@@ -160,6 +164,7 @@ function enumEncoder(type: EnumType): Encode {
 
 function fixedEncoder({ name, size }: FixedType): Encode {
   return (value, output) => {
+    checkBase64(value);
     if (!(value instanceof Uint8Array) || value.length !== size)
       refuseData(`${show(value)} is not a Uint8Array of ${size} bytes, which ${name} needs`);
     output.raw(value as Uint8Array);

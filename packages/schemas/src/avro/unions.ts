@@ -1,3 +1,4 @@
+import { checkBase64, restoreObject } from '../base/base64.ts';
 import { exactDigitsOf, isObject, nonFinite, show } from '../base/json.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { logicalTypeOf, type ValueKind } from './logical-types.ts';
@@ -39,7 +40,8 @@ export function createBranchFinder(
   const names = branches.map(typeName);
   const nullIndex = names.indexOf('null');
   if (isTagged(union)) {
-    return (value) => {
+    return (given) => {
+      const value = restoreObject(given);
       if (value === null || value === undefined)
         return { index: nullIndex >= 0 ? nullIndex : refuseBranch(value, names), value: null };
       const [key, ...others] = isObject(value) ? Object.keys(value) : [];
@@ -53,7 +55,8 @@ export function createBranchFinder(
   const byKind = new Map(branches.map((branch, index) => [kindOfType(branch), index]));
   // A logical type also accepts inputs that differ from its decoded form, such as a Date for a timestamp.
   const flexible = branches.findIndex((branch) => logicalTypeOf(branch) !== undefined);
-  return (value) => {
+  return (given) => {
+    const value = byKind.has('object') && !byKind.has('bytes') ? restoreObject(given) : given;
     const kind = nonFinite.has(value) && !byKind.has('string') ? 'number' : kindOfValue(value);
     const index = (kind === undefined ? undefined : byKind.get(kind)) ?? flexible;
     return { index: index >= 0 ? index : refuseBranch(value, names), value };
@@ -68,6 +71,7 @@ function indexOfName(names: readonly string[], key: string): number {
 }
 
 function refuseBranch(value: unknown, names: readonly string[]): never {
+  checkBase64(value);
   return refuseData(`${show(value)} fits none of ${names.join(', ')}`);
 }
 

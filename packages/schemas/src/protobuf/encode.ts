@@ -1,4 +1,5 @@
 import type { BinaryWriter } from '@bufbuild/protobuf/wire';
+import { checkBase64, restoreObject } from '../base/base64.ts';
 import { show, toFloat, toFloat32 } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
 import { entriesOf, isRecord, readField, refuseEntries } from '../base/objects.ts';
@@ -86,7 +87,7 @@ function isDefault({ type }: Field, value: unknown): boolean {
 }
 
 function writeMap({ number }: Field, entry: Message, value: unknown, output: Output): void {
-  const entries = entriesOf(value) ?? refuseEntries(value);
+  const entries = entriesOf(restoreObject(value)) ?? refuseEntries(value);
   const [keyField, valueField] = entry.fields as [Field, Field];
   for (const [key, item] of entries) {
     output.place.push(key);
@@ -136,6 +137,7 @@ function writeScalar(type: Scalar, value: unknown, writer: BinaryWriter): void {
       writer.string(typeof value === 'string' ? value : refuse('not a string'));
       return;
     case 'bytes':
+      checkBase64(value);
       writer.bytes(value instanceof Uint8Array ? value : refuse('not a Uint8Array'));
       return;
     case 'bool':

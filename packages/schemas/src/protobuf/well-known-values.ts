@@ -1,4 +1,6 @@
-import { isObject, type Json, setOwn } from '../base/json.ts';
+import { restoreObject } from '../base/base64.ts';
+import { isObject, type Json, setOwn, show } from '../base/json.ts';
+import { refuseData } from '../base/schema-error.ts';
 import { formatTimestamp, parseTimestamp } from '../base/times.ts';
 import { type FieldType, isMessage, type Message } from './model.ts';
 
@@ -44,11 +46,19 @@ const anyValue: Conversion = {
     return kind === 'null_value' ? null : message[kind];
   },
   to: (value) => {
+    if (typeof value === 'bigint' && !fitsDouble(value))
+      refuseData(`${show(value)} would be rounded, because a Value holds a double; pass a string`);
     const message: Record<string, unknown> = {};
     setOwn(message, kindOf(value as Json), value ?? 0);
     return message;
   },
 };
+
+/** Whether an integer is the exact value of a double, or the way that double is printed. */
+function fitsDouble(integer: bigint): boolean {
+  const number = Number(integer);
+  return Number.isFinite(number) && (BigInt(number) === integer || String(number) === String(integer));
+}
 
 function kindOf(value: Json): string {
   if (value === null || value === undefined) return 'null_value';
@@ -100,5 +110,6 @@ export function fromMessage(message: Message, fields: Fields): unknown {
 
 export function toMessage(message: Message, value: unknown): unknown {
   const conversion = conversionOf(message);
-  return conversion === undefined ? value : conversion.to(value);
+  const restored = conversion === wrapper ? value : restoreObject(value);
+  return conversion === undefined ? restored : conversion.to(restored);
 }

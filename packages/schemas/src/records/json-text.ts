@@ -1,7 +1,7 @@
 import { formatExactly, parseExactly, rawJson } from '@streambus/runtime';
-import { exactDigitsOf, type Json, parseJson, setOwn, show } from '../base/json.ts';
+import { checkBase64, toBytes } from '../base/base64.ts';
+import { exactDigitsOf, type Json, parseJson, setOwn } from '../base/json.ts';
 import type { Schema } from '../base/schema.ts';
-import { refuseData } from '../base/schema-error.ts';
 
 /** Formats a decoded record as JSON. Bytes become `{"base64": "…"}`; NaN and infinities become strings. */
 export function formatRecord(value: unknown): string {
@@ -12,14 +12,14 @@ export function formatRecord(value: unknown): string {
  * Parses the output of {@link formatRecord} for `encode`.
  *
  * @param schema - the schema that will encode it. With it, Avro decimals and JSON numbers keep all their digits, and
- * `{"base64": "…"}` stays an object in a JSON record.
+ * `{"base64": "…"}` is encoded as bytes only where the schema allows them.
  * @throws SchemaError INVALID_DATA if it is not JSON
  */
 export function parseRecord(text: string, schema?: Pick<Schema, 'type'>): unknown {
   const rounded = parseJson(text, 'INVALID_DATA');
   const needsDigits = (schema?.type === 'AVRO' || schema?.type === 'JSON') && /[\d.]{16}/.test(text);
   const value = needsDigits ? parseWithAllDigits(text) : rounded;
-  return schema?.type === 'JSON' ? value : revive(value);
+  return schema?.type === 'JSON' ? value : revive(value, schema !== undefined);
 }
 
 function parseWithAllDigits(text: string): Json {
@@ -41,25 +41,19 @@ function toExactNumber(source: string): unknown {
 }
 
 function plain(value: unknown): unknown {
+  if (Object.is(value, -0)) return rawJson('-0.0');
   if (typeof value === 'number') return Number.isFinite(value) ? value : String(value);
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Uint8Array) return { base64: Buffer.from(value).toString('base64') };
   return Array.isArray(value) ? value.map(plain) : mapValues(value, plain);
 }
 
-function revive(value: Json): unknown {
+/** @param hasSchema - whether the encoder may still find an object where base64 is not valid */
+function revive(value: Json, hasSchema: boolean): unknown {
   if (typeof value !== 'object' || value === null || exactDigitsOf(value) !== undefined) return value;
-  if (Array.isArray(value)) return (value as readonly Json[]).map(revive);
-  const { base64, ...others } = value as { readonly [key: string]: Json };
-  const isBytes = typeof base64 === 'string' && Object.keys(others).length === 0;
-  return isBytes ? decodeBase64(base64) : mapValues(value, (part) => revive(part as Json));
-}
-
-/** `Buffer.from` skips what it cannot decode. */
-function decodeBase64(text: string): Uint8Array {
-  const isCut = text.replace(/[\s=]/g, '').length % 4 === 1;
-  if (isCut || !/^[\w+/\s-]*(?:=\s*){0,2}$/.test(text)) refuseData(`${show(text)} is not base64`);
-  return new Uint8Array(Buffer.from(text, 'base64'));
+  if (Array.isArray(value)) return (value as readonly Json[]).map((part) => revive(part, hasSchema));
+  if (!hasSchema) checkBase64(value);
+  return toBytes(value) ?? mapValues(value, (part) => revive(part as Json, hasSchema));
 }
 
 function mapValues(object: object, change: (value: unknown) => unknown): Record<string, unknown> {

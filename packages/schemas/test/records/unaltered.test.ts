@@ -124,3 +124,45 @@ it('resolves two versions of one reference as the registry does', async () => {
   const { schema } = await readRegistered(async (path) => responses[path], '/schemas/ids/7');
   expect(schema.decode(Buffer.from('0.5'))).toBe(0.5);
 });
+
+const strings = { type: 'map', values: 'string' };
+const protobufOf = (type: string): Schema =>
+  parseSchema(
+    'PROTOBUF',
+    `syntax = "proto3"; import "google/protobuf/struct.proto"; import "google/protobuf/wrappers.proto";
+    message R { ${type} f0 = 1; } message Image { string base64 = 1; }`,
+  );
+
+it.each([
+  ['an Avro map', avro(record('R', strings))],
+  ['an optional Avro map', avro(record('R', ['null', strings]))],
+  ['an Avro record', avro(record('R', { type: 'record', name: 'I', fields: [{ name: 'base64', type: 'string' }] }))],
+  ['a Protobuf map', protobufOf('map<string, string>')],
+  ['a message', protobufOf('Image')],
+  ['a Struct', protobufOf('google.protobuf.Struct')],
+  ['a Value', protobufOf('google.protobuf.Value')],
+])('does not take %s with the key base64 for bytes', (_, schema) => {
+  for (const base64 of ['eA==', 'eA', 'not base64!']) {
+    const value = { f0: { base64 } };
+    expect(schema.decode(encodeText(schema, formatRecord(value)))).toEqual(value);
+  }
+});
+
+it('takes base64 for bytes wherever the schema allows them', () => {
+  for (const schema of [avro(record('R', [strings, 'bytes'])), protobufOf('google.protobuf.BytesValue')])
+    expect(schema.decode(encodeText(schema, '{"f0":{"base64":"eA=="}}'))).toEqual({ f0: Uint8Array.of(120) });
+  for (const type of [['null', 'bytes'], { type: 'fixed', name: 'F', size: 1 }])
+    expect(() => encodeText(avro(type), '{"base64":"%"}')).toThrow('"%" is not base64');
+});
+
+it('rejects a bigint that a google.protobuf.Value would round', () => {
+  expect(() => wellKnown.encode({ any: { id: 2n ** 60n + 1n } })).toThrow('1152921504606846977 would be rounded');
+  expect(() => wellKnown.encode({ any: 10n ** 400n })).toThrow('would be rounded');
+  for (const any of [2 ** 60, 1.2345678901234567e20])
+    for (const bytes of [wellKnown.encode({ any: BigInt(any) }), encodeText(wellKnown, formatRecord({ any }))])
+      expect(wellKnown.decode(bytes)).toMatchObject({ any });
+});
+
+it('keeps the sign of zero in the JSON form', () => {
+  expect(avro('double').decode(encodeText(avro('double'), formatRecord(-0)))).toBe(-0);
+});
