@@ -38,15 +38,16 @@ export function connectWithSocket(
     };
     const onClose = (): void =>
       fail(new NetworkError('NETWORK_CLOSED', `${what}: the socket was closed`, { retriable: true }));
-    const timer = nodeClock.setTimer(timeoutMs, () =>
-      fail(new NetworkError('NETWORK_TIMEOUT', `${what}: no response within ${timeoutMs} ms`, { retriable: true })),
-    );
     const socket = open(() => {
       settle();
       socket.setNoDelay(true);
       if (!('encrypted' in socket)) socket.pause();
       resolve(new NodeConnection(socket));
     });
+    // The timer starts after `open`, which may throw and leave no socket to destroy.
+    const timer = nodeClock.setTimer(timeoutMs, () =>
+      fail(new NetworkError('NETWORK_TIMEOUT', `${what}: no response within ${timeoutMs} ms`, { retriable: true })),
+    );
     socket.once('error', onError).once('close', onClose);
   });
 }
