@@ -1,7 +1,7 @@
 import * as operations from '@streambus/client/admin';
 import type { ClusterLink } from '@streambus/client/parts';
 import { checkArray, checkNonEmptyArray, checkString, checkTopics } from '../arguments/check.ts';
-import { toNumber } from '../arguments/with-defaults.ts';
+import { fromString, toNumber } from '../arguments/with-defaults.ts';
 import { describeCode, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSCreateTopicError } from '../errors/errors.ts';
 import { KafkaJSAggregateError } from '../errors/state-errors.ts';
@@ -19,15 +19,28 @@ type Options<Method extends keyof Admin> = Admin[Method] extends (options: infer
   ? Argument
   : never;
 
-/** Changes topics at the controller. @returns the errors by topic */
-function changeTopics(
+/**
+ * Changes topics at the controller. Those that a quota refuses are tried again, because brokers only delay the older
+ * requests of kafkajs (KIP-599).
+ *
+ * @returns the errors by topic
+ */
+function changeTopics<Topic extends { readonly name: string }>(
   link: ClusterLink,
   what: string,
-  change: operations.TopicAttempt,
+  topics: readonly Topic[],
+  attemptFor: (topics: readonly Topic[]) => operations.TopicAttempt,
 ): Promise<operations.Errors<string>> {
-  return withRetries(link, what, async (transport, mayBeApplied) =>
-    retryIfControllerMoved(await change(transport, mayBeApplied)),
-  );
+  const refused = new Map<string, Error>();
+  let attempt = attemptFor(topics);
+  return withRetries(link, what, async (transport, mayBeApplied) => {
+    const throttled = new Map<string, Error>();
+    for (const [name, error] of retryIfControllerMoved(await attempt(transport, mayBeApplied)))
+      (kafkaErrorOf(error) === 'THROTTLING_QUOTA_EXCEEDED' ? throttled : refused).set(name, error);
+    if (throttled.size > 0) attempt = attemptFor(topics.filter(({ name }) => throttled.has(name)));
+    throwIfAny(throttled);
+    return refused;
+  });
 }
 
 export async function createTopics(link: ClusterLink, options: Options<'createTopics'>): Promise<boolean> {
@@ -36,10 +49,8 @@ export async function createTopics(link: ClusterLink, options: Options<'createTo
   const names = checkArray(topics, 'topics').map(({ topic }) => topic);
   checkTopics(names);
   const wanted = topics.map(toNewTopic);
-  const refused = await changeTopics(
-    link,
-    `create the topics ${names.join(', ')}`,
-    operations.creationAttempt(wanted, { timeoutMs, validateOnly }),
+  const refused = await changeTopics(link, `create the topics ${names.join(', ')}`, wanted, (pending) =>
+    operations.creationAttempt(pending, { timeoutMs, validateOnly }),
   );
   const reasons = [...refused.values()];
   if (reasons.some((error) => kafkaErrorOf(error) !== 'TOPIC_ALREADY_EXISTS')) {
@@ -51,19 +62,22 @@ export async function createTopics(link: ClusterLink, options: Options<'createTo
   return true;
 }
 
-/** kafkajs accepts a count as a numeric string. Other values, such as NaN, stay invalid instead of selecting a default. */
-function fromString<Count extends number | undefined>(count: Count): Count | number {
-  return typeof count === 'string' && /^-?\d+$/.test(count) ? Number(count) : count;
+function toIds(ids: number[]): number[] {
+  return checkArray(ids, 'replicas').map(fromString);
 }
 
 function toNewTopic(config: ITopicConfig): operations.NewTopic {
-  const { topic, configEntries } = config;
+  const { topic, configEntries, replicaAssignment } = config;
+  checkArray(replicaAssignment ?? [], `replicaAssignment of ${topic}`);
   checkConfigEntries(configEntries ?? [], topic);
   return {
     name: topic,
     partitions: fromString(config.numPartitions),
     replicas: fromString(config.replicationFactor),
-    assignments: config.replicaAssignment,
+    assignments: replicaAssignment?.map(({ partition, replicas }) => ({
+      partition: fromString(partition),
+      replicas: toIds(replicas),
+    })),
     configs: configEntries?.map(({ name, value }) => [name, value]),
   };
 }
@@ -76,7 +90,12 @@ export async function deleteTopics(link: ClusterLink, options: Options<'deleteTo
   const refused = await changeTopics(
     link,
     `delete the topics ${names.join(', ')}`,
-    operations.deletionAttempt(names, { timeoutMs }),
+    names.map((name) => ({ name })),
+    (pending) =>
+      operations.deletionAttempt(
+        pending.map(({ name }) => name),
+        { timeoutMs },
+      ),
   );
   for (const name of names) if (!refused.has(name)) link.forgetTopic(name);
   throwIfAny(refused);
@@ -89,10 +108,12 @@ export async function createPartitions(link: ClusterLink, options: Options<'crea
   const wanted = topicPartitions.map(({ topic, count, assignments }) => ({
     name: topic,
     count: fromString(count),
-    assignments: assignments?.length ? assignments : undefined,
+    assignments: assignments?.length ? checkArray(assignments, `assignments of ${topic}`).map(toIds) : undefined,
   }));
   throwIfAny(
-    await changeTopics(link, 'create partitions', operations.growthAttempt(wanted, { timeoutMs, validateOnly })),
+    await changeTopics(link, 'create partitions', wanted, (pending) =>
+      operations.growthAttempt(pending, { timeoutMs, validateOnly }),
+    ),
   );
   await link.refresh();
   return true;

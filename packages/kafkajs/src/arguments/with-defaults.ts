@@ -22,3 +22,8 @@ export function toNumber(name: string, value: unknown): number | undefined {
   if (Number.isNaN(number)) throw invalid(name, value, 'a number');
   return number;
 }
+
+/** Converts an integer in a string. Other values, such as NaN, stay invalid instead of selecting a default. */
+export function fromString<Value extends number | undefined>(value: Value): Value | number {
+  return typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : value;
+}

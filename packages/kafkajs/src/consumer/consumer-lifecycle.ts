@@ -339,7 +339,7 @@ export class ConsumerLifecycle {
 
 function mayRestart(error: Error): boolean {
   if (error instanceof KafkaJSNumberOfRetriesExceeded) return true;
-  for (let each: unknown = error; each instanceof Error; each = each.cause)
+  for (let each: unknown = error; typeof each === 'object' && each !== null; each = Reflect.get(each, 'cause'))
     if ('retriable' in each && each.retriable === true) return true;
   return false;
 }

@@ -1,7 +1,7 @@
 import { ClientError, type ClusterLink, type GroupMember } from '@streambus/client/parts';
 import { type Clock, delay, fallbackTo, toError } from '@streambus/runtime';
 import { backoffAfter, retriesOf } from '../connection/retry-times.ts';
-import { convertError, protocolErrorOf } from '../errors/convert-error.ts';
+import { convertCommitError, convertError, isGroupMissing, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
 import { consumerEvents } from '../events/event-names.ts';
@@ -13,7 +13,7 @@ import { type AssignedPartition, partitionName } from './assigned-partition.ts';
 import { Committer } from './committer.ts';
 import { emitIdleFetchEvents } from './fetch-events.ts';
 import type { Generation } from './generation.ts';
-import { GroupMembership, type MembershipSettings, membershipProblem } from './group-membership.ts';
+import { callsForRejoin, GroupMembership, type MembershipSettings, membershipProblem } from './group-membership.ts';
 import { GroupOffsets } from './group-offsets.ts';
 import { Heartbeats } from './heartbeats.ts';
 import type { ReaderSettings, TakenBatch } from './partition-reader.ts';
@@ -151,7 +151,7 @@ export class ConsumerRun implements RunningMember {
       await this.#committer.commit(this.assigned, topics);
     } catch (thrown) {
       this.#handleCoordinatorError(thrown, generation);
-      throw convertError(thrown);
+      throw convertCommitError(thrown);
     }
   }
 
@@ -275,7 +275,7 @@ export class ConsumerRun implements RunningMember {
 
   /** Handles a coordinator error, which may mean that the group is rebalancing or that the coordinator has moved. */
   #handleCoordinatorError(thrown: unknown, generation: Generation | undefined): void {
-    const problem = membershipProblem(thrown);
+    const problem = isGroupMissing(thrown) ? 'rebalancing' : membershipProblem(thrown);
     // The error may belong to a generation that has already ended.
     if (generation?.isOver === true) return;
     if (problem === 'unknown member') this.#membership.forget();
@@ -328,7 +328,7 @@ export class ConsumerRun implements RunningMember {
       await this.#autoCommit();
     } catch (thrown) {
       await this.#autoCommit();
-      if (!generation.isOver) await this.#backOff(partition, thrown);
+      if (!generation.isOver) await this.#backOff(generation, partition, thrown);
     } finally {
       // Fetch the unprocessed rest of the batch again.
       if (!partition.isStale && partition.position !== batch.nextOffset) generation.reader.begin(partition);
@@ -337,8 +337,10 @@ export class ConsumerRun implements RunningMember {
   }
 
   /** Backs off after a handler failure, before the message is redelivered. @throws if no retry is left */
-  async #backOff(partition: AssignedPartition, thrown: unknown): Promise<void> {
-    this.#requireRetriable(thrown, ++partition.failures);
+  async #backOff(generation: Generation, partition: AssignedPartition, thrown: unknown): Promise<void> {
+    partition.failures++;
+    if (callsForRejoin(thrown)) generation.end();
+    else this.#requireRetriable(thrown, partition.failures);
     await delay(this.#parts.clock, backoffAfter(partition.failures, this.#parts.retry), this.#stopping.signal).catch(
       () => {},
     );

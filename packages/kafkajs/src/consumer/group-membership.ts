@@ -38,6 +38,18 @@ export function membershipProblem(thrown: unknown): MembershipProblem {
   return isRebalancing ? 'rebalancing' : undefined;
 }
 
+const rejoinTypes: ReadonlySet<unknown> = new Set([
+  'REBALANCE_IN_PROGRESS',
+  'NOT_COORDINATOR_FOR_GROUP',
+  'ILLEGAL_GENERATION',
+  'UNKNOWN_MEMBER_ID',
+]);
+
+/** Whether kafkajs rejoins the group when a handler throws this, such as the error of a transaction's `sendOffsets`. */
+export function callsForRejoin(thrown: unknown): boolean {
+  return rejoinTypes.has((thrown as { readonly type?: unknown } | undefined)?.type);
+}
+
 /** A member of a classic group that uses the partition assigners of kafkajs. */
 export class GroupMembership {
   readonly #link: ClusterLink;

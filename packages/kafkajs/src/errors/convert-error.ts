@@ -51,6 +51,22 @@ const codesOfClient: { readonly [Code in ClientError['code']]?: number } = {
   CLIENT_TOO_LARGE: errorCodes.MESSAGE_TOO_LARGE,
 };
 
+/** Brokers respond with the second code to the older request versions of kafkajs. */
+const olderCodes: ReadonlyMap<number, number> = new Map([
+  [errorCodes.PRODUCER_FENCED, errorCodes.INVALID_PRODUCER_EPOCH],
+]);
+
+/** Whether a commit was refused because the member's group no longer exists. */
+export function isGroupMissing(thrown: unknown): thrown is ClientError {
+  return thrown instanceof ClientError && thrown.kafkaError === 'GROUP_ID_NOT_FOUND';
+}
+
+/** Converts the error of an offset commit. For a missing group, the request versions of kafkajs get ILLEGAL_GENERATION. */
+export function convertCommitError(thrown: unknown): Error {
+  if (!isGroupMissing(thrown)) return convertError(thrown);
+  return new KafkaJSProtocolError(describeCode(errorCodes.ILLEGAL_GENERATION, thrown.message), { cause: thrown });
+}
+
 function convertOne(error: ClientError): KafkaJSError {
   const { kafkaError, retriable, code } = error;
   // kafkajs calls the `tls` option `ssl`.
@@ -59,7 +75,7 @@ function convertOne(error: ClientError): KafkaJSError {
   if (kafkaCode !== undefined) {
     // The client gives up on a missing topic, while kafkajs reports it as retriable.
     const options = { retriable: retriable || code === 'CLIENT_TOPIC_MISSING', cause: error };
-    return new KafkaJSProtocolError({ ...describeCode(kafkaCode), message }, options);
+    return new KafkaJSProtocolError({ ...describeCode(olderCodes.get(kafkaCode) ?? kafkaCode), message }, options);
   }
   if (code === 'CLIENT_LOGIN') return new KafkaJSSASLAuthenticationError(message, { cause: error });
   if (code === 'CLIENT_UNREACHABLE' || code === 'CLIENT_TLS') return connectionError(error, message);

@@ -6,7 +6,7 @@ import {
 import { checkOffsets } from '../consumer/check-arguments.ts';
 import type { OffsetToCommit } from '../consumer/group-offsets.ts';
 import type { RunningMember } from '../consumer/running-members.ts';
-import { convertError } from '../errors/convert-error.ts';
+import { convertCommitError, convertError } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Offsets } from '../types/topics.ts';
 
@@ -82,8 +82,9 @@ export class OpenTransaction {
       const withIds = offsets.map((each) => ({ ...each, topicId: member?.topicIdOf(each.topic, each.partition) }));
       await this.#transaction.commitOffsets(member?.identity ?? { groupId }, withIds);
     } catch (thrown) {
-      this.#refusal ??= thrown;
-      throw convertError(thrown);
+      const error = convertCommitError(thrown);
+      this.#refusal ??= error;
+      throw error;
     }
   }
 

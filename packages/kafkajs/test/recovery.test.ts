@@ -1,0 +1,80 @@
+import { connect } from '@streambus/client';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type EachBatchPayload, KafkaJSProtocolError } from '../src/index.ts';
+import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
+
+const clients = useBroker();
+
+/** Runs a consumer whose first batch goes to `fail`. @returns its events up to the next batch or crash */
+async function runFailing(fail: (topic: string, payload: EachBatchPayload) => Promise<void>, kafka = clients.kafka()) {
+  const testTopic = await clients.broker.topic();
+  await testTopic.send('a');
+  const consumer = await clients.consumer(testTopic.name, { retry: { initialRetryTime: 1, retries: 0 } }, kafka);
+  const [joins, crashes] = [payloadsOf(consumer, 'GROUP_JOIN'), payloadsOf(consumer, 'CRASH')];
+  const ended = Promise.withResolvers<void>();
+  consumer.on(consumer.events.CRASH, () => ended.resolve());
+  let calls = 0;
+  const eachBatch = async (payload: EachBatchPayload) => (calls++ ? ended.resolve() : fail(testTopic.name, payload));
+  await consumer.run({ autoCommit: false, eachBatch });
+  await ended.promise;
+  return { joins: joins.length, crashes };
+}
+
+const offsetsOf = (topic: string) => ({ topics: [{ topic, partitions: [{ partition: 0, offset: '1' }] }] });
+
+describe('a consumer rejoins', () => {
+  it.for(['REBALANCE_IN_PROGRESS', 'NOT_COORDINATOR_FOR_GROUP', 'ILLEGAL_GENERATION', 'UNKNOWN_MEMBER_ID'])(
+    'if its handler throws %s',
+    async (type) => {
+      const error = new KafkaJSProtocolError(Object.assign(new Error('refused'), { type }));
+      expect(await runFailing(() => Promise.reject(error))).toEqual({ joins: 2, crashes: [] });
+    },
+  );
+
+  it.for(['UNKNOWN_MEMBER_ID', 'GROUP_ID_NOT_FOUND'] as const)('if sendOffsets gets %s', async (refusal) => {
+    const kafka = clients.kafka();
+    const producer = await clients.producer({ transactionalId: refusal }, kafka);
+    const events = await runFailing(async (topic) => {
+      await clients.broker.failRequests('TxnOffsetCommit', refusal, { groupId: topic });
+      const transaction = await producer.transaction();
+      await transaction.sendOffsets({ consumerGroupId: topic, ...offsetsOf(topic) }).finally(() => transaction.abort());
+    }, kafka);
+    expect(events).toEqual({ joins: 2, crashes: [] });
+  });
+
+  it('if a commit finds its group deleted', async () => {
+    let error: unknown;
+    const events = await runFailing(async (topic, { commitOffsetsIfNecessary }) => {
+      await clients.broker.failRequests('OffsetCommit', 'GROUP_ID_NOT_FOUND', { groupId: topic });
+      error = await commitOffsetsIfNecessary(offsetsOf(topic)).catch((thrown) => thrown);
+      throw new Error('wrapped by the application');
+    });
+    expect(events).toEqual({ joins: 2, crashes: [] });
+    expect(error).toMatchObject({ type: 'ILLEGAL_GENERATION', code: 22 });
+  });
+});
+
+it('a consumer restarts if the cause of a crash is a retriable object that is not an Error', async () => {
+  const { crashes } = await runFailing(() => Promise.reject(new TypeError('failed', { cause: { retriable: true } })));
+  expect(crashes).toMatchObject([{ restart: true }]);
+});
+
+it('a fenced producer fails with INVALID_PRODUCER_EPOCH', async () => {
+  const { name: topic } = await clients.broker.topic();
+  const transaction = await (await clients.producer({ transactionalId: topic })).transaction();
+  await transaction.send({ topic, messages: [{ value: 'a' }] });
+  await (await (await clients.producer({ transactionalId: topic })).transaction()).abort();
+  await expect(transaction.commit()).rejects.toMatchObject({ type: 'INVALID_PRODUCER_EPOCH', code: 47 });
+});
+
+it('createTopics repeats only the topics that a quota has refused', async () => {
+  const clientId = 'throttled';
+  const client = connect(clients.broker.bootstrap);
+  onTestFinished(async () => void (await client.close()));
+  await client.admin.setQuotas({ clientId }, { controller_mutation_rate: 1 });
+  const admin = disconnectLater(clients.kafka({ clientId }).admin());
+  // The first topic exceeds the burst of 11 partitions.
+  const topics = [{ topic: 'large', numPartitions: 12 }, { topic: 'small' }];
+  expect(await admin.createTopics({ topics })).toBe(true);
+  expect(await admin.listTopics()).toEqual(expect.arrayContaining(['large', 'small']));
+});
