@@ -2,6 +2,7 @@ import { nodeClock } from '@streambus/runtime/node';
 import { adminEvents } from './admin/admin-events.ts';
 import type { Admin, AdminConfig } from './admin/admin-types.ts';
 import { createAdmin } from './admin/create-admin.ts';
+import { copyConsumerConfig, copyKafkaConfig, copyProducerConfig } from './arguments/copy-options.ts';
 import { withDefaults } from './arguments/with-defaults.ts';
 import type { RequestEvents } from './connection/observe-requests.ts';
 import { retriesOf } from './connection/retry-times.ts';
@@ -30,19 +31,19 @@ const states = new WeakMap<Kafka, KafkaState>();
 export class Kafka {
   constructor(config: KafkaConfig) {
     const logger = createLogger(nodeClock, config.logLevel, config.logCreator);
-    states.set(this, { config, logger, members: new RunningMembers() });
+    states.set(this, { config: copyKafkaConfig(config), logger, members: new RunningMembers() });
   }
 
   producer(config: ProducerConfig = {}): Producer {
     const { members, ...common } = openSession(this, 'Producer', producerEvents, config.retry);
-    return createProducer({ ...common, members, config });
+    return createProducer({ ...common, members, config: copyProducerConfig(config) });
   }
 
   consumer(config: ConsumerConfig): Consumer {
     const { retry, ...common } = openSession(this, 'Consumer', consumerEvents, config?.retry);
     // As in kafkajs, handlers inherit the client's `retries` only if the consumer has its own `retry` option.
     const handlerRetry = config?.retry ? (retry ?? {}) : { ...retry, retries: retriesOf() };
-    return createConsumer({ ...common, config, retry: handlerRetry });
+    return createConsumer({ ...common, config: copyConsumerConfig(config), retry: handlerRetry });
   }
 
   admin(config: AdminConfig = {}): Admin {

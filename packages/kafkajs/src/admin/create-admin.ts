@@ -1,6 +1,7 @@
 import { readMetadata, withRetries } from '@streambus/client/admin';
 import type { ClusterLink } from '@streambus/client/parts';
 import { checkArray } from '../arguments/check.ts';
+import { snapshot } from '../arguments/snapshot.ts';
 import type { Session } from '../connection/session.ts';
 import { describeGroups } from '../consumer/describe-groups.ts';
 import { converting } from '../errors/convert-error.ts';
@@ -10,6 +11,7 @@ import type { Logger } from '../types/logger.ts';
 import { createAcls, deleteAcls, describeAcls } from './acls.ts';
 import { adminEvents } from './admin-events.ts';
 import type { Admin } from './admin-types.ts';
+import { argumentFields } from './argument-fields.ts';
 import { alterConfigs, describeConfigs } from './configs.ts';
 import { deleteTopicRecords } from './delete-records.ts';
 import { deleteGroups, fetchOffsets, listGroups, resetOffsets, setOffsets } from './groups.ts';
@@ -33,7 +35,11 @@ export function createAdmin({ session, emitter, logger }: AdminDependencies): Ad
   const calling =
     <Arguments extends unknown[], Result>(call: (link: ClusterLink, ...options: Arguments) => Promise<Result>) =>
     (...options: Arguments): Promise<Result> =>
-      converting(async () => call(await session.link(), ...options));
+      converting(async () => {
+        // Only the first argument of a call can be an array or have fields.
+        const copies = [snapshot(options[0], argumentFields), ...options.slice(1)] as Arguments;
+        return call(await session.link(), ...copies);
+      });
   return {
     async connect() {
       await session.connect();

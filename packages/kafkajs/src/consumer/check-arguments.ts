@@ -9,7 +9,7 @@ export function topicsOf(subscription: ConsumerSubscribeTopics | ConsumerSubscri
   const { topic, topics } = subscription as Partial<ConsumerSubscribeTopics & ConsumerSubscribeTopic>;
   if (!topics && !topic) throw invalid('topics', topics, 'an array of names or regular expressions');
   if (topics) checkArray(topics, 'topics');
-  const all = topics || [topic as string | RegExp];
+  const all = topics ? [...topics] : [topic as string | RegExp];
   for (const one of all) {
     if (!(one instanceof RegExp) && (typeof one !== 'string' || one === ''))
       throw invalid('topic', one, 'a non-empty string or a regular expression');

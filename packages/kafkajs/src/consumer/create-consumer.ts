@@ -1,4 +1,5 @@
 import { checkString, invalid } from '../arguments/check.ts';
+import { copyRunConfig } from '../arguments/copy-options.ts';
 import { consumerEvents } from '../events/event-names.ts';
 import type { Consumer } from '../types/consumer.ts';
 import { checkOffset, checkPlace } from './check-arguments.ts';
@@ -20,7 +21,7 @@ export function createConsumer(dependencies: ConsumerDependencies): Consumer {
     disconnect: () => lifecycle.disconnect(),
     subscribe: (subscription) => lifecycle.subscribe(subscription),
     stop: () => lifecycle.stop(),
-    run: (run = {}) => lifecycle.run(run),
+    run: async (run = {}) => lifecycle.run(copyRunConfig(run)),
     commitOffsets: (offsets = []) => lifecycle.commitOffsets(offsets),
     seek: (place) => {
       checkPlace(place);

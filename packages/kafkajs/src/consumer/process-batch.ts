@@ -1,5 +1,6 @@
 import { callHandler } from '@streambus/client/parts';
 import { toError } from '@streambus/runtime';
+import { copyOffsets } from '../arguments/copy-options.ts';
 import { KafkaJSError } from '../errors/errors.ts';
 import type { ConsumerRunConfig, EachBatchPayload, EachMessagePayload } from '../types/consumer.ts';
 import type { Logger } from '../types/logger.ts';
@@ -98,7 +99,7 @@ async function wholeBatch(
       pause: () => context.pause(partition),
       async commitOffsetsIfNecessary(offsets) {
         if (offsets) checkOffsets(offsets);
-        await (offsets ? context.commit(offsets) : context.commitIfNecessary());
+        await (offsets ? context.commit(copyOffsets(offsets)) : context.commitIfNecessary());
       },
       uncommittedOffsets: () => ({ topics: context.uncommitted() }),
       isRunning() {

@@ -1,6 +1,7 @@
 import type { BatchCodec } from '@streambus/client/parts';
 import { codecToSend } from '../compression/codecs.ts';
 import type { ProducerBatch } from '../types/producer.ts';
+import { detachMessages } from './copy-batch.ts';
 
 /** Loads the compression codec of each send, without changing their order. */
 export class Compressor {
@@ -10,12 +11,16 @@ export class Compressor {
   #queued: Promise<void> | undefined;
 
   /** Calls `send` with the codec of the batch, after all earlier calls. */
-  withCodec<T>({ compression }: ProducerBatch, send: (codec: BatchCodec | undefined) => Promise<T>): Promise<T> {
-    const type = compression ?? 0;
-    if (this.#queued === undefined && type === this.#type) return send(this.#codec);
+  withCodec<T>(
+    batch: ProducerBatch,
+    send: (batch: ProducerBatch, codec: BatchCodec | undefined) => Promise<T>,
+  ): Promise<T> {
+    const type = batch.compression ?? 0;
+    if (this.#queued === undefined && type === this.#type) return send(batch, this.#codec);
+    const detached = { ...batch, topicMessages: detachMessages(batch.topicMessages ?? []) };
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     const queued = this.#switchTo(type)
-      .then(() => resolve(send(this.#codec)))
+      .then(() => resolve(send(detached, this.#codec)))
       .catch(reject)
       .finally(() => {
         if (this.#queued === queued) this.#queued = undefined;

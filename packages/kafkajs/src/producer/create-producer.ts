@@ -1,4 +1,5 @@
 import { Producer as ClientProducer, type ClusterLink, TransactionalProducer } from '@streambus/client/parts';
+import { copyOffsets } from '../arguments/copy-options.ts';
 import { withDefaults } from '../arguments/with-defaults.ts';
 import { retriesOf } from '../connection/retry-times.ts';
 import type { Session } from '../connection/session.ts';
@@ -61,8 +62,8 @@ export function createProducer(parts: ProducerDependencies): Producer {
 
 /** Does not throw for a missing record, which `checkBatch` reports. */
 function toBatch(record: ProducerRecord): ProducerBatch {
-  const { topic, messages, ...options } = record ?? {};
-  return { ...options, topicMessages: [{ topic, messages }] };
+  const { topic, messages, acks, compression } = record ?? {};
+  return { acks, compression, topicMessages: [{ topic, messages }] } as ProducerBatch;
 }
 
 class RunningProducer {
@@ -131,11 +132,11 @@ class RunningProducer {
     emitter.emit(producerEvents.DISCONNECT);
   }
 
-  send(batch: ProducerBatch, isIdempotent: boolean): Promise<RecordMetadata[]> {
-    return reportingFailures(batch, () => {
+  send(argument: ProducerBatch, isIdempotent: boolean): Promise<RecordMetadata[]> {
+    return reportingFailures(argument, (batch) => {
       checkBatch(batch, isIdempotent);
       const { sender, compressor } = this.#requireConnected();
-      return compressor.withCodec(batch, (codec) => sender.send(batch, codec));
+      return compressor.withCodec(batch, (ready, codec) => sender.send(ready, codec));
     });
   }
 
@@ -168,19 +169,20 @@ class RunningProducer {
       producer.compressWith(codec);
       return open.send(topic, record);
     });
-    const sendBatch = (batch: ProducerBatch): Promise<RecordMetadata[]> =>
-      reportingFailures(batch, () => {
+    const sendBatch = (argument: ProducerBatch): Promise<RecordMetadata[]> =>
+      reportingFailures(argument, (batch) => {
         open.requireActive();
         checkBatch(batch, true);
         this.#requireConnected();
-        return open.track(compressor.withCodec(batch, (codec) => sender.send(batch, codec)));
+        return open.track(compressor.withCodec(batch, (ready, codec) => sender.send(ready, codec)));
       });
     return {
       sendBatch,
       send: (record) => sendBatch(toBatch(record)),
       sendOffsets: async (offsets) => {
         open.requireActive();
-        const { consumerGroupId, topics } = offsets;
+        const { consumerGroupId } = offsets;
+        const { topics } = copyOffsets(offsets);
         if (!consumerGroupId || !Array.isArray(topics))
           throw new KafkaJSNonRetriableError('sendOffsets needs consumerGroupId and topics');
         await open.sendOffsets(consumerGroupId, { topics }, () =>

@@ -13,6 +13,7 @@ import { partitionMetadataOf } from '../topics/partition-metadata.ts';
 import type { Logger } from '../types/logger.ts';
 import type { Message } from '../types/messages.ts';
 import type { ICustomPartitioner, ProducerBatch, RecordMetadata, TopicMessages } from '../types/producer.ts';
+import { copyBatch, detachMessages, originalOf } from './copy-batch.ts';
 import type { PartitionLogs } from './partition-logs.ts';
 import { maxWindowBytes, type SendWindow } from './send-window.ts';
 
@@ -46,7 +47,7 @@ export class MessageSender {
   }
 
   async send({ topicMessages = [], acks }: ProducerBatch, codec: BatchCodec | undefined): Promise<RecordMetadata[]> {
-    const sends = this.#startNow(topicMessages, codec) ?? (await this.#enqueue(topicMessages, codec));
+    const sends = this.#startNow(topicMessages, codec) ?? (await this.#enqueue(detachMessages(topicMessages), codec));
     if (acks !== 0) return this.#collectResults(sends);
     this.#collectResults(sends).catch(({ message }) =>
       this.#parts.logger.error(`Messages without acknowledgement were not written: ${message}`),
@@ -146,7 +147,7 @@ export class MessageSender {
       else {
         failure ??= result.reason;
         const outcome = result.reason instanceof ClientError ? result.reason.outcome : 'rejected';
-        failed.push({ topic, message, outcome });
+        failed.push({ topic, message: originalOf(message), outcome });
       }
     }
     if (failed.length === 0)
@@ -163,16 +164,21 @@ export class MessageSender {
 }
 
 /**
- * Runs a `send` call. If it fails before any message was passed to the client, all of them become `failedMessages`.
+ * Runs a `send` call on a copy of its argument. If it fails before any message was passed to the client, all of them
+ * become `failedMessages`.
  */
-export async function reportingFailures<T>(batch: ProducerBatch, send: () => Promise<T>): Promise<T> {
+export async function reportingFailures<T>(
+  argument: ProducerBatch,
+  send: (batch: ProducerBatch) => Promise<T>,
+): Promise<T> {
+  const batch = copyBatch(argument);
   try {
-    return await send();
+    return await send(batch);
   } catch (thrown) {
     const error = toError(thrown);
     if ('failedMessages' in error) throw error;
     // The arguments may be malformed, because that may be what caused the error.
-    const batches = Array.isArray(batch?.topicMessages) ? batch.topicMessages : [];
+    const batches = Array.isArray(batch.topicMessages) ? batch.topicMessages : [];
     const failedMessages = batches.flatMap((one): FailedMessage<Message>[] =>
       Array.isArray(one?.messages)
         ? one.messages.map((message) => ({ topic: one.topic, message, outcome: 'rejected' }))

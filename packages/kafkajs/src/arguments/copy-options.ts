@@ -1,0 +1,116 @@
+import type { KafkaConfig, Mechanism, SASLOptions } from '../types/connection.ts';
+import type { ConsumerConfig, ConsumerRunConfig } from '../types/consumer.ts';
+import type { ProducerConfig } from '../types/producer.ts';
+import type { Offsets } from '../types/topics.ts';
+import { type Fields, snapshot } from './snapshot.ts';
+import { toNumber } from './with-defaults.ts';
+
+const kafkaFields: Fields<KafkaConfig> = {
+  brokers: true,
+  ssl: true,
+  sasl: true,
+  clientId: true,
+  connectionTimeout: true,
+  authenticationTimeout: true,
+  reauthenticationThreshold: true,
+  requestTimeout: true,
+  enforceRequestTimeout: true,
+  retry: true,
+  socketFactory: true,
+  logLevel: true,
+  logCreator: true,
+};
+
+const saslFields: Fields<SASLOptions | Mechanism> = {
+  mechanism: true,
+  authenticationProvider: true,
+  username: true,
+  password: true,
+  authorizationIdentity: true,
+  accessKeyId: true,
+  secretAccessKey: true,
+  sessionToken: true,
+  oauthBearerProvider: true,
+};
+
+const producerFields: Fields<ProducerConfig> = {
+  createPartitioner: true,
+  retry: true,
+  metadataMaxAge: true,
+  allowAutoTopicCreation: true,
+  idempotent: true,
+  transactionalId: true,
+  transactionTimeout: true,
+  maxInFlightRequests: true,
+};
+
+const consumerFields: Fields<ConsumerConfig> = {
+  groupId: true,
+  partitionAssigners: true,
+  metadataMaxAge: true,
+  sessionTimeout: true,
+  rebalanceTimeout: true,
+  heartbeatInterval: true,
+  maxBytesPerPartition: true,
+  minBytes: true,
+  maxBytes: true,
+  maxWaitTimeInMs: true,
+  retry: true,
+  allowAutoTopicCreation: true,
+  maxInFlightRequests: true,
+  readUncommitted: true,
+  checkCrcs: true,
+  rackId: true,
+};
+
+const runFields: Fields<ConsumerRunConfig> = {
+  autoCommit: true,
+  autoCommitInterval: true,
+  autoCommitThreshold: true,
+  eachBatchAutoResolve: true,
+  partitionsConsumedConcurrently: true,
+  eachBatch: true,
+  eachMessage: true,
+};
+
+/** kafkajs also sends `metadata`, although its types omit it. */
+const offsetFields: Fields<Offsets | { metadata: string }> = {
+  topics: true,
+  topic: true,
+  partitions: true,
+  partition: true,
+  offset: true,
+  metadata: true,
+};
+
+export function copyKafkaConfig(config: KafkaConfig): KafkaConfig {
+  const copy = snapshot(config, kafkaFields);
+  const { ssl, sasl, retry } = copy;
+  if (retry) copy.retry = { ...retry };
+  if (sasl) copy.sasl = snapshot(sasl, saslFields);
+  if (ssl && typeof ssl === 'object') {
+    const options = Object.entries(ssl).map(([name, value]) => [name, Array.isArray(value) ? [...value] : value]);
+    copy.ssl = Object.fromEntries(options);
+  }
+  return copy;
+}
+
+export function copyProducerConfig(config: ProducerConfig): ProducerConfig {
+  return snapshot(config, producerFields);
+}
+
+export function copyConsumerConfig(config: ConsumerConfig): ConsumerConfig {
+  return snapshot(config, consumerFields);
+}
+
+/** @throws KafkaJSNonRetriableError if a commit option is not a number */
+export function copyRunConfig(config: ConsumerRunConfig): ConsumerRunConfig {
+  const copy = snapshot(config, runFields);
+  for (const name of ['autoCommitInterval', 'autoCommitThreshold'] as const)
+    copy[name] = toNumber(name, copy[name]) ?? null;
+  return copy;
+}
+
+export function copyOffsets(offsets: Offsets): Offsets {
+  return snapshot(offsets, offsetFields);
+}
