@@ -161,6 +161,33 @@ describe('tombstones', () => {
     expect(world.losses()).toEqual([expect.stringContaining('may have missed tombstones from offset 1 on')]);
   });
 
+  it('are not ruled out by a recent record that was fetched but not copied', async () => {
+    const { clock, partition, respond, losses } = await newCopy();
+    await respond([plain(0)]);
+    await clock.advance(2 * deleteRetentionMs);
+    const damaged = plain(1).fill(0xff, 17, 21);
+    await respond([damaged, plain(2), plain(3, clock.wallTimeMs())]);
+    expect(partition.logEndOffset).toBe(1);
+    await respond([plain(3, clock.wallTimeMs())]);
+    expect(partition.logEndOffset).toBe(4);
+    expect(losses()).toEqual([expect.stringContaining('may have missed tombstones from offset 1 on')]);
+  });
+
+  it('stay reported until the copy begins after the last range that may have had one', async () => {
+    const { clock, partition, respond, losses } = await newCopy();
+    await respond([plain(0)]);
+    await clock.advance(2 * deleteRetentionMs);
+    await respond([plain(5), plain(6)], { stable: 7, end: 7 });
+    await clock.advance(2 * deleteRetentionMs);
+    await respond([plain(9), plain(12)], { stable: 13, end: 13 });
+    for (const startOffset of [7, 10]) {
+      await clock.until(partition.deleteRecordsBefore(startOffset));
+      expect(losses()).toEqual([expect.stringContaining('may have missed tombstones')]);
+    }
+    await clock.until(partition.deleteRecordsBefore(13));
+    expect(losses()).toEqual([]);
+  });
+
   it('are not missed by a copy that was caught up, has a recent record, or skips no offset', async () => {
     const { clock, partition, respond, restart, losses } = await newCopy();
     await respond([plain(0)]);

@@ -86,7 +86,7 @@ export class PartitionCopy {
     this.#parts = parts;
     this.#notes = new PartitionNotes(parts.store, partition);
     this.#tombstones = new TombstoneCheck(partition, parts.clock);
-    this.#tombstones.advance(this.#notes.createdMs);
+    this.#tombstones.advance(this.#notes.createdMs, 0);
     this.#completeMs = parts.clock.monotonicMs();
     void this.#open();
   }
@@ -94,7 +94,8 @@ export class PartitionCopy {
   async #open(): Promise<void> {
     this.#isOpen = false;
     this.#lastBatch = await readLastBatch(this.partition);
-    this.#tombstones.advance(this.#lastBatch?.timestampMs ?? 0);
+    if (this.#lastBatch !== undefined)
+      this.#tombstones.advance(this.#lastBatch.timestampMs, this.#lastBatch.offset + 1);
     this.#isOpen = true;
   }
 
@@ -162,7 +163,7 @@ export class PartitionCopy {
   needsRetention({ records }: FetchedPartition): boolean {
     if (records === null) return false;
     const fromOffset = Math.max(this.#startOffset, this.partition.logEndOffset);
-    return this.#tombstones.hasGap(records, fromOffset) && this.#notes.tombstoneLoss === undefined;
+    return this.#tombstones.hasGap(records, fromOffset);
   }
 
   /**
@@ -211,7 +212,8 @@ export class PartitionCopy {
     }
     this.#noteProgress(askedMs);
     const { clock } = this.#parts;
-    if (wasEmpty || this.isCaughtUp) this.#tombstones.advance(clock.wallTimeMs() - (clock.monotonicMs() - askedMs));
+    const askedWallMs = clock.wallTimeMs() - (clock.monotonicMs() - askedMs);
+    if (wasEmpty || this.isCaughtUp) this.#tombstones.advance(askedWallMs, wasEmpty ? 0 : this.partition.logEndOffset);
     return 'fetch';
   }
 
@@ -277,8 +279,10 @@ export class PartitionCopy {
     }
     const isUnknown = retentionMs === undefined && this.#tombstones.hasGap(batches, fromOffset);
     const loss = this.#tombstones.findGap(batches, fromOffset, isUnknown ? 0 : lowestRetentionMs);
-    if (loss === undefined || notes.tombstoneLoss !== undefined) return true;
-    void this.#writeNotes(() => notes.addTombstoneLoss(loss));
+    if (loss === undefined || loss.toOffset <= (notes.tombstoneLoss?.toOffset ?? 0)) return true;
+    // One note covers the whole backlog, whose next responses would each need another.
+    const toOffset = Math.max(loss.toOffset, this.#stableOffset);
+    void this.#writeNotes(() => notes.addTombstoneLoss({ ...loss, toOffset }));
     return false;
   }
 

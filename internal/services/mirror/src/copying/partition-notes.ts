@@ -86,14 +86,14 @@ export class PartitionNotes {
     return this.#lastRetained(this.#allGapMembers.filter(isOfRestore));
   }
 
-  /** The first range in which compaction in the source cluster may have removed tombstones before they were copied. */
+  /** The range in which compaction in the source cluster may have removed tombstones before they were copied. */
   get tombstoneLoss(): Gap | undefined {
     return this.#lastRetained(this.#allGapMembers.filter(isOfCompaction));
   }
 
-  /** Sets {@link tombstoneLoss}. @throws MetadataError */
+  /** Extends {@link tombstoneLoss}. @throws MetadataError */
   addTombstoneLoss({ fromOffset, toOffset }: Gap): Promise<void> {
-    const member = `${this.#partition.partition}:${fromOffset}:${toOffset}:compaction`;
+    const member = `${this.#partition.partition}:${this.tombstoneLoss?.fromOffset ?? fromOffset}:${toOffset}:compaction`;
     return this.#replace(topicMarks.gaps, this.#allGapMembers.filter(isOfCompaction), [member]);
   }
 

@@ -3,6 +3,14 @@ import type { Partition } from '@streambus/replication';
 import type { Clock } from '@streambus/runtime';
 import type { Gap } from './partition-notes.ts';
 
+type CheckedPartition = Pick<Partition, 'highWatermark' | 'logEndOffset' | 'settings'>;
+
+/** The retention of the tombstones that the copy needs from `endOffset` on began at this Unix time or later. */
+interface Bound {
+  readonly timeMs: number;
+  readonly endOffset: number;
+}
+
 /**
  * Finds offsets at which the source cluster may have removed a tombstone whose key the copy still has.
  *
@@ -11,20 +19,40 @@ import type { Gap } from './partition-notes.ts';
  * them were written.
  */
 export class TombstoneCheck {
-  readonly #partition: Pick<Partition, 'logEndOffset' | 'settings'>;
+  readonly #partition: CheckedPartition;
   readonly #clock: Clock;
-  /** The latest of those times, as Unix time in milliseconds. */
-  #sinceMs = Number.NEGATIVE_INFINITY;
+  /** In ascending order of time. The last ones may be for records that the log has refused or dropped. */
+  #bounds: Bound[] = [];
 
-  constructor(partition: Pick<Partition, 'logEndOffset' | 'settings'>, clock: Clock) {
+  constructor(partition: CheckedPartition, clock: Clock) {
     this.#partition = partition;
     this.#clock = clock;
   }
 
-  /** Notes a time at which the copy was empty or caught up, or at which a copied record was written. */
-  advance(timeMs: number): void {
+  /**
+   * Notes a time at which the copy was empty or caught up, or at which a copied record was written.
+   *
+   * @param endOffset - the log end offset of the copy then, or after that record
+   */
+  advance(timeMs: number, endOffset: number): void {
+    this.#prune();
+    this.#add(timeMs, endOffset);
+  }
+
+  #add(timeMs: number, endOffset: number): void {
     // Producers choose timestamps, so one in the future proves nothing.
-    if (timeMs <= this.#clock.wallTimeMs()) this.#sinceMs = Math.max(this.#sinceMs, timeMs);
+    if (timeMs > this.#sinceMs && timeMs <= this.#clock.wallTimeMs()) this.#bounds.push({ timeMs, endOffset });
+  }
+
+  get #sinceMs(): number {
+    return this.#bounds.at(-1)?.timeMs ?? Number.NEGATIVE_INFINITY;
+  }
+
+  /** A bound says nothing about earlier offsets. The log never drops records below the high watermark. */
+  #prune(): void {
+    const { logEndOffset, highWatermark } = this.#partition;
+    const safeAt = this.#bounds.findLastIndex(({ endOffset }) => endOffset <= highWatermark);
+    this.#bounds = this.#bounds.slice(Math.max(0, safeAt)).filter(({ endOffset }) => endOffset <= logEndOffset);
   }
 
   /** Whether batches that are to be appended from `fromOffset` on skip offsets that follow copied records. */
@@ -35,7 +63,7 @@ export class TombstoneCheck {
   }
 
   /**
-   * The first range without records that is not harmless, in batches that are to be appended from `fromOffset` on.
+   * The range that covers all gaps that are not harmless, in batches that are to be appended from `fromOffset` on.
    *
    * @param sourceRetentionMs - the shortest time for which the source cluster may have kept tombstones
    */
@@ -45,11 +73,14 @@ export class TombstoneCheck {
     const retentionMs = Math.min(sourceRetentionMs, ownMs ?? Number.POSITIVE_INFINITY);
     if (retentionMs === Number.POSITIVE_INFINITY) return undefined;
     const expiredMs = this.#clock.wallTimeMs() - retentionMs;
-    for (const { hasGap, timestampMs, ...range } of spansOf(records, fromOffset)) {
-      if (hasGap && logEndOffset > 0 && this.#sinceMs < expiredMs) return range;
-      if (timestampMs !== undefined) this.advance(timestampMs);
+    this.#prune();
+    let found: Gap | undefined;
+    for (const span of spansOf(records, fromOffset)) {
+      if (span.hasGap && logEndOffset > 0 && this.#sinceMs < expiredMs)
+        found = { fromOffset: (found ?? span).fromOffset, toOffset: span.toOffset };
+      if (span.timestampMs !== undefined) this.#add(span.timestampMs, span.toOffset);
     }
-    return undefined;
+    return found;
   }
 }
 
