@@ -3,6 +3,8 @@ import { ObjectStoreError } from '@streambus/object-store';
 import { delay } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { parseSegmentKey, recentPrefix, segmentsPrefix } from '../src/format/keys.ts';
+import { listSegments } from '../src/format/listing.ts';
+import { neededSegments } from '../src/format/needed-segments.ts';
 import { readContents } from '../src/restoring/backup-contents.ts';
 import { SavedState } from '../src/saving/saved-state.ts';
 import { keysIn, maxDelayMs, startBackup, World } from './running-backup.ts';
@@ -279,6 +281,40 @@ describe('a compacted log', () => {
     await advance();
     await advance();
     expect(await segmentsOf(world)).toEqual(segments);
+    await stop();
+  });
+
+  it('replaces the segments that were saved while the clock was ahead', async () => {
+    const { world, advance, stop } = await savedInSegment(dayMs);
+    for (const aheadMs of [dayMs, 0]) {
+      world.aheadMs = aheadMs;
+      world.append('tombstones', 5);
+      purge(world);
+      await advance();
+    }
+    const needed = neededSegments(await listSegments(world.mounted, segmentsPrefix('c')), 0);
+    expect(needed.map(({ name }) => [name.fromOffset, name.toOffset])).toEqual([[0, 20]]);
+    await stop();
+  });
+
+  it('starts over if a replica that only assumed missing tombstones compacts during the upload', async () => {
+    const { world, advance, stop } = await savedInSegment(dayMs);
+    world.append('tombstones', 5);
+    world.append('received with a gap', 5);
+    world.log.tombstonesFromOffset = 20;
+    const read = world.log.read.bind(world.log);
+    let isFirstSegment = true;
+    world.log.read = (options) => {
+      if (options.fromOffset === 10 && isFirstSegment) {
+        isFirstSegment = false;
+        return { chunks: [], sizeBytes: 0, nextOffset: 10 };
+      }
+      if (options.fromOffset === 10) purge(world);
+      return read({ ...options, maxBytes: 1 });
+    };
+    await advance();
+    await advance();
+    expect(await segmentsOf(world)).toContainEqual([0, 20]);
     await stop();
   });
 

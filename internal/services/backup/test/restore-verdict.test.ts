@@ -8,6 +8,7 @@ import {
 } from '@streambus/metadata';
 import { type ListOptions, type ListPage, ObjectStoreError } from '@streambus/object-store';
 import { describe, expect, it, vi } from 'vitest';
+import { segmentBytes } from '../src/format/needed-segments.ts';
 import { restoredMetadata } from '../src/restoring/restored-metadata.ts';
 import { metadataOf, topicId } from './simulated-metadata.ts';
 import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
@@ -477,4 +478,22 @@ describe('the startup settings of the saved brokers', () => {
       startup: {},
     });
   });
+});
+
+it('names a compacted partition while a full segment has replaced values whose successors are not saved', async () => {
+  const { backup } = await backupWith(batchesOf('a', 'b', 'c'), { 'cleanup.policy': 'compact' });
+  const large = encodeRecordBatch([{ value: new Uint8Array(segmentBytes) }], {
+    baseOffset: 1,
+    partitionLeaderEpoch: 0,
+  });
+  await backup.segment(0, [large], { fromOffset: 0, toOffset: 2 }, 7 * minute);
+  await backup.recent(8 * minute, { 0: { endOffset: 3, completeMs: startMs + minute }, 1: {}, 2: {} });
+  const untilMs = startMs + 7 * minute - 1;
+  const problem = `t-0 is compacted and its upload is unfinished, so keys that changed recently may be missing altogether; --until ${new Date(untilMs).toISOString()} restores their earlier values`;
+  expect((await backup.verify()).problems).toEqual([problem]);
+  expect((await backup.restore()).problems).toEqual([problem]);
+  const earlier = await backup.restore({ untilMs });
+  expect([earlier.problems, committedOf(earlier)[0]]).toEqual([[], 'abc']);
+  await backup.segment(0, batchesOf('ab', 'cd').slice(1), undefined, 8 * minute);
+  expect((await backup.verify()).problems).toEqual([]);
 });

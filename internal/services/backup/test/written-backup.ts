@@ -76,8 +76,8 @@ export class WrittenBackup {
     return this.#put(metadataKey(clusterId, startMs + atMs, version), await encodeMetadataObject(state, nodeClock));
   }
 
-  segment(partition: number, batches: readonly Uint8Array[], range = rangeOf(batches)): Promise<string> {
-    const name = { topicId, partition, ...range, epoch: 0, savedMs: startMs };
+  segment(partition: number, batches: readonly Uint8Array[], range = rangeOf(batches), atMs = 0): Promise<string> {
+    const name = { topicId, partition, ...range, epoch: 0, savedMs: startMs + atMs };
     return this.#put(segmentKey(clusterId, name), Buffer.concat(batches));
   }
 

@@ -1,5 +1,8 @@
 import type { SegmentName } from './keys.ts';
 
+/** The size of a full segment. Partitions with that many new records get a segment immediately. */
+export const segmentBytes: number = 32 * 1024 * 1024;
+
 /** A segment in the store. */
 export interface StoredSegment {
   readonly key: string;

@@ -8,7 +8,13 @@ import type { DamagedObject } from '../restoring/damaged-object.ts';
 import { describeLosses, type Losses, type MissingRecords } from '../restoring/describe-losses.ts';
 import { ObjectReader } from '../restoring/object-reader.ts';
 import { describeOutdatedMetadata } from '../restoring/outdated-metadata.ts';
-import { findUnsaved, neededRecent, type SavedPartition, savedPartitions } from '../restoring/saved-partitions.ts';
+import {
+  describeUnfinishedUploads,
+  findUnsaved,
+  neededRecent,
+  type SavedPartition,
+  savedPartitions,
+} from '../restoring/saved-partitions.ts';
 
 export interface Verification extends Losses {
   readonly clusterId: string;
@@ -84,6 +90,7 @@ export async function verifyBackup(
     ...contents.problems,
     ...outdated,
     ...describeLosses({ missing, unsaved }),
+    ...describeUnfinishedUploads(contents, partitions),
   ];
   const all = [...[...contents.segments.values()].flat(), ...recent, ...metadataObjects];
   const sizeBytes = all.reduce((sum, object) => sum + object.sizeBytes, 0);

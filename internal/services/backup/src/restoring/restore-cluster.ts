@@ -19,7 +19,7 @@ import {
   restoreRecords,
 } from './restore-records.ts';
 import { type RestoredBroker, restoredMetadata } from './restored-metadata.ts';
-import { findUnsaved } from './saved-partitions.ts';
+import { describeUnfinishedUploads, findUnsaved } from './saved-partitions.ts';
 import { inheritedSettings, type RestoredSettings, restoredSettings } from './saved-settings.ts';
 import { settleCluster } from './settle-cluster.ts';
 import type { FoundMarker } from './transaction-tail.ts';
@@ -141,6 +141,7 @@ export async function restoreCluster(
       ...contents.problems,
       ...outdated,
       ...describeLosses({ missing, unsaved }),
+      ...describeUnfinishedUploads(contents, partitions),
       ...describeAborted(abortedTransactions, transactionsMs),
       ...problems,
     ],

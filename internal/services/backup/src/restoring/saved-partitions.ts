@@ -1,8 +1,9 @@
 import type { ConfigValues } from '@streambus/metadata';
-import { neededSegments, type StoredSegment } from '../format/needed-segments.ts';
+import { neededSegments, type StoredSegment, segmentBytes } from '../format/needed-segments.ts';
 import { partitionKey, type SavedPosition } from '../format/positions.ts';
 import type { BackupContents, RecentObject } from './backup-contents.ts';
-import type { UnsavedPartition } from './describe-losses.ts';
+import { isoTime, type UnsavedPartition } from './describe-losses.ts';
+import { mayBeCompacted } from './saved-settings.ts';
 
 /** A partition in the metadata, with its state in the backup. */
 export interface SavedPartition {
@@ -86,4 +87,28 @@ export function findUnsaved(contents: BackupContents, partitions: readonly Saved
     completeMs: all.reduce((oldest, { completeMs }) => Math.min(oldest, completeMs), savedMs),
     unsaved: all.filter(({ completeMs }) => completeMs < sinceMs),
   };
+}
+
+/**
+ * Names the compacted partitions that were catching up. Their new segments replace older objects, but lack the values
+ * that later records have superseded, and a full segment at the end means that those records may not be saved.
+ */
+export function describeUnfinishedUploads(
+  contents: BackupContents,
+  partitions: readonly SavedPartition[],
+): readonly string[] {
+  // A healthy partition is up to one heartbeat behind, and a later time comes from a clock that was ahead.
+  const heartbeatMs = staleAfterMs(contents) / 2;
+  return partitions.flatMap(({ topic, partition, configs, position, segments }) => {
+    const completeMs = position?.completeMs ?? 0;
+    const later = segments
+      .filter(({ name }) => name.savedMs > completeMs && name.savedMs <= contents.savedMs + heartbeatMs)
+      .sort((one, other) => one.name.savedMs - other.name.savedMs);
+    const [first, last] = [later[0], later.at(-1)];
+    // A partition that was never complete is reported as unsaved.
+    if (first === undefined || last === undefined || completeMs === 0) return [];
+    const isUnfinished = last.sizeBytes >= segmentBytes && last.name.savedMs > completeMs + heartbeatMs;
+    if (!isUnfinished || !mayBeCompacted(contents, configs)) return [];
+    return `${topic}-${partition} is compacted and its upload is unfinished, so keys that changed recently may be missing altogether; --until ${isoTime(first.name.savedMs - 1)} restores their earlier values`;
+  });
 }

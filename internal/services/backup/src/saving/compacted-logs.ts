@@ -13,8 +13,8 @@ export interface Resave {
 }
 
 /** Describes an upload that begins now. */
-export function beginResave({ leaderEpoch, compactedOffset, tombstonesFromOffset }: SavedLog): Resave {
-  return { epoch: leaderEpoch, cleanOffset: Math.max(compactedOffset, tombstonesFromOffset) };
+export function beginResave({ leaderEpoch, compactedOffset }: SavedLog): Resave {
+  return { epoch: leaderEpoch, cleanOffset: compactedOffset };
 }
 
 /**
@@ -26,6 +26,7 @@ export function beginResave({ leaderEpoch, compactedOffset, tombstonesFromOffset
 export function mayLackTombstones(log: SavedLog, offset: number, resave?: Resave): boolean {
   // Mirrors and restores also leave offsets without records in logs that are not compacted.
   if (!log.settings.compacted && log.compactedOffset === 0) return false;
-  if (resave !== undefined) return Math.max(offset, resave.cleanOffset) < log.tombstonesFromOffset;
-  return offset > log.logStartOffset && offset < log.tombstonesFromOffset;
+  if (resave === undefined) return offset > log.logStartOffset && offset < log.tombstonesFromOffset;
+  // Above its compacted offset, a replica can lack only tombstones that it never had, and so none that the upload needs.
+  return Math.max(offset, resave.cleanOffset) < Math.min(log.tombstonesFromOffset, log.compactedOffset);
 }

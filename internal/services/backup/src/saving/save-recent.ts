@@ -1,13 +1,13 @@
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { recentKey } from '../format/keys.ts';
+import { segmentBytes } from '../format/needed-segments.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { encodeRecentObject, type RecentIndex, type RecordsToSave } from '../format/recent-object.ts';
 import { mayLackTombstones } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type ConfirmedLeaders, type LedPartition } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
-import { segmentBytes } from './save-segments.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
 
 /** An object is closed when it has this many bytes. */

@@ -2,6 +2,7 @@ import { batchBaseOffset, encodeEmptyBatch } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { segmentKey } from '../format/keys.ts';
+import { segmentBytes } from '../format/needed-segments.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { beginResave, mayLackTombstones, type Resave } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
@@ -9,8 +10,6 @@ import { bytesFrom, type LedPartition, type SavedLog } from './led-partition.ts'
 import type { RateLimiter } from './rate-limiter.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
 
-/** The size of a segment of the backup. Partitions with that many new records get a segment immediately. */
-export const segmentBytes: number = 32 * 1024 * 1024;
 /** Other partitions get a segment after this time, so that their recent objects can be removed. */
 const segmentAgeMs = 24 * 3_600_000;
 const readBytes = 2 * 1024 * 1024;
@@ -112,7 +111,8 @@ async function saveSegment(
   // The records may be those of a later epoch than the name would declare.
   if (log.leaderEpoch !== position.epoch || mayLackTombstones(log, position.segmentsEndOffset, resave)) return;
   const end = await describeEnd(position, log, toOffset);
-  const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs: nowMs };
+  const savedMs = state.segmentTimeMs(nowMs, resave !== undefined);
+  const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs };
   await pace.take(bytes.length, signal);
   await store.put(segmentKey(options.clusterId, { ...name, coversGaps }), bytes, { ifAbsent: true });
   onSaved(bytes.length);

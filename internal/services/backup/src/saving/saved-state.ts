@@ -59,6 +59,7 @@ export class SavedState {
   readonly #unreplicated = new Map<string, LogEnd>();
   readonly #ownEpochs: Map<string, number>;
   #lastTimeMs = 0;
+  #lastSegmentMs = 0;
   readonly #damaged = new Map<string, BackupError>();
   readonly #replaced: ReplacedRecords[] = [];
   /** The compacted partitions that are being saved again from their start. */
@@ -115,6 +116,12 @@ export class SavedState {
   nextTimeMs(): number {
     this.#lastTimeMs = Math.max(this.#clock.wallTimeMs(), this.#lastTimeMs + 1);
     return this.#lastTimeMs;
+  }
+
+  /** A time for the name of a segment. One that replaces others must be later than they, even if the clock was set back. */
+  segmentTimeMs(nowMs: number, isReplacement: boolean): number {
+    this.#lastSegmentMs = Math.max(nowMs, this.#lastSegmentMs + Number(isReplacement));
+    return isReplacement ? this.#lastSegmentMs : nowMs;
   }
 
   /** Reads what the brokers have saved since the last call. */
