@@ -1,6 +1,7 @@
 import { connect } from '@streambus/client';
-import { apis, offsetsTopicName } from '@streambus/kafka';
-import { connectClient, createTopic, produceValues, useBroker } from '@streambus-testing/broker';
+import { ClusterLink } from '@streambus/client/parts';
+import { apis, decodeRecords, offsetsTopicName, readBatches } from '@streambus/kafka';
+import { connectClient, createTopic, type ProtocolClient, produceValues, useBroker } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { endOffsetOf, mirrorCalls } from './mirror-calls.ts';
@@ -57,4 +58,83 @@ it('does not name a group with members here whose offset is equal', async () => 
   expect(await client.call(apis.consumerGroupHeartbeat, 1, join)).toMatchObject({ errorCode: 0 });
   wait();
   expect(await mirror.missing()).toEqual([]);
+});
+
+/** Commits in the source, for the group that has the name of the topic. */
+async function commit(name: string, committedOffset: number, committedMetadata: string) {
+  const topics = [{ name, partitions: [{ partitionIndex: 0, committedOffset, committedMetadata }] }];
+  const request = { groupId: name, generationIdOrMemberEpoch: -1, memberId: '', topics };
+  const response = await source.client.call(apis.offsetCommit, 8, request);
+  expect(response.topics[0]?.partitions[0]?.errorCode).toBe(0);
+}
+
+async function committed(client: ProtocolClient, name: string) {
+  const { topics } = await client.call(apis.offsetFetch, 7, {
+    groupId: name,
+    topics: [{ name, partitionIndexes: [0] }],
+  });
+  return topics[0]?.partitions[0];
+}
+
+it('copies new metadata of an unchanged offset', async () => {
+  const { client, mirror } = await standby('stateful');
+  for (const metadata of ['first', 'second', '']) {
+    await commit('stateful', 1, metadata);
+    expect(await mirror.missing()).toEqual([]);
+    expect(await committed(client, 'stateful')).toMatchObject({ committedOffset: 1, metadata });
+  }
+});
+
+it('copies metadata only with the offset that it belongs to', async () => {
+  const { client, mirror } = await standby('ahead');
+  await commit('ahead', 3, 'state of 3');
+  await mirror.whenMissing();
+  expect(await committed(client, 'ahead')).toMatchObject({ committedOffset: 2, metadata: '' });
+  await produceValues(source.client, 'ahead', ['third']);
+  await mirror.whenMissing();
+  await expect.poll(() => committed(client, 'ahead')).toMatchObject({ committedOffset: 3, metadata: 'state of 3' });
+});
+
+it('renews unchanged offsets in the commit of the changed ones', async () => {
+  const { client, mirror, wait } = await standby('mixed');
+  await using there = connect(source.broker.bootstrap);
+  await createTopic(source.client, 'mixed-too');
+  await mirror.succeed('alter', { topics: 'mixed*' });
+  await there.admin.setGroupOffsets('mixed', [{ topic: 'mixed-too', partition: 0, offset: 0 }]);
+  await mirror.whenMissing();
+  const fetchOffset = await endOffsetOf(client, offsetsTopicName);
+  await commit('mixed', 2, '');
+  wait();
+  await mirror.whenMissing();
+  const topics = [{ topic: offsetsTopicName, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 2 ** 20 }] }];
+  const { responses } = await client.call(apis.fetch, 12, { maxWaitMs: 0, minBytes: 0, topics });
+  const counts: number[] = [];
+  for await (const { bytes } of readBatches(responses[0]?.partitions[0]?.records ?? new Uint8Array()))
+    counts.push([...decodeRecords(bytes, 0)].length);
+  expect(counts[0]).toBe(2);
+});
+
+it('keeps newer metadata when the response for an earlier pass arrives late', async () => {
+  const { target, client, mirror } = await standby('overtaken');
+  await commit('overtaken', 1, 'old');
+  const [held, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const { call } = ClusterLink.prototype;
+  const spy = vi.spyOn(ClusterLink.prototype, 'call').mockImplementation(async function (this: ClusterLink, ...args) {
+    const response = await call.apply(this, args);
+    if (args[1] === apis.offsetFetch) {
+      spy.mockRestore();
+      held.resolve();
+      await released.promise;
+    }
+    return response;
+  });
+  onTestFinished(() => spy.mockRestore());
+  const earlier = mirror.missing();
+  await held.promise;
+  await commit('overtaken', 1, 'new');
+  await using other = await connectClient(target.bootstrap);
+  expect(await mirrorCalls(other, 'overtaken').missing()).toEqual([]);
+  released.resolve();
+  expect(await earlier).toEqual([]);
+  expect(await committed(client, 'overtaken')).toMatchObject({ committedOffset: 1, metadata: 'new' });
 });

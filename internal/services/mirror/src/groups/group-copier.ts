@@ -43,6 +43,9 @@ export class GroupCopier {
   readonly #isWanted: (groupId: string) => boolean;
   /** The wall time of the last pass that committed all unchanged offsets again. */
   #renewedMs = Number.NEGATIVE_INFINITY;
+  #passCount = 0;
+  /** The source's groups as read by the latest pass. Passes overlap, and offsets do not tell which metadata is newer. */
+  #latest: { readonly pass: number; readonly groups: ReadonlyMap<string, SourceGroup> } | undefined;
 
   constructor(definition: MirrorDefinition, source: SourceCluster, dependencies: GroupCopierDependencies) {
     this.#definition = definition;
@@ -83,7 +86,10 @@ export class GroupCopier {
         Array.from({ length: partitionCount }, (_, partition) => ({ topic, partition })),
       )
       .filter(isCopied);
+    const pass = ++this.#passCount;
     const found = await readGroups(this.#source.link, (id) => this.#isWanted(id) && groups.coordinates(id), stopping);
+    if (pass > (this.#latest?.pass ?? 0))
+      this.#latest = { pass, groups: new Map(found.map((group) => [group.groupId, group])) };
     const copied = found.map((group) => ({ ...group, offsets: group.offsets.filter(isCopied) }));
     const partitions = new Map(
       copied
@@ -110,33 +116,36 @@ export class GroupCopier {
    */
   async #copy(group: SourceGroup, { ends, matching, renews }: Pass): Promise<string | undefined> {
     const { groups } = this.#dependencies;
-    let problem = group.errorCode === 0 ? undefined : protocolError('in the source cluster', group.errorCode).message;
-    const { unstable } = group;
-    if (unstable !== undefined)
-      problem ??= `a transaction in the source cluster may still commit its offset of ${unstable.topic}-${unstable.partition}`;
+    let problem = sourceProblem(group);
     const present = await Promise.all(
       group.offsets.map(({ topic, partition }) => groups.committed(group, topic, partition)),
     );
-    const offsets: OffsetToCommit[] = [];
-    for (const [index, { topic, partition, offset, metadata }] of group.offsets.entries()) {
-      const [end, here] = [ends.get(`${topic}-${partition}`), present[index]];
-      if (end === undefined) problem ??= `${topic}-${partition} has no leader here`;
-      else if (here === undefined) problem ??= 'its coordinator here is not available';
-      else if (Math.min(offset, end) <= here) continue;
-      else if (matching.has(`${topic}-${partition}`))
-        offsets.push({ topic, partition, offset: Math.min(offset, end), metadata });
-      else problem ??= `${topic}-${partition} may have other records in the source cluster`;
+    const changed: OffsetToCommit[] = [];
+    const unchanged: OffsetToCommit[] = [];
+    for (const [index, there] of this.#withLatestMetadata(group).entries()) {
+      const name = `${there.topic}-${there.partition}`;
+      const [end, here] = [ends.get(name), present[index]];
+      if (end === undefined || here === undefined) {
+        problem ??= end === undefined ? `${name} has no leader here` : 'its coordinator here is not available';
+        continue;
+      }
+      const wanted = offsetToCommit(there, here.offset, end);
+      if (wanted === undefined) continue;
+      const isChanged = wanted.offset !== here.offset || wanted.metadata !== here.metadata;
+      if (matching.has(name)) (isChanged ? changed : unchanged).push(wanted);
+      else if (isChanged) problem ??= `${name} may have other records in the source cluster`;
     }
-    if (renews && group.type === 'consumer') {
-      const unchanged = group.offsets.filter(
-        ({ topic, partition, offset }, index) => offset === present[index] && matching.has(`${topic}-${partition}`),
-      );
-      // A refusal is harmless: members here keep the offsets too, and later passes try again.
-      if (unchanged.length > 0) await groups.commit(group, unchanged);
-    }
+    const offsets = renews && group.type === 'consumer' ? [...changed, ...unchanged] : changed;
     const error = offsets.length === 0 ? undefined : await groups.commit(group, offsets);
-    if (error === undefined) return problem;
+    // A refused renewal is harmless: members here keep the offsets too, and later passes try again.
+    if (error === undefined || changed.length === 0) return problem;
     return error === 'UNKNOWN_MEMBER_ID' || error === 'NON_EMPTY_GROUP' ? 'it has members here' : error;
+  }
+
+  #withLatestMetadata({ groupId, offsets }: SourceGroup): readonly OffsetToCommit[] {
+    const keyOf = ({ topic, partition, offset }: OffsetToCommit): string => `${topic} ${partition} ${offset}`;
+    const latest = new Map(this.#latest?.groups.get(groupId)?.offsets.map((one) => [keyOf(one), one]));
+    return offsets.map((one) => latest.get(keyOf(one)) ?? one);
   }
 
   async #denied(found: readonly SourceGroup[]): Promise<readonly string[]> {
@@ -148,6 +157,20 @@ export class GroupCopier {
       .filter((_, index) => isDenied[index])
       .map((name) => `${name.slice(0, shownIdLength)} (the mirror's user has no Describe permission on it)`);
   }
+}
+
+function sourceProblem({ errorCode, unstable }: SourceGroup): string | undefined {
+  if (errorCode !== 0) return protocolError('in the source cluster', errorCode).message;
+  if (unstable === undefined) return undefined;
+  return `a transaction in the source cluster may still commit its offset of ${unstable.topic}-${unstable.partition}`;
+}
+
+/** The position that a group should have here; undefined if the present one stays. */
+function offsetToCommit(there: OffsetToCommit, present: number, end: number): OffsetToCommit | undefined {
+  if (there.offset === present) return there;
+  if (Math.min(there.offset, end) <= present) return undefined;
+  // Applications keep their own state in the metadata, which does not apply to an earlier offset.
+  return there.offset <= end ? there : { ...there, offset: end, metadata: '' };
 }
 
 /** The leader of a running copy reports no end offset of the source until it has compared its last batch. */

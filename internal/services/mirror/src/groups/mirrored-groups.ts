@@ -19,12 +19,16 @@ export function mirroredGroups(context: Context): MirroredGroups {
       return partitions.every((_, index) => offsetsTopic.leaderOf(index) !== undefined);
     },
     async committed({ groupId, type }, topic, partition) {
-      if (type === 'share') return (await progressOf(context, groupId, topic, partition))?.startOffset;
+      if (type === 'share') {
+        const progress = await progressOf(context, groupId, topic, partition);
+        return progress && { offset: progress.startOffset, metadata: '' };
+      }
       const { error, topics } = coordinator.fetchOffsets({
         groupId,
         topics: [{ name: topic, partitionIndexes: [partition] }],
       });
-      return error === 'NONE' ? (topics[0]?.partitions[0]?.offset ?? -1) : undefined;
+      const stored = topics[0]?.partitions[0];
+      return error === 'NONE' ? { offset: stored?.offset ?? -1, metadata: stored?.metadata ?? '' } : undefined;
     },
     commit: (group, offsets) => commit(context, group, offsets),
     async move(topics, newOffset, options) {

@@ -33,8 +33,12 @@ export interface MirroredGroups {
   coordinates(groupId: string): boolean;
   /** Whether every group has a coordinator, as far as this broker knows. */
   areAllCoordinated(): boolean;
-  /** The position of a group; -1 if it has none, undefined if it cannot be read. */
-  committed(group: Group, topic: string, partition: number): Promise<number | undefined>;
+  /** The position of a group, with the offset -1 if it has none; undefined if it cannot be read. */
+  committed(
+    group: Group,
+    topic: string,
+    partition: number,
+  ): Promise<Pick<OffsetToCommit, 'offset' | 'metadata'> | undefined>;
   /** Sets positions. @returns the error if that is refused, as for a group with members here */
   commit(group: Group, offsets: readonly OffsetToCommit[]): Promise<string | undefined>;
   /**
