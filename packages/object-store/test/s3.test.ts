@@ -252,6 +252,30 @@ it('writes to a bucket with Object Lock, which requires a checksum', async () =>
   expect(await upload.complete()).toMatchObject({ sizeBytes: bytes.length });
 });
 
+it('does not take a lost multipart upload for a failed condition', async () => {
+  const store = await open();
+  const upload = await store.startUpload('b');
+  await upload.addPart(bytes);
+  const gone = failure(404, 'NoSuchUpload');
+  const failed = { code: 'STORE_FAILED', retriable: false, message: expect.stringContaining('404 NoSuchUpload') };
+  for (const condition of [undefined, { ifAbsent: true } as const, { ifEtag: '"other"' }]) {
+    server.fault = ({ method }) => (method === 'POST' ? gone : undefined);
+    await expect(upload.complete(condition)).rejects.toMatchObject(failed);
+  }
+  server.fault = () => failure(404, 'NoSuchKey');
+  await expect(upload.complete({ ifEtag: '"other"' })).rejects.toMatchObject({ code: 'STORE_CONDITION_FAILED' });
+  await expect(upload.complete({ ifAbsent: true })).rejects.toMatchObject({ code: 'STORE_FAILED' });
+});
+
+it('recognizes its object when a completed multipart upload is completed again', async () => {
+  const store = await open();
+  const upload = await store.startUpload('b');
+  await upload.addPart(bytes);
+  const facts = await upload.complete();
+  server.fault = ({ method }) => (method === 'POST' ? failure(404, 'NoSuchUpload') : undefined);
+  expect(await upload.complete()).toEqual(facts);
+});
+
 it('retries an upload that stalled or was damaged', async () => {
   const store = await open();
   first(failure(400, 'RequestTimeout'), failure(400, 'BadDigest'));

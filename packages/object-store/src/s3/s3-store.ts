@@ -176,7 +176,11 @@ class S3Store implements ObjectStore {
           expected: [404, 412],
           problemOf: completionProblem,
         });
-        const facts = await this.#written(key, sizeBytes, answer, writer);
+        const isUploadMissing =
+          answer.status === 404 && !(codeOf(answer) === 'NoSuchKey' && 'ifEtag' in (condition ?? {}));
+        const facts = isUploadMissing
+          ? await this.#completedEarlier(key, answer, writer)
+          : await this.#written(key, sizeBytes, answer, writer);
         isOver = true;
         return facts;
       },
@@ -250,8 +254,20 @@ class S3Store implements ObjectStore {
     throw conditionFailed(key, this.location);
   }
 
+  /** S3 forgets an upload when it is completed, is aborted or expires, so only the object tells which has happened. */
+  async #completedEarlier(key: string, answer: S3Answer, writer: string): Promise<ObjectFacts> {
+    this.#requireBucket(answer);
+    const found = await this.#head(key);
+    if (found?.writer === writer) return found.facts;
+    const reason = `${`404 ${codeOf(answer) ?? ''}`.trim()}: the multipart upload does not exist; start it again`;
+    throw new ObjectStoreError('STORE_FAILED', `cannot write ${JSON.stringify(key)} in ${this.location}: ${reason}`, {
+      // An earlier attempt may have written an object that was replaced since.
+      outcome: answer.mayRepeat ? 'unknown' : 'rejected',
+    });
+  }
+
   #requireBucket(answer: HttpResponse): void {
-    if (elementOf(textOf(answer), 'Code') === 'NoSuchBucket')
+    if (codeOf(answer) === 'NoSuchBucket')
       throw new ObjectStoreError('STORE_MISSING', `the bucket of ${this.location} does not exist`);
   }
 
@@ -263,6 +279,10 @@ class S3Store implements ObjectStore {
     checkKey(key);
     return `${this.#prefix}${key}`;
   }
+}
+
+function codeOf(answer: HttpResponse): string | undefined {
+  return elementOf(textOf(answer), 'Code');
 }
 
 /** S3 may send status 200 before it knows the outcome, and an error in the body. */
