@@ -107,12 +107,11 @@ it('retries a group whose coordinator is loading', async () => {
 });
 
 it.each([
-  ['delete', 'a', 'REQUEST_TIMED_OUT'],
-  ['retry', 'a', 'REQUEST_TIMED_OUT'],
-  ['delete', null, 'NONE'],
-  ['get', 'a', 'NONE'],
-] as const)('repeats a queue request that has timed out unless it changes one job: %s %s', async (name, id, error) => {
+  [false, 'REQUEST_TIMED_OUT'],
+  [undefined, 'NONE'],
+] as const)('repeats a request that has timed out unless isRepeatable is false: %s', async (isRepeatable, error) => {
   await using broker = await startOldBroker();
-  const request = { action: queueActions.indexOf(name), topic: 'mails', partition: 0, id };
-  expect(await broker.transport.call('any', manageQueue, request)).toMatchObject({ errorCode: errorCodes[error] });
+  const request = { action: queueActions.indexOf('delete'), topic: 'mails', partition: 0 };
+  const response = await broker.transport.call('any', manageQueue, request, { isRepeatable });
+  expect(response).toMatchObject({ errorCode: errorCodes[error] });
 });

@@ -1,6 +1,6 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
 import { type AdminTransport, findCoordinator, readMetadata, type Target } from '@streambus/client/admin';
-import { type Api, apis, errorCodes, type MetadataResponse, manageQueue, queueActions } from '@streambus/kafka';
+import { type Api, apis, errorCodes, type MetadataResponse } from '@streambus/kafka';
 import { delay, type Network, rethrowProgrammingError } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock } from '@streambus/runtime/node';
 import { formatSocketAddress } from '@streambus/settings';
@@ -52,14 +52,14 @@ export function createTransport(
 
   const transport: CommandTransport = {
     user: userOf(connection),
-    async call(target, api, request, limits = {}) {
+    async call(target, api, request, { isRepeatable = true, ...limits } = {}) {
       const endpoint = await endpointOf(target);
       const reached = await endpoint.connection();
       const ended = new AbortController();
       const attempt = () => endpoint.call(api, request, limits);
       try {
         const response = await Promise.race([
-          changesOneJob(api, request) ? attempt() : retry(attempt),
+          isRepeatable ? retry(attempt) : attempt(),
           rejectWithoutController(network, reached, endpoint.what, ended.signal),
         ]);
         if (api !== options.returnsErrorsOf) refuseError(endpoint.what, transport.user, api, request, response);
@@ -90,16 +90,6 @@ const retryTimeoutMs = 15_000;
 const backoffMs = 300;
 /** Longer than almost any call takes. */
 const slowAfterMs = 2000;
-
-/**
- * A broker finishes such a request after it has timed out. Another attempt would not find the job, or would change the
- * next failed job with the same id.
- */
-function changesOneJob(api: Api, request: object): boolean {
-  if (api.key !== manageQueue.key) return false;
-  const { id, action } = request as { id?: string | null; action: number };
-  return typeof id === 'string' && queueActions[action] !== 'get';
-}
 
 /** Returns the last response, which may have an error. */
 async function retry<Response extends object>(attempt: () => Promise<Response>): Promise<Response> {

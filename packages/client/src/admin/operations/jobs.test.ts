@@ -1,6 +1,6 @@
 import { errorCodes, manageQueue } from '@streambus/kafka';
 import { expect, it } from 'vitest';
-import { cancelJob } from './jobs.ts';
+import { cancelJob, cancelJobs, deleteFailedJob, getJob, promoteJob, retryJob } from './jobs.ts';
 import type { AdminTransport } from './transport.ts';
 
 /** Cancels a job in a queue whose partitions respond like this. */
@@ -25,4 +25,22 @@ it('reports an unknown outcome if one partition fails while another one may have
     await expect(cancelWith(moved, other)).rejects.toMatchObject({ outcome: 'unknown', retriable: true });
   await expect(cancelWith(moved, {})).rejects.toMatchObject({ outcome: 'rejected', retriable: true });
   expect(await cancelWith({}, { changed: 1 })).toBe('cancelled');
+});
+
+it('tells the transport not to repeat the change of one job', async () => {
+  const partitions = [
+    { partitionIndex: 0, errorCode: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1], offlineReplicas: [] },
+  ];
+  const metadata = { errorCode: 0, brokers: [], topics: [{ name: 'mails', errorCode: 0, isQueue: true, partitions }] };
+  const repeatable: boolean[] = [];
+  const call = async (_target: unknown, api: unknown, _request: unknown, options?: { isRepeatable?: boolean }) => {
+    if (api !== manageQueue) return metadata;
+    repeatable.push(options?.isRepeatable !== false);
+    return { errorCode: 0, changed: 1, skipped: 0, jobs: [], nextOffset: -1 };
+  };
+  const transport = { call } as AdminTransport;
+  for (const operation of [cancelJob, promoteJob, retryJob, deleteFailedJob, getJob])
+    await operation(transport, 'mails', 'ann');
+  await cancelJobs(transport, 'mails', 'waiting');
+  expect(repeatable).toEqual([false, false, false, false, true, true]);
 });

@@ -159,8 +159,10 @@ async function changeOne(
   id: string,
 ): Promise<{ readonly changed: boolean; readonly skipped: boolean }> {
   const { partitions, idOrPosition } = await locate(transport, name, id);
+  // A broker finishes the request even after a timeout. Another attempt would not find the job, or would change the next
+  // failed job with the same id.
   const results = await Promise.allSettled(
-    partitions.map((led) => callQueue(transport, led, action, { id: idOrPosition })),
+    partitions.map((led) => callQueue(transport, led, action, { id: idOrPosition }, { isRepeatable: false })),
   );
   const responses = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   const errors: unknown[] = results.flatMap((result) => (result.status === 'rejected' ? result.reason : []));

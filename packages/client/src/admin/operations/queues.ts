@@ -15,7 +15,7 @@ import { alterConfigs, describeConfig } from './configs.ts';
 import { type PartitionMetadata, readMetadata, type TopicMetadata } from './metadata.ts';
 import { kafkaErrorOf, requireSuccess, throwIfAny, valueAt } from './results.ts';
 import { createTopics } from './topics.ts';
-import type { AdminTransport } from './transport.ts';
+import type { AdminCallOptions, AdminTransport } from './transport.ts';
 
 export interface NewQueue {
   /** Default 1. */
@@ -158,13 +158,14 @@ export async function callQueue(
   { topic, partition, leader }: PartitionMetadata,
   action: QueueAction,
   fields: Pick<RequestInputOf<typeof manageQueue>, 'id' | 'state' | 'fromOffset' | 'limit'> = {},
+  options: Pick<AdminCallOptions, 'isRepeatable'> = {},
 ): Promise<QueueResponse> {
   const isOfQueue = action === 'describe' || action === 'sync';
   const what = `cannot ${isOfQueue ? 'describe' : `${action} jobs of`} the queue ${topic}`;
   if (leader < 0) throw protocolError(what, errorCodes.LEADER_NOT_AVAILABLE);
   const request = { ...fields, action: queueActions.indexOf(action), topic, partition };
   // ApiVersions does not list the APIs of StreamBus.
-  const response = await transport.call({ broker: leader }, manageQueue, request, { version: 0 });
+  const response = await transport.call({ broker: leader }, manageQueue, request, { ...options, version: 0 });
   requireSuccess(response, what);
   return response;
 }
