@@ -21,3 +21,12 @@ it('spreads records without a key in full batches while more arrive than brokers
   const changes = chosen.filter((partition, at) => partition !== chosen[at - 1]).length;
   expect(changes).toBeLessThan(130);
 });
+
+it('deals the jobs without an id to the partitions of a queue that have a leader', () => {
+  let records = 0;
+  const partitioner = new Partitioner({ queuedBytes: () => 0, openRecords: () => ++records }, createSeededRandom(1));
+  const partitions = [1, undefined, 1, 1].map((id, index) => ({ index, leader: id && { id, epoch: 0 } }));
+  const queue = { name: 'mails', isQueue: true, partitions } as unknown as TopicView;
+  const chosen = Array.from({ length: 6 }, () => partitioner.choose(queue, null));
+  expect(chosen.toSorted()).toEqual([0, 0, 2, 2, 3, 3]);
+});

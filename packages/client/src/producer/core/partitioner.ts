@@ -14,13 +14,16 @@ export interface QueuedRecords {
 
 /**
  * Chooses partitions like Kafka's Java client: by key, or for records without a key, the same partition until its batch
- * is full or sent. The next partition is the less loaded of two random ones.
+ * is full or sent. The next partition is the less loaded of two random ones. The partitions of a job queue take turns
+ * instead, because each has a share of the rate limit.
  */
 export class Partitioner {
   readonly #queued: QueuedRecords;
   readonly #random: Random;
   /** Per topic: the sticky partition for records without a key, and the last seen record count of its open batch. */
   readonly #current = new Map<string, { readonly partition: number; records: number }>();
+  /** Per job queue: the partition of the last job without a key. */
+  readonly #lastTurns = new Map<string, number>();
 
   constructor(queued: QueuedRecords, random: Random) {
     this.#queued = queued;
@@ -36,6 +39,7 @@ export class Partitioner {
     if (choosePartition !== undefined) return callPartitioner(name, choosePartition, key, partitions.length);
     if (partitions.length <= 1) return 0;
     if (key !== null) return partitionOfKey(key, partitions.length);
+    if (topic.isQueue) return this.#nextInTurn(topic);
     const current = this.#current.get(name);
     if (current !== undefined) {
       const records = this.#queued.openRecords(name, current.partition);
@@ -49,6 +53,16 @@ export class Partitioner {
     const chosen = this.#loadOf(topic, one) <= this.#loadOf(topic, other) ? one : other;
     this.#current.set(name, { partition: chosen, records: 0 });
     return chosen;
+  }
+
+  #nextInTurn({ name, partitions }: TopicView): number {
+    let partition = this.#lastTurns.get(name) ?? this.#random.below(partitions.length);
+    for (let left = partitions.length; left > 0; left--) {
+      partition = (partition + 1) % partitions.length;
+      if (partitions[partition]?.leader !== undefined) break;
+    }
+    this.#lastTurns.set(name, partition);
+    return partition;
   }
 
   #loadOf({ name, partitions }: TopicView, partition: number): number {
