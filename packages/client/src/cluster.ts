@@ -72,7 +72,10 @@ export function createCluster(
   const sender = new TopicSender(link, producer);
   const transactions = new Transactions(link);
   const readings = new Readings(link, transactions, (topic, record) => sender.send(topic, record));
-  const queues = new Queues(link, readings, (topic, record) => sender.send(topic, record));
+  const queues = new Queues(link, readings, {
+    send: (topic, record) => sender.send(topic, record),
+    failIfMissing: (topic, error) => producer.failIfMissing(topic, error),
+  });
   const finish = async (deadline: Deadline): Promise<readonly Partial<Abandoned>[]> => {
     const flush = async (): Promise<Partial<Abandoned>> => {
       // The work of a transaction may still call `send`.

@@ -162,6 +162,16 @@ export class Producer {
     await this.flush();
   }
 
+  /** Fails the records of a topic that cannot be created again, unless a broker still knows it. */
+  async failIfMissing(topic: string, error: ClientError): Promise<void> {
+    const isMissing = await this.#link.isMissing(topic, 0);
+    if (!isMissing || this.#link.view.errorOf(topic) !== errorCodes.UNKNOWN_TOPIC_OR_PARTITION) return;
+    this.#missingSince.delete(topic);
+    this.#core.failAll(error, topic);
+    this.#link.forgetTopic(topic);
+    this.#schedule();
+  }
+
   /** Resolves when every record sent so far has its result. */
   async flush(): Promise<void> {
     if (this.#isIdle) return;

@@ -73,8 +73,8 @@ export interface ClusterQueueDependencies {
   readonly order: CallOrder;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
   ensure(): Promise<void> | undefined;
-  /** Called when the queue may be deleted, so that {@link ensure} asks the cluster again. */
-  onMissing(): void;
+  /** Makes the next {@link ensure} look the queue up in the cluster. */
+  forceLookup(): void;
 }
 
 /** The untyped implementation of {@link Queue}. */
@@ -131,12 +131,12 @@ export class ClusterQueue implements Queue {
 
   work(first: QueueWorkOptions | JobHandler<unknown>, second?: JobHandler<unknown>): WorkHandle {
     const [options, handler] = typeof first === 'function' ? [{}, first] : [first, second as JobHandler<unknown>];
-    const { readings, ensure, onMissing } = this.#dependencies;
+    const { readings, ensure, forceLookup } = this.#dependencies;
     const queue = this.name;
     return readings.start('work', options, handler, (link) => {
       checkQueueWorkOptions(options);
       // A worker waits for a missing topic, and the queue may have been deleted since its last use.
-      onMissing();
+      forceLookup();
       const dependencies = { link, queue, data: this.#data, retry: this.#options, options, handler };
       return new ShareConsumption({
         link,
@@ -176,7 +176,7 @@ export class ClusterQueue implements Queue {
       sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
     };
     // The broker stores a schedule for any topic, and an ordinary one may have replaced the queue since its last use.
-    this.#dependencies.onMissing();
+    this.#dependencies.forceLookup();
     try {
       await this.#call('store a schedule of', (transport) => upsertSchedule(transport, schedule));
     } catch (cause) {
@@ -323,7 +323,7 @@ export class ClusterQueue implements Queue {
     verb: string,
     operation: (transport: AdminTransport, mayBeApplied: boolean) => Promise<Result>,
   ): Promise<Result> {
-    const { link, ensure, onMissing } = this.#dependencies;
+    const { link, ensure, forceLookup } = this.#dependencies;
     const attempt = async (): Promise<Result> => {
       await ensure();
       return await withRetries(link, `${verb} the queue ${this.name}`, operation);
@@ -332,7 +332,7 @@ export class ClusterQueue implements Queue {
       return await attempt();
     } catch (thrown) {
       if (!isMissing(thrown)) throw thrown;
-      onMissing();
+      forceLookup();
       return await attempt();
     }
   }

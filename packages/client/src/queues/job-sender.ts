@@ -11,8 +11,10 @@ export interface JobSenderDependencies {
   isReplaced(): boolean;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
   ensure(): Promise<void> | undefined;
-  /** Called when the queue turns out to be deleted. */
-  onMissing(): void;
+  /** Makes the next {@link ensure} look the queue up in the cluster. */
+  forceLookup(): void;
+  /** Fails the jobs that the producer has, if the brokers confirm that the queue is missing. */
+  failIfMissing(error: ClientError): Promise<void>;
 }
 
 /** Passes the jobs of one queue to the producer, in the order of the calls, once the queue exists. */
@@ -44,7 +46,7 @@ export class JobSender {
     } catch (thrown) {
       // Whatever an earlier attempt has written was deleted with the queue.
       if (!isMissing(thrown)) throw thrown;
-      this.#dependencies.onMissing();
+      this.#dependencies.forceLookup();
       sent = await this.#send(record);
     } finally {
       this.#unconfirmed--;
@@ -61,10 +63,12 @@ export class JobSender {
   recreateQueue(): void {
     // Records of `send` do not create a queue.
     if (this.#unconfirmed === 0) return;
-    const { onMissing, ensure } = this.#dependencies;
-    onMissing();
-    // If this fails, the producer reports the missing topic, and the second attempt of `add` rejects with the reason.
-    ensure()?.catch(fallbackTo(undefined));
+    const { forceLookup, ensure, failIfMissing } = this.#dependencies;
+    forceLookup();
+    // After a retriable error, the producer reports the missing topic, and the second attempt of `add` rejects with the reason.
+    const onFailure = (thrown: unknown) =>
+      thrown instanceof ClientError && !thrown.retriable ? failIfMissing(thrown) : Promise.reject(thrown);
+    ensure()?.catch(onFailure).catch(fallbackTo(undefined));
   }
 
   #send(record: OutgoingRecord | Promise<OutgoingRecord>): Promise<SentRecord> {

@@ -12,7 +12,11 @@ import { JobTransport } from './job-transport.ts';
 import type { Queue, QueueOptions } from './queue.ts';
 import { checkQueueOptions } from './queue-options.ts';
 
-type Send = (topic: string, record: OutgoingRecord) => Promise<SentRecord>;
+/** What queues use of the client's producer. */
+interface JobProducer {
+  send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
+  failIfMissing(topic: string, error: ClientError): Promise<void>;
+}
 
 /** What all objects for the same queue share. */
 interface SharedQueue {
@@ -31,13 +35,13 @@ interface SharedQueue {
 export class Queues {
   readonly #link: ClusterLink;
   readonly #readings: ConsumerStarter;
-  readonly #send: Send;
+  readonly #producer: JobProducer;
   readonly #shared = new Map<string, SharedQueue>();
 
-  constructor(link: ClusterLink, readings: ConsumerStarter, send: Send) {
+  constructor(link: ClusterLink, readings: ConsumerStarter, producer: JobProducer) {
     this.#link = link;
     this.#readings = readings;
-    this.#send = send;
+    this.#producer = producer;
   }
 
   /** @throws ClientError `CLIENT_INVALID` */
@@ -54,7 +58,7 @@ export class Queues {
       jobTransport: shared.jobTransport,
       order: shared.order,
       ensure: () => this.#ensure(name, shared),
-      onMissing: () => {
+      forceLookup: () => {
         shared.exists = false;
       },
     });
@@ -76,10 +80,11 @@ export class Queues {
   #create(name: string): SharedQueue {
     const sender = new JobSender({
       name,
-      send: (record) => this.#send(name, record),
+      send: (record) => this.#producer.send(name, record),
+      failIfMissing: (error) => this.#producer.failIfMissing(name, error),
       isReplaced: () => this.#isReplaced(name, shared),
       ensure: () => this.#ensure(name, shared),
-      onMissing: () => {
+      forceLookup: () => {
         shared.exists = false;
       },
     });
