@@ -66,6 +66,18 @@ it('pauses and limits a queue, and shows its schedules', async () => {
   expect((await run('pause', `${name}x`)).stderr).toContain(`there is no queue ${name}x; did you mean ${name}?`);
 });
 
+it('changes and resets topic settings that brokers list only on request', async () => {
+  const { name, mails } = openQueue();
+  await mails.counts();
+  const environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap };
+  const args = ['topics', 'alter', name, '--config', 'streambus.delay.enable=true'];
+  expect(await runCommand(args, { environment, input: '' })).toMatchObject({ code: 0, stderr: '' });
+  await mails.add({}, { delayMs: 3_600_000 });
+  expect(await mails.counts()).toMatchObject({ delayed: 1 });
+  await using cluster = connect(test.broker.bootstrap);
+  await cluster.admin.configure({ topic: name }, { 'streambus.queue.max.jobs': undefined });
+});
+
 it.each([
   [['retry', 'mails'], 'either the ids of jobs or --all'],
   [['retry', 'mails', 'a', '--all'], 'either the ids of jobs or --all'],

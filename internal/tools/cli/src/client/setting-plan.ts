@@ -34,7 +34,12 @@ export async function planSettings(
   if (changes.length === 0) return [];
   const { values, errors } = await describeConfigs(transport, type, names, { includeSynonyms: true });
   throwFirst(errors, 'cannot read the settings of', transport.user, { operation: 'describeConfigs', type });
-  return [...values].flatMap(([name, configs]) => {
+  // Brokers list some settings only if they are set, or requested by name.
+  const keys = changes.map(({ key }) => key);
+  const named = await describeConfigs(transport, type, names, { includeSynonyms: true, keys });
+  throwFirst(named.errors, 'cannot read the settings of', transport.user, { operation: 'describeConfigs', type });
+  return [...values].flatMap(([name, listed]) => {
+    const configs = [...listed, ...(named.values.get(name) ?? [])];
     for (const change of changes) requireSetting(change, configs, name);
     return changes.map(({ key, value }) => {
       const config = configs.find((each) => each.name === key);

@@ -96,8 +96,8 @@ export async function requireKnownResets(
 ): Promise<void> {
   const resets = changes.filter(([, value]) => value === null).map(([key]) => key);
   if (resets.length === 0 || (type !== 'topic' && type !== 'group')) return;
-  // If the settings cannot be read, the change reports why.
-  const known = (await describeConfigs(transport, type, [name])).values.get(name);
+  // Brokers list some settings only by name. If the settings cannot be read, the change reports why.
+  const known = (await describeConfigs(transport, type, [name], { keys: resets })).values.get(name);
   const unknown = resets.find((key) => known?.every((config) => config.name !== key));
   if (unknown === undefined) return;
   const what = `cannot change the settings of ${label(type, name)}`;
