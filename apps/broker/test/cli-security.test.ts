@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connect } from '@streambus/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import {
   binary,
@@ -237,4 +238,29 @@ it('says that a password for one mechanism may leave the old one valid for the o
   expect(changed).toMatch(
     /^changed the SCRAM-SHA-512 password of heidi\n.*SCRAM-SHA-256 may still accept the old password/,
   );
+});
+
+it('names the permission that is missing to pause a queue', async () => {
+  await asAdmin('topics create reports --config streambus.queue.enable=true');
+  await asAdmin('users add ops', { input: 'secret\n' });
+  await asAdmin('acls add ops --allow alterConfigs --topic reports');
+  expect(await as('ops', 'secret', 'queues pause reports')).toContain('has no "describe" permission on topic reports');
+  await asAdmin('users add viewer', { input: 'secret\n' });
+  await asAdmin('acls add viewer --allow describe --topic reports');
+  expect(await as('viewer', 'secret', 'queues pause reports')).toContain('has no "alterConfigs" permission');
+});
+
+it('denies the first job for a deleted queue that the user may not create', async () => {
+  await asAdmin('topics create mails --config streambus.queue.enable=true');
+  await asAdmin('users add shop', { input: 'secret\n' });
+  await asAdmin('acls add shop --allow write --topic mails');
+  const sasl = { mechanism: 'SCRAM-SHA-256', username: 'shop', password: 'secret' } as const;
+  // Shorter than the time for which a producer waits for a missing topic.
+  await using cluster = connect(bootstrap, { sasl, timeoutMs: 9000 });
+  const mails = cluster.queue('mails');
+  await mails.add(1);
+  await asAdmin('topics delete mails --yes');
+  await expect(mails.add(2)).rejects.toMatchObject({ code: 'CLIENT_DENIED' });
+  await asAdmin('topics create mails --config streambus.queue.enable=true');
+  expect(await mails.add(3)).toMatchObject({ added: true });
 });

@@ -106,3 +106,21 @@ it('lets a user with Describe count jobs, and nothing more', async () => {
     denied('AlterConfigs'),
   );
 });
+
+it('names Describe to a user who may only change the settings of a queue', async () => {
+  const { broker } = test;
+  const { queue, mails } = openQueue();
+  await mails.counts();
+  await callApi(broker, access.setPassword, { names: { user: 'ops' }, body: { password: 'a long password' } });
+  const rule = {
+    principal: 'User:ops',
+    resourceType: 'topic',
+    resourceName: queue,
+    operation: 'alterConfigs',
+  } as const;
+  await callApi(broker, access.addRule, { body: rule });
+  const headers = { authorization: `Basic ${btoa('ops:a long password')}` };
+  await expect(callApi(broker, queues.change, { headers, names: { queue }, body: { isPaused: true } })).rejects.toThrow(
+    'lacks the permission Describe',
+  );
+});

@@ -1,4 +1,4 @@
-import { type AdminTransport, ClientError, listQueues } from '@streambus/client/admin';
+import { type AdminTransport, ClientError, kafkaErrorOf, listQueues, readMetadata } from '@streambus/client/admin';
 import { manageQueue } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
 import type { Operation } from '@streambus/security';
@@ -32,12 +32,19 @@ export async function withQueue<Result>(
     if (!(cause instanceof ClientError)) throw cause;
     const { kafkaError, kafkaMessage } = cause;
     let reason = kafkaMessage ?? kafkaError ?? cause.message;
-    if (kafkaError === 'TOPIC_AUTHORIZATION_FAILED')
-      reason = describeMissingRight(kafkaError, transport.user, { operation, type: 'topic', name: queue });
-    else if (kafkaError === 'UNKNOWN_TOPIC_OR_PARTITION')
+    if (kafkaError === 'TOPIC_AUTHORIZATION_FAILED') {
+      // Every command looks the queue up, and only AlterConfigs does not imply Describe.
+      const missing = operation === 'alterConfigs' && (await lacksDescribe(transport, queue)) ? 'describe' : operation;
+      reason = describeMissingRight(kafkaError, transport.user, { operation: missing, type: 'topic', name: queue });
+    } else if (kafkaError === 'UNKNOWN_TOPIC_OR_PARTITION')
       reason = `there is no queue ${queue}${didYouMean(queue, await listQueues(transport).catch(fallbackTo([])))}`;
     else if (cause.outcome === 'unknown' && (operation === 'write' || operation === 'delete'))
       reason += '; the change may still take effect, so check the jobs before you repeat it';
     throw new CliError('CLI_FAILED', `${what}: ${reason}`, { cause });
   }
+}
+
+async function lacksDescribe(transport: AdminTransport, queue: string): Promise<boolean> {
+  const metadata = await readMetadata(transport, [queue]).catch(fallbackTo(undefined));
+  return kafkaErrorOf(metadata?.errors.get(queue)) === 'TOPIC_AUTHORIZATION_FAILED';
 }

@@ -12,6 +12,7 @@ import {
   promoteDelayedJobs,
   promoteJob,
   type QueueDescription,
+  readMetadata,
   retryFailedJobs,
   retryJob,
   type StoredJob,
@@ -19,7 +20,7 @@ import {
   setQueueRateLimit,
 } from '@streambus/client/admin';
 import { type ClusterClient, withTimeout } from '../cluster/cluster-client.ts';
-import { ConsoleError, failAs } from '../http/console-error.ts';
+import { ConsoleError, failAs, requireAll } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
 import { sortedPage } from '../operations/sorted-page.ts';
@@ -134,6 +135,8 @@ export function addQueueRoutes(app: ConsoleApp): void {
   serve(app, queueRoutes.change, async ({ context, name, body: { isPaused, rateLimit } }) => {
     const { cluster } = context.var;
     const queue = name('queue');
+    // AlterConfigs does not imply Describe.
+    requireAll((await readMetadata(cluster, [queue])).errors, 'queue', 'Describe');
     const fail = failFor(queue, 'AlterConfigs');
     if (rateLimit !== undefined) await setQueueRateLimit(cluster, queue, rateLimit ?? undefined).catch(fail);
     if (isPaused !== undefined) await setQueuePaused(cluster, queue, isPaused).catch(fail);
