@@ -21,8 +21,8 @@ export function readField(record: Properties, name: string): unknown {
 }
 
 /**
- * Returns the entries of a map or a JSON object. No schema says which getters are data and which are derived, so an
- * object that has one is rejected.
+ * Returns the entries of a map or a JSON object: its own properties, as `JSON.stringify` reads them. An object that has
+ * only getters is rejected, because nothing of it would remain.
  *
  * @returns undefined if the value does not keep its content in properties
  */
@@ -30,13 +30,15 @@ export function entriesOf(value: unknown): [string, unknown][] | undefined {
   if (!isObject(value) || exactDigitsOf(value) !== undefined) return undefined;
   if (isLiteral(value)) return Object.entries(value);
   if (isOpaque(value) || value instanceof Error) return undefined;
+  const entries = Object.entries(value);
+  if (entries.length > 0) return entries;
   const [lost] =
     inheritedMembers(value).find(
       ([name, member]) => typeof member.value !== 'function' && !Object.hasOwn(value, name),
     ) ?? [];
   if (lost !== undefined)
     refuseData(`the getter or inherited property ${show(lost)} of ${show(value)} would be lost; pass a plain object`);
-  return isSealed(value) ? undefined : Object.entries(value);
+  return isSealed(value) ? undefined : entries;
 }
 
 /** Rejects a value for which {@link entriesOf} has no result. */

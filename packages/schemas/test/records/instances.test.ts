@@ -19,8 +19,8 @@ class Order {
     return this.#total > 100;
   }
 }
-class NamedOrder extends Order {
-  readonly name = 'a';
+class CountedOrder extends Order {
+  readonly items = 3;
 }
 class Sealed {
   readonly #total = 42;
@@ -78,7 +78,11 @@ describe.each([
   );
 
   it('names the getter that it would lose', () => {
-    expect(() => schema.encode({ total: new NamedOrder() })).toThrow('"total" of an instance of NamedOrder');
+    expect(() => schema.encode({ total: new Order() })).toThrow('"total" of an instance of Order');
+  });
+
+  it('omits the getters of an instance that has properties, as JSON.stringify does', () => {
+    expect(roundTrip(schema, { total: new CountedOrder() })).toEqual({ total: { items: 3 } });
   });
 
   it('is read from the properties of any other object', () => {
