@@ -7,10 +7,10 @@ import { ClientError } from './errors/client-error.ts';
 import { type BatchHandler, BatchWorker } from './groups/batch-worker.ts';
 import { GroupConsumer } from './groups/group-consumer.ts';
 import { GroupConsumption } from './groups/group-consumption.ts';
-import { checkGroupOptions, type GroupReadOptions } from './groups/group-options.ts';
+import { acceptGroupOptions, type GroupReadOptions } from './groups/group-options.ts';
 import { GroupReading } from './groups/group-reading.ts';
 import { GroupWorker, type Handler } from './groups/group-worker.ts';
-import { type BatchOptions, checkBatchOptions, checkRunOptions, type RunOptions } from './groups/run-options.ts';
+import { acceptBatchOptions, acceptRunOptions, type BatchOptions, type RunOptions } from './groups/run-options.ts';
 import {
   type Closable,
   type ConsumerHandle,
@@ -21,14 +21,14 @@ import {
 import type { SendRecord } from './handlers/dead-letter.ts';
 import { checkHandler } from './handlers/handler-options.ts';
 import { ProcessingTransactions } from './processing/processing-transactions.ts';
-import { checkTransactionalRun, type TransactionalRunOptions } from './processing/transactional-run.ts';
+import { acceptTransactionalRun, type TransactionalRunOptions } from './processing/transactional-run.ts';
 import { type TransactionalHandler, TransactionalWorker } from './processing/transactional-worker.ts';
 import { PartitionReading } from './reading/partition-reading.ts';
-import { checkReadOptions, type ReadOptions } from './reading/read-options.ts';
+import { acceptReadOptions, type ReadOptions } from './reading/read-options.ts';
 import type { RecordOf } from './reading/received-record.ts';
 import { RecordIterator, type RecordSource } from './reading/record-iterator.ts';
 import { consumeRecords } from './share/record-processor.ts';
-import { checkWorkOptions, type WorkOptions } from './share/work-options.ts';
+import { acceptWorkOptions, type WorkOptions } from './share/work-options.ts';
 import { type Table, type TableOptions, TopicTable } from './tables/table.ts';
 import type { AnyCodec } from './topics/codec.ts';
 import { Subscription, type TopicSelector, toTopic } from './topics/subscription.ts';
@@ -65,15 +65,15 @@ export class Readings {
     this.processing = new ProcessingTransactions(link, transactions, (consumer) => this.#register(consumer));
   }
 
-  read(topics: Topics, options: ReadOptions | GroupReadOptions = {}): Reading<RecordOf<AnyCodec, AnyCodec>> {
-    if (options?.group !== undefined) {
+  read(topics: Topics, given: ReadOptions | GroupReadOptions = {}): Reading<RecordOf<AnyCodec, AnyCodec>> {
+    if (given?.group !== undefined) {
       this.#requireOpen();
-      checkGroupOptions('read', options);
+      const options = acceptGroupOptions('read', given);
       const consumer = new GroupConsumer(this.#link, new Subscription(topics), options);
       return this.#iterate(new GroupReading(this.#link, consumer), consumer, true, () => this.#register(consumer));
     }
     this.#requireReadable();
-    checkReadOptions(options);
+    const options = acceptReadOptions(given);
     if (Array.isArray(topics) || topics instanceof RegExp)
       throw new ClientError('CLIENT_INVALID', 'read without a group takes one topic, not an array or a pattern');
     const reading = new PartitionReading(this.#link, toTopic(topics as string), options);
@@ -87,17 +87,17 @@ export class Readings {
     );
   }
 
-  run(topics: Topics, options: RunOptions, handler: Handler): ConsumerHandle {
-    return this.start('run', options, handler, (link) => {
-      checkRunOptions(options);
+  run(topics: Topics, given: RunOptions, handler: Handler): ConsumerHandle {
+    return this.start('run', given, handler, (link) => {
+      const options = acceptRunOptions(given);
       const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
       return new GroupConsumption(consumer, new GroupWorker({ link, consumer, options, handler, send: this.#send }));
     });
   }
 
-  runBatches(topics: Topics, options: BatchOptions, handler: BatchHandler): ConsumerHandle {
-    return this.start('runBatches', options, handler, (link) => {
-      checkBatchOptions(options);
+  runBatches(topics: Topics, given: BatchOptions, handler: BatchHandler): ConsumerHandle {
+    return this.start('runBatches', given, handler, (link) => {
+      const options = acceptBatchOptions(given);
       const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
       return new GroupConsumption(consumer, new BatchWorker({ link, consumer, options, handler, send: this.#send }));
     });
@@ -106,12 +106,12 @@ export class Readings {
   runInTransactions(
     id: string,
     topics: Topics,
-    options: TransactionalRunOptions,
+    given: TransactionalRunOptions,
     handler: TransactionalHandler,
   ): ConsumerHandle {
-    return this.start('runInTransactions', options, handler, (link) => {
+    return this.start('runInTransactions', given, handler, (link) => {
       checkTransactionalId(id);
-      checkTransactionalRun(options);
+      const options = acceptTransactionalRun(given);
       const subscription = new Subscription(topics, options.deadLetterTopic);
       const consumer = new GroupConsumer(link, subscription, { ...options, isTransactional: true });
       const worker = new TransactionalWorker({
@@ -126,9 +126,9 @@ export class Readings {
     });
   }
 
-  work(topics: Topics, options: WorkOptions, handler: Handler): ConsumerHandle {
-    return this.start('work', options, handler, (link) => {
-      checkWorkOptions(options);
+  work(topics: Topics, given: WorkOptions, handler: Handler): ConsumerHandle {
+    return this.start('work', given, handler, (link) => {
+      const options = acceptWorkOptions(given);
       const subscription = new Subscription(topics, options.deadLetterTopic);
       return consumeRecords({ link, subscription, options, handler, send: this.#send });
     });

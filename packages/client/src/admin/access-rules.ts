@@ -22,7 +22,8 @@ export interface AccessRule {
 export type AccessRuleFilter = Partial<AccessRule>;
 
 export async function listAccessRules(link: ClusterLink, filter: AccessRuleFilter): Promise<readonly AccessRule[]> {
-  return (await withRetries(link, 'list ACLs', (transport) => describeAcls(transport, toFilter(filter)))).map(toRule);
+  const own = toFilter(filter);
+  return (await withRetries(link, 'list ACLs', (transport) => describeAcls(transport, own))).map(toRule);
 }
 
 export async function addAccessRules(link: ClusterLink, rules: readonly AccessRule[]): Promise<void> {
@@ -39,7 +40,8 @@ export async function addAccessRules(link: ClusterLink, rules: readonly AccessRu
 }
 
 export async function deleteAccessRules(link: ClusterLink, filter: AccessRuleFilter): Promise<readonly AccessRule[]> {
-  const deleted = await withRetries(link, 'delete ACLs', (transport) => deleteAcls(transport, [toFilter(filter)]));
+  const own = toFilter(filter);
+  const deleted = await withRetries(link, 'delete ACLs', (transport) => deleteAcls(transport, [own]));
   return deleted.flat().map(toRule);
 }
 

@@ -14,7 +14,7 @@ import {
 } from './groups.ts';
 import { deleteRecords, findOffsets, type PartitionOffset } from './offsets.ts';
 import { readMetadata } from './operations/metadata.ts';
-import { alterQuotas, listQuotas } from './operations/quotas.ts';
+import { alterQuotas, listQuotas, type QuotaEntity } from './operations/quotas.ts';
 import { alterReassignments, electPreferredLeaders, listReassignments } from './operations/reassignments.ts';
 import { type Errors, kafkaErrorOf, throwIfAny } from './operations/results.ts';
 import { listUsers, setPassword } from './operations/users.ts';
@@ -23,6 +23,7 @@ import { toPartition, topicName, type WithTopicRef } from './topic-name.ts';
 import { createTopic, deleteTopic, growTopic, listTopics } from './topics.ts';
 import { withRetries } from './with-retries.ts';
 
+/** Each method copies its arguments before the first attempt, because the caller may change them before a retry. */
 export function createAdmin(link: ClusterLink): Admin {
   const options = { timeoutMs: link.settings.requestTimeoutMs };
   return withArgumentChecks({
@@ -49,30 +50,49 @@ export function createAdmin(link: ClusterLink): Admin {
     addAccessRules: (rules) => addAccessRules(link, rules),
     deleteAccessRules: (filter) => deleteAccessRules(link, filter),
     users: () => withRetries(link, 'list users', (transport) => listUsers(transport)),
-    setPassword: (user, password, hashing) =>
-      withRetries(link, `set the password of ${user}`, async (transport) => {
+    setPassword: (user, password, { mechanisms, iterations } = {}) => {
+      const hashing = { mechanisms: copyArray(mechanisms), iterations };
+      return withRetries(link, `set the password of ${user}`, async (transport) => {
         if (typeof password !== 'string' || password === '')
           throw new ClientError('CLIENT_INVALID', `the password of ${user} must be a non-empty string`);
         await setPassword(transport, link.ports.random, user, password, hashing);
-      }),
+      });
+    },
     deleteUser: (user) => deleteUserWithRetries(link, user),
-    quotas: (filter) => withRetries(link, 'list quotas', (transport) => listQuotas(transport, filter)),
-    setQuotas: (entity, changes) =>
-      withRetries(link, 'change quotas', (transport) => alterQuotas(transport, entity, Object.entries(changes))),
+    quotas: (filter = {}) => {
+      const own = copyEntity(filter);
+      return withRetries(link, 'list quotas', (transport) => listQuotas(transport, own));
+    },
+    setQuotas: (entity, changes) => {
+      const [own, entries] = [copyEntity(entity), Object.entries(changes)];
+      return withRetries(link, 'change quotas', (transport) => alterQuotas(transport, own, entries));
+    },
     reassignments: () =>
       withRetries(link, 'list reassignments', (transport) => listReassignments(transport, undefined, options)),
-    reassign: (partitions) =>
-      withRetries(link, 'reassign partitions', async (transport) => {
-        const wanted = partitions.map((each) => ({ ...toPartition(each), replicas: each.replicas }));
+    reassign: (partitions) => {
+      const wanted = partitions.map((each) => ({ ...toPartition(each), replicas: copyArray(each.replicas) }));
+      return withRetries(link, 'reassign partitions', async (transport) => {
         const errors = await alterReassignments(transport, wanted, options);
         throwExcept(errors, 'NO_REASSIGNMENT_IN_PROGRESS');
-      }),
-    electLeaders: (partitions) =>
-      withRetries(link, 'elect leaders', async (transport) => {
-        const { errors } = await electPreferredLeaders(transport, partitions?.map(toPartition), options);
+      });
+    },
+    electLeaders: (partitions) => {
+      const wanted = partitions?.map(toPartition);
+      return withRetries(link, 'elect leaders', async (transport) => {
+        const { errors } = await electPreferredLeaders(transport, wanted, options);
         throwExcept(errors, 'ELECTION_NOT_NEEDED');
-      }),
+      });
+    },
   });
+}
+
+/** Returns any other value as it is, for the operation to check. */
+function copyArray<Value>(value: Value): Value {
+  return Array.isArray(value) ? ([...value] as Value) : value;
+}
+
+function copyEntity({ user, clientId, ip }: QuotaEntity): QuotaEntity {
+  return { user, clientId, ip };
 }
 
 function toOffset(item: WithTopicRef<PartitionOffset>): PartitionOffset {

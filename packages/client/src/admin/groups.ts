@@ -108,7 +108,8 @@ export async function resetGroupOffsets(
   position: ResetPosition,
   options: ResetOptions = {},
 ): Promise<readonly PlannedOffset[]> {
-  const { topics, dryRun = false } = options;
+  const { dryRun = false } = options;
+  const topics = options.topics?.map(topicName);
   const what = `reset the offsets of the group ${id}`;
   if (topics?.length === 0) {
     throw new ClientError('CLIENT_INVALID', `cannot ${what}: topics is empty; name a topic, or omit the option`);
@@ -118,7 +119,7 @@ export async function resetGroupOffsets(
     const group = await groupRef(transport, id);
     const read = await readProgress(transport, [group]);
     const progress = valueAt(read, id);
-    const names = topics?.map(topicName) ?? progress.map(({ topic }) => topic);
+    const names = topics ?? progress.map(({ topic }) => topic);
     const metadata = await readMetadata(transport, [...new Set(names)]);
     for (const error of metadata.errors.values()) {
       // The group may still have offsets of a deleted topic.

@@ -1,5 +1,5 @@
 import { functionRule } from '../handlers/handler-options.ts';
-import { checkOptions, type OptionRule } from '../options/option-rules.ts';
+import { acceptOptions, type OptionRule } from '../options/option-rules.ts';
 import { fromRule, limitRules, type ReadFrom, type ReadLimits } from '../reading/read-options.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { Assign } from './core/assignors.ts';
@@ -58,7 +58,7 @@ export const groupRules: { readonly [Name in keyof GroupReadOptions]-?: OptionRu
   },
 };
 
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkGroupOptions(method: string, options: GroupReadOptions): void {
-  checkOptions(method, options, groupRules, ['group']);
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptGroupOptions(method: string, options: GroupReadOptions): GroupReadOptions {
+  return acceptOptions(method, options, groupRules, ['group']);
 }

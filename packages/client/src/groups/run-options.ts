@@ -6,7 +6,7 @@ import {
   retryRules,
   warnOfIgnoredAttempts,
 } from '../handlers/handler-options.ts';
-import { checkOptions, type OptionRule } from '../options/option-rules.ts';
+import { acceptOptions, type OptionRule } from '../options/option-rules.ts';
 import type { ReceivedRecord } from '../reading/received-record.ts';
 import { type GroupReadOptions, groupRules } from './group-options.ts';
 
@@ -51,14 +51,16 @@ const batchRules: { readonly [Name in keyof BatchOptions]-?: OptionRule } = {
   },
 };
 
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkRunOptions(options: RunOptions): void {
-  checkOptions('run', options, runRules, ['group']);
-  warnOfIgnoredAttempts('run', options);
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptRunOptions(options: RunOptions): RunOptions {
+  const own = acceptOptions('run', options, runRules, ['group']);
+  warnOfIgnoredAttempts('run', own);
+  return own;
 }
 
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkBatchOptions(options: BatchOptions): void {
-  checkOptions('runBatches', options, batchRules, ['group']);
-  warnOfIgnoredAttempts('runBatches', options);
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptBatchOptions(options: BatchOptions): BatchOptions {
+  const own = acceptOptions('runBatches', options, batchRules, ['group']);
+  warnOfIgnoredAttempts('runBatches', own);
+  return own;
 }

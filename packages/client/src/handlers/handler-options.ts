@@ -2,7 +2,7 @@ import { ClientError } from '../errors/client-error.ts';
 import { type OptionRule, show } from '../options/option-rules.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import type { AnyCodec } from '../topics/codec.ts';
-import { isTopic } from '../topics/subscription.ts';
+import { isTopic, toTopic } from '../topics/subscription.ts';
 import type { Topic } from '../topics/topic.ts';
 
 /** What happens to a record whose handler threw. */
@@ -32,7 +32,11 @@ export const millisecondsRule = (from: number): OptionRule => ({
 
 export const retryRules: { readonly [Name in keyof RetryPolicy]-?: OptionRule } = {
   retryDelayMs: millisecondsRule(0),
-  deadLetterTopic: { allowed: 'a topic name or the result of topic()', isAllowed: isTopic },
+  deadLetterTopic: {
+    allowed: 'a topic name or the result of topic()',
+    isAllowed: isTopic,
+    copy: (value) => (typeof value === 'string' ? value : toTopic(value as Topic)),
+  },
   maxAttempts: countRule,
 };
 

@@ -6,6 +6,8 @@ export interface OptionRule {
   isAllowed(value: unknown): boolean;
   /** The value is omitted from error messages. */
   readonly isSecret?: boolean;
+  /** Copies an allowed value that the caller could change later. */
+  copy?(value: unknown): unknown;
 }
 
 /** Accepts signals of other realms too, such as those of jsdom. */
@@ -33,6 +35,29 @@ export function checkOptions(
     if (Reflect.get(options, name) === undefined)
       problems.push(`${name} of ${what} is missing; allowed: ${rules[name]?.allowed}`);
   if (problems.length > 0) throw new ClientError('CLIENT_INVALID', problems.join('; '));
+}
+
+/**
+ * Like {@link checkOptions}, for options that are read after the call has returned.
+ *
+ * @returns a copy of the known options, which later changes by the caller do not affect
+ */
+export function acceptOptions<Options extends object>(
+  what: string,
+  options: Options,
+  rules: Readonly<Record<string, OptionRule>>,
+  required?: readonly string[],
+): Options {
+  checkOptions(what, options, rules, required);
+  const own = copyFields(options, Object.keys(rules));
+  for (const [name, value] of Object.entries(own)) Reflect.set(own, name, rules[name]?.copy?.(value) ?? value);
+  return own;
+}
+
+/** Copies those of the named fields that are defined. Unlike a spread, it includes getters and inherited fields. */
+export function copyFields<Fields extends object>(source: Fields, names: readonly string[]): Fields {
+  const entries = names.map((name) => [name, Reflect.get(source, name)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
 /** Describes each invalid option, and warns of unknown ones. @param label - how a message refers to an option */

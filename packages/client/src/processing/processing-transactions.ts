@@ -2,7 +2,7 @@ import { nextTurn } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { GroupConsumer } from '../groups/group-consumer.ts';
-import { checkGroupOptions, type GroupReadOptions } from '../groups/group-options.ts';
+import { acceptGroupOptions, type GroupReadOptions } from '../groups/group-options.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
 import { onAbort } from '../options/on-abort.ts';
 import type { ReceivedRecord, RecordOf } from '../reading/received-record.ts';
@@ -99,9 +99,9 @@ export class ProcessingTransactions {
   }
 
   #extend(id: string, transaction: Transaction, inputs: TransactionInputs): ProcessingTransaction {
-    const process: Process = async (given, options, handler) => {
+    const process: Process = async (given, givenOptions, handler) => {
       try {
-        checkGroupOptions('process', options);
+        const options = acceptGroupOptions('process', givenOptions);
         checkHandler('process', handler);
         // An empty transaction does no I/O, so a loop that ignores the result would starve the event loop.
         if (options.signal?.aborted) return await nextTurn(this.#link.ports.clock).then(() => 0);

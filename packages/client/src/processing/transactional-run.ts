@@ -6,7 +6,7 @@ import {
   retryRules,
   warnOfIgnoredAttempts,
 } from '../handlers/handler-options.ts';
-import { checkOptions, type OptionRule } from '../options/option-rules.ts';
+import { acceptOptions, type OptionRule } from '../options/option-rules.ts';
 import type { ReceivedRecord } from '../reading/received-record.ts';
 
 /** Options of `runInTransactions`. A dead letter is written in a transaction, like any other result. */
@@ -27,8 +27,9 @@ const rules: { readonly [Name in keyof TransactionalRunOptions]-?: OptionRule } 
   onError: functionRule,
 };
 
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkTransactionalRun(options: TransactionalRunOptions): void {
-  checkOptions('runInTransactions', options, rules, ['group']);
-  warnOfIgnoredAttempts('runInTransactions', options);
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptTransactionalRun(options: TransactionalRunOptions): TransactionalRunOptions {
+  const own = acceptOptions('runInTransactions', options, rules, ['group']);
+  warnOfIgnoredAttempts('runInTransactions', own);
+  return own;
 }

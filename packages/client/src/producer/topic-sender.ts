@@ -14,7 +14,7 @@ import {
 import type { Inject } from '../telemetry/open-telemetry.ts';
 import type { AnyCodec } from '../topics/codec.ts';
 import { encodeRecord } from '../topics/encode-record.ts';
-import { checkTopicName, type Topic } from '../topics/topic.ts';
+import { checkTopicName, copyTopic, type Topic } from '../topics/topic.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
 import { PreparingRecords } from './preparing-records.ts';
@@ -67,12 +67,15 @@ export class TopicSender {
     const { ports, settings, telemetry } = this.#link;
     const isFull = (): boolean =>
       this.#bufferedBytes > settings.maxBufferedBytes / 2 || this.#preparing.count >= maxPreparedAhead;
+    // The caller may refill its collection while this call waits for the buffer.
+    const ownRecords = Array.isArray(records) || records instanceof Set ? [...records] : records;
+    const ownTopic = isObject(topic) ? copyTopic(topic) : topic;
     return telemetry.sendAll(nameOf(topic), async (inject) => {
       if (signal?.aborted) throw aborted(signal, 'rejected');
       const add = (record: AnyRecord, receipt: Receipt, wallTimeMs: number | undefined): void =>
-        this.#add(topic, record, receipt, wallTimeMs, inject);
+        this.#add(ownTopic, record, receipt, wallTimeMs, inject);
       try {
-        return await sendAll({ clock: ports.clock, isFull, add, signal }, records);
+        return await sendAll({ clock: ports.clock, isFull, add, signal }, ownRecords);
       } catch (thrown) {
         throw signal?.aborted && thrown === signal.reason ? aborted(signal, 'unknown') : thrown;
       }

@@ -1,5 +1,5 @@
 import { edges, type MissingRecords, type StartAt } from '../fetching/core/partition-fetch.ts';
-import { checkOptions, type OptionRule, signalRule } from '../options/option-rules.ts';
+import { acceptOptions, type OptionRule, signalRule } from '../options/option-rules.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 
 /**
@@ -72,6 +72,10 @@ export const fromRule: OptionRule = {
     (value instanceof Date
       ? !Number.isNaN(value.getTime())
       : typeof value === 'object' && value !== null && isOffsets(value)),
+  copy(value) {
+    if (value instanceof Date) return new Date(value);
+    return typeof value === 'object' ? { ...value } : value;
+  },
 };
 
 const readRules: { readonly [Name in Exclude<keyof ReadOptions, 'group'>]-?: OptionRule } = {
@@ -82,12 +86,13 @@ const readRules: { readonly [Name in Exclude<keyof ReadOptions, 'group'>]-?: Opt
     allowed: 'an array of distinct integers from 0',
     isAllowed: (value) =>
       Array.isArray(value) && value.length > 0 && value.every(isCount) && new Set(value).size === value.length,
+    copy: (value) => [...(value as readonly number[])],
   },
 };
 
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkReadOptions(options: ReadOptions): void {
-  checkOptions('read', options, readRules);
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptReadOptions(options: ReadOptions): ReadOptions {
+  return acceptOptions('read', options, readRules);
 }
 
 /** The start position in a partition. */

@@ -1,6 +1,6 @@
 import { isBytes, type RecordInput } from '@streambus/kafka';
 import { ClientError } from '../errors/client-error.ts';
-import { isObject, show } from '../options/option-rules.ts';
+import { copyFields, isObject, show } from '../options/option-rules.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import { type DeliveryOptions, deliveryHeaders, deliveryOptionOf } from './delivery-options.ts';
 import { listHeaders, type OutgoingHeaders } from './outgoing-headers.ts';
@@ -63,7 +63,10 @@ export function detachRecord<Key, Value>(
 ): OutgoingRecord<Key | Uint8Array, Value | Uint8Array> {
   const headers = listHeaders(record.headers ?? []).map(({ key, value }) => [key, copyBytes(value)] as const);
   const timestamp = record.timestamp instanceof Date ? record.timestamp.getTime() : record.timestamp;
-  return { ...record, key: copyBytes(record.key), value: copyBytes(record.value), headers, timestamp };
+  const deduplicate = isObject(record.deduplicate)
+    ? copyFields(record.deduplicate, ['id', 'windowMs'])
+    : record.deduplicate;
+  return { ...record, key: copyBytes(record.key), value: copyBytes(record.value), headers, timestamp, deduplicate };
 }
 
 /** Returns anything but bytes as it is. */

@@ -7,7 +7,7 @@ import {
   retryRules,
   warnOfIgnoredAttempts,
 } from '../handlers/handler-options.ts';
-import { checkOptions, type OptionRule } from '../options/option-rules.ts';
+import { acceptOptions, type OptionRule } from '../options/option-rules.ts';
 
 /**
  * Options of `work`. Each attempt is a delivery, and the group archives a record after `share.delivery.count.limit`
@@ -48,8 +48,9 @@ const rules: { readonly [Name in keyof WorkOptions]-?: OptionRule } = {
   onError: functionRule,
 };
 
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkWorkOptions(options: WorkOptions): void {
-  checkOptions('work', options, rules, ['group']);
-  warnOfIgnoredAttempts('work', options);
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptWorkOptions(options: WorkOptions): WorkOptions {
+  const own = acceptOptions('work', options, rules, ['group']);
+  warnOfIgnoredAttempts('work', own);
+  return own;
 }

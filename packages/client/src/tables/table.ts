@@ -5,7 +5,7 @@ import { checkHandler, functionRule } from '../handlers/handler-options.ts';
 import { retryBackoffMs } from '../handlers/retry-policy.ts';
 import { warn } from '../handlers/warn.ts';
 import { callSafely } from '../options/callbacks.ts';
-import { checkOptions, type OptionRule } from '../options/option-rules.ts';
+import { acceptOptions, type OptionRule } from '../options/option-rules.ts';
 import { PartitionReading } from '../reading/partition-reading.ts';
 import { limitRules, type MissingPart, type ReadLimits } from '../reading/read-options.ts';
 import type { DecodedRecord, ReceivedRecord } from '../reading/received-record.ts';
@@ -82,9 +82,8 @@ export class TopicTable implements Table<unknown, unknown> {
 
   /** @throws ClientError `CLIENT_INVALID` */
   constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: TableOptions) {
-    checkOptions('table', options, rules);
     this.#link = link;
-    this.#options = options;
+    this.#options = acceptOptions('table', options, rules);
     this.#topic = topic;
     this.#reading = this.#createReading();
     this.ended = this.#follow();

@@ -1,7 +1,7 @@
 import { ClientError } from '../errors/client-error.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import type { AnyCodec } from './codec.ts';
-import { topic as describeTopic, isTopicName, type Topic } from './topic.ts';
+import { copyTopic, topic as describeTopic, isTopicName, type Topic } from './topic.ts';
 
 /** A topic name, the result of `topic()`, or a pattern that matches topic names. */
 export type TopicSelector = string | RegExp | Topic<AnyCodec, AnyCodec>;
@@ -13,9 +13,9 @@ export function isTopic(value: unknown): boolean {
   return isTopicName(name) && typeof key === 'object' && typeof codec === 'object';
 }
 
-/** @throws ClientError `CLIENT_INVALID` */
+/** @returns a copy, because the caller may change its object @throws ClientError `CLIENT_INVALID` */
 export function toTopic(given: string | Topic<AnyCodec, AnyCodec>): Topic<AnyCodec, AnyCodec> {
-  return typeof given === 'object' && isTopic(given) ? given : describeTopic(given as string);
+  return typeof given === 'object' && isTopic(given) ? copyTopic(given) : describeTopic(given as string);
 }
 
 /** The topics that a consumer reads. */

@@ -58,6 +58,10 @@ export function topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec 
   return { name: checkTopicName(name), key, value, choosePartition };
 }
 
+export function copyTopic({ name, key, value, choosePartition }: Topic<AnyCodec, AnyCodec>): Topic<AnyCodec, AnyCodec> {
+  return { name, key, value, choosePartition };
+}
+
 export function isTopicName(name: unknown): name is string {
   return typeof name === 'string' && /^[\w.-]{1,249}$/.test(name) && name !== '.' && name !== '..';
 }

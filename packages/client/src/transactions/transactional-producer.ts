@@ -2,6 +2,7 @@ import { SerialQueue } from '@streambus/runtime';
 import { callHandler, isCalledByWork } from '../closing/current-work.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
+import { copyFields } from '../options/option-rules.ts';
 import type { BatchCodec } from '../producer/compress.ts';
 import type { ProducerIdentity } from '../producer/core/partition-queue.ts';
 import { Producer, type ProducerTransaction } from '../producer/producer.ts';
@@ -28,6 +29,16 @@ export interface Transaction {
    */
   commitOffsets(group: string | GroupMember, offsets: readonly GroupOffset[]): Promise<void>;
 }
+
+const memberFields: readonly (keyof GroupMember)[] = ['groupId', 'memberId', 'generation', 'instanceId'];
+const offsetFields: readonly (keyof GroupOffset)[] = [
+  'topic',
+  'partition',
+  'offset',
+  'leaderEpoch',
+  'metadata',
+  'topicId',
+];
 
 /** Runs the transactions of one transactional id, one after the other. */
 export class TransactionalProducer {
@@ -144,9 +155,10 @@ export class TransactionalProducer {
         const member = typeof group === 'string' ? { groupId: group } : group;
         return track(async () => {
           checkGroupOffsets(member, offsets);
-          const own = offsets.map((offset) => ({ ...offset }));
+          const ownMember = copyFields(member, memberFields);
+          const own = offsets.map((offset) => copyFields(offset, offsetFields));
           // A retry of an earlier call would otherwise overwrite these offsets. If that call fails, so does this one.
-          lastCommit = lastCommit.then(() => this.#commitOffsets(member, own, aborted.signal));
+          lastCommit = lastCommit.then(() => this.#commitOffsets(ownMember, own, aborted.signal));
           await lastCommit;
         });
       },
