@@ -19,8 +19,20 @@ export async function callHandler<Result>(
   const work = begin(client);
   try {
     return await current.run(work, handler);
+  } catch (thrown) {
+    throw toInspectable(thrown);
   } finally {
     work.isOver = true;
+  }
+}
+
+/** Callers classify failures with `instanceof`, which throws for a revoked proxy. */
+function toInspectable(thrown: unknown): unknown {
+  try {
+    if (thrown !== undefined && thrown !== null) Object.getPrototypeOf(thrown);
+    return thrown;
+  } catch (cause) {
+    return new Error('a handler threw a value that cannot be inspected', { cause });
   }
 }
 

@@ -76,7 +76,11 @@ export function findProblems(
     }
     // `ssl` is the kafkajs name. Ignoring it would send passwords and records unencrypted.
     if (name === 'ssl' && 'tls' in rules) return [`${what} has no option ssl; its name is tls`];
-    warnOnce(`${what} has no option ${name}, and ignores it; its options are ${Object.keys(rules).join(', ')}`);
+    const hint =
+      name === 'until' && 'group' in rules
+        ? 'a member of a group does not stop at the end, only a read without a group does'
+        : `its options are ${Object.keys(rules).join(', ')}`;
+    warnOnce(`${what} has no option ${name}, and ignores it; ${hint}`);
     return [];
   });
 }

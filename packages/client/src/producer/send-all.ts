@@ -98,7 +98,7 @@ class BulkSend<Item> implements Receipt {
 
   #takeAll(records: Iterable<Item | PromiseLike<Item>> | AsyncIterable<Item>): Promise<void> {
     if (Array.isArray(records)) return this.#takeArray(records);
-    if (Symbol.asyncIterator in records) return Promise.race([this.#takeAsync(records), this.#failed.promise]);
+    if (Symbol.asyncIterator in records) return this.#takeUntilFailure(records);
     return this.#takeSync(records);
   }
 
@@ -132,6 +132,21 @@ class BulkSend<Item> implements Receipt {
       if (!this.#mayContinue) await this.#pause();
       if (this.#isOver) return;
     }
+  }
+
+  /** Also closes a source that is waiting for its next record at a failure, such as the reader of an idle topic. */
+  async #takeUntilFailure(records: AsyncIterable<Item>): Promise<void> {
+    const iterator = records[Symbol.asyncIterator]();
+    let closing: Promise<unknown> | undefined;
+    const close = async (): Promise<IteratorResult<Item>> => {
+      closing ??= Promise.resolve(iterator.return?.());
+      await closing;
+      return { done: true, value: undefined };
+    };
+    const taking = this.#takeAsync({ [Symbol.asyncIterator]: () => ({ next: () => iterator.next(), return: close }) });
+    const isWaiting = await Promise.race([taking.then(() => false), this.#failed.promise.then(() => true)]);
+    // A generator closes only after its next record, so this is not awaited. The record's error takes precedence.
+    if (isWaiting) close().catch(() => {});
   }
 
   async #takeAsync(records: AsyncIterable<Item>): Promise<void> {

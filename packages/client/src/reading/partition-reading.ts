@@ -3,9 +3,11 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetching/core/partition-fetch.ts';
 import { Fetcher } from '../fetching/fetcher.ts';
+import { warnOnce } from '../options/warn-once.ts';
 import type { AnyCodec } from '../topics/codec.ts';
 import type { Topic } from '../topics/topic.ts';
 import { CallbackTimeouts } from './callback-timeouts.ts';
+import { findEnds } from './find-ends.ts';
 import { InitialEnds } from './initial-ends.ts';
 import { reportMissing } from './missing-records.ts';
 import { defaultAheadBytes, type ReadOptions, startAt } from './read-options.ts';
@@ -136,16 +138,44 @@ export class PartitionReading implements RecordSource {
         : link.refresh().catch(fallbackTo(undefined)));
     const view = await link.topic(name, { partition: highest });
     const chosen = partitions ?? view.partitions.map(({ index }) => index);
+    this.#warnOfUnknownStarts(view.partitions.length);
     if (needsEnds) {
       // Catching up includes the records that were acknowledged behind an open transaction.
       const isolationLevel = this.#options.uncommitted === true || this.#onCaughtUp !== undefined ? 0 : 1;
       const ends = new InitialEnds(link, view, isolationLevel, () => this.#fetcher.wake());
       await ends.find(chosen);
       this.#ends = ends;
+      await this.#checkStartOffsets(chosen, ends);
     }
     if (this.#isClosed) return;
     for (const partition of chosen) this.#add(partition, startAt(this.#options.from, partition));
     if (partitions === undefined && until === undefined) this.#watchGrowth();
+  }
+
+  #warnOfUnknownStarts(partitionCount: number): void {
+    const { from } = this.#options;
+    for (const partition of typeof from === 'object' ? Object.keys(from) : [])
+      if (Number(partition) >= partitionCount)
+        warnOnce(`from has an offset for partition ${partition} of ${this.#topic.name}, which does not exist`);
+  }
+
+  /** A partition that starts after its end is never fetched, so the fetcher would not report that offset. */
+  async #checkStartOffsets(partitions: readonly number[], ends: InitialEnds): Promise<void> {
+    const offsets = new Map<number, number>();
+    for (const partition of partitions) {
+      const start = startAt(this.#options.from, partition);
+      if ('offset' in start && start.offset > 0 && !ends.includes(partition, start.offset - 1))
+        offsets.set(partition, start.offset);
+    }
+    if (offsets.size === 0) return;
+    const topic = this.#topic.name;
+    // An offset behind an open transaction exists, so the log end decides.
+    const logEnds = await findEnds(this.#link, topic, [...offsets.keys()], 0);
+    for (const [partition, to] of offsets) {
+      const from = logEnds.get(partition) ?? to;
+      if (from < to && !this.#isClosed)
+        reportMissing({ source: { topic, partition }, missing: { reason: 'replaced', from, to } }, this.#options);
+    }
   }
 
   readonly limitCodec: LimitCodec = (result) =>
