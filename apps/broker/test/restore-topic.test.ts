@@ -91,6 +91,11 @@ const topics: Record<
   },
   keyless: { later: { 'cleanup.policy': 'compact' }, records: [{ value: 'no key' }, { key: 'k', value: null }] },
   appended: { config: { 'message.timestamp.type': 'LogAppendTime' }, records: [{ value: 'a', headers }] },
+  frozen: {
+    config: { 'remote.storage.enable': 'true', 'retention.ms': '86400000', 'retention.bytes': '1000000' },
+    later: { 'remote.log.copy.disable': 'true', 'local.retention.ms': '86400000', 'local.retention.bytes': '1000000' },
+    records: [{ value: 'a' }],
+  },
   tiered: { config: { 'remote.storage.enable': 'true' }, records: [{ value: 'a' }, { value: 'b' }, { value: 'c' }] },
 };
 const saved = new Map<string, { readonly records: unknown; readonly settings: Record<string, unknown> }>();
@@ -201,6 +206,13 @@ it('keeps remote storage if the target cluster has it', async () => {
       expect.stringContaining('inherits max.message.bytes'),
     ]);
     expect(await tiering.settings('tiered')).toEqual({ 'remote.storage.enable': 'true' });
+    // Without uploads, the local retention must equal the total one.
+    await copy(tiering, { topic: 'frozen' });
+    expect(await tiering.settings('frozen')).toEqual(saved.get('frozen')?.settings);
+    const { copied, notes } = await copy(tiering, { topic: 'frozen', as: 'kept', hasRetention: false });
+    expect(copied).toMatchObject([{ records: 1 }]);
+    expect(notes).toContainEqual(expect.stringContaining('kept has local.retention.ms=-2'));
+    expect(await tiering.settings('kept')).toMatchObject({ 'retention.ms': '-1', 'local.retention.bytes': '-2' });
   } finally {
     await tiering.close();
   }

@@ -44,6 +44,8 @@ const deferred = ['confluent.key.schema.validation', 'confluent.value.schema.val
 const deleting = ['cleanup.policy', 'retention.ms', 'retention.bytes', 'delete.retention.ms', 'min.compaction.lag.ms'];
 const retentionKeys = ['retention.ms', 'retention.bytes'];
 const remoteKey = 'remote.storage.enable';
+/** The value of `local.retention.*` that is valid with any retention. */
+const sameAsTotal = '-2';
 const maxBatchBytes = 512 * 1024;
 
 /**
@@ -77,6 +79,11 @@ export async function planTopic(
     settings[key] = value;
     notes.push(`${name} has ${key}=${value}, because the default of the target cluster differs from that of ${topic}`);
   }
+  const local = planLocalRetention((key) => settings[key] ?? effective.get(key) ?? undefined);
+  for (const key of local.conflicting) {
+    settings[key] = sameAsTotal;
+    notes.push(`${name} has ${key}=${sameAsTotal}, because the value that it would have conflicts with its retention`);
+  }
   for (const [key, { isSet, value: unconfigured }] of saved) {
     const [before, now] = [inherited[key] ?? unconfigured, effective.get(key)];
     if (isSet || key in settings || deleting.includes(key) || !before || !now || now === before) continue;
@@ -93,7 +100,9 @@ export async function planTopic(
     notes.push(`the schedules of ${topic}, and its delayed records that were not due, are not copied`);
   if (name !== topic)
     notes.push(`the ACLs of ${topic}, including deny ACLs, are not copied: check which ACLs match the name ${name}`);
-  const overrides = Object.entries(permissive).filter(([key]) => effective.size === 0 || effective.has(key));
+  const overrides = Object.entries({ ...permissive, ...local.overrides }).filter(
+    ([key]) => effective.size === 0 || effective.has(key),
+  );
   const changed = [...overrides.map(([key]) => key), ...deferred.filter((key) => key in settings)];
   const limits = ['max.message.bytes', 'segment.bytes'].map((key) => Number(saved.get(key)?.value ?? Infinity) / 2);
   return {
@@ -107,6 +116,27 @@ export async function planTopic(
     batchBytes: Math.min(maxBatchBytes, ...limits),
     notes,
   };
+}
+
+/**
+ * With remote storage, the local retention may not exceed the total one, and must equal it if uploads are disabled.
+ *
+ * @returns the settings that conflict with the final retention, and the values while the copy has no retention
+ */
+function planLocalRetention(setting: (key: string) => string | undefined) {
+  const hasUploads = setting('remote.log.copy.disable') !== 'true';
+  const conflicting: string[] = [];
+  const overrides: Record<string, string> = {};
+  for (const totalKey of setting(remoteKey) === 'true' ? retentionKeys : []) {
+    const key = `local.${totalKey}`;
+    const value = setting(key) ?? sameAsTotal;
+    if (value === sameAsTotal) continue;
+    const [local, total] = [Number(value), Number(setting(totalKey))];
+    const isValid = hasUploads ? total < 0 || (local >= 0 && local <= total) : local === total;
+    if (!isValid) conflicting.push(key);
+    if (!hasUploads) overrides[key] = sameAsTotal;
+  }
+  return { conflicting, overrides };
 }
 
 function retentionOf(setting: (key: string) => string): TopicPlan['retention'] {
