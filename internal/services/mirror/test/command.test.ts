@@ -133,3 +133,19 @@ it('names the topics that a stop cannot verify in JSON', async () => {
     unverified: [{ kind: 'tombstones', topic: 'json-compacted', message }],
   });
 });
+
+it('says what a failback truncates', async () => {
+  await using there = connect(source.bootstrap);
+  await there.admin.createTopic('returned', { partitions: 2 });
+  await there.send('returned', { partition: 0, value: 'copied' });
+  await using client = await connectClient(target.bootstrap);
+  const mirror = mirrorCalls(client, 'spare');
+  await mirror.create(source.bootstrap, 'returned');
+  expect(await mirror.stop()).toMatchObject({ isStopped: true });
+  for (const value of ['lost', 'lost too']) await there.send('returned', { partition: 0, value });
+  const from = ['--from', target.bootstrap, '--topics', 'returned'];
+  expect(await run(source, 'mirror', 'create', 'back', ...from, '--truncate')).toMatchObject({
+    stdout: expect.stringMatching(/\ntruncating 2 offsets that were never copied: returned-0 from offset 1\n$/),
+    code: 0,
+  });
+});

@@ -82,17 +82,38 @@ function defineCreate(command: Command, context: CliContext): void {
     );
   addCommonOptions(command);
   command.action(async (name: string, options: CreateOptions) => {
-    const settings = new Map([
-      ...(await readSettings(context, options)),
-      ['truncate', options.truncate === true ? 'true' : ''],
-    ]);
-    const [mirror] = await call(options, context, 'create', `cannot create the mirror ${name}`, {
-      name,
-      topics: [],
-      settings: writeMirrorSettings(settings).filter(({ value }) => value !== ''),
-    });
-    printResult(context, options, mirror, `created mirror ${name}; "streambus mirror status" shows its progress\n`);
+    const settings = writeMirrorSettings(await readSettings(context, options)).filter(({ value }) => value !== '');
+    const { mirror, truncated } = await create(options, context, { ...nothingBut(name), settings });
+    const created = `created mirror ${name}; "streambus mirror status" shows its progress\n`;
+    const removed = truncated === '' ? 'found no records to truncate\n' : `truncating ${truncated}\n`;
+    if (options.truncate === true) printResult(context, options, { ...mirror, truncated }, created + removed);
+    else printResult(context, options, mirror, created);
   });
+}
+
+/**
+ * Tries without `truncate` first. If topics have to fail back, the broker then changes nothing, and its refusal says
+ * what they would lose.
+ *
+ * @returns `truncated`: the description of that loss; empty if there is none
+ */
+async function create(options: CreateOptions, context: CliContext, request: Request) {
+  const what = `cannot create the mirror ${request.name}`;
+  let refusal: string;
+  try {
+    return { mirror: (await call(options, context, 'create', what, request))[0], truncated: '' };
+  } catch (thrown) {
+    if (options.truncate !== true || !(thrown instanceof CliError) || !thrown.message.includes('--truncate'))
+      throw thrown;
+    refusal = thrown.message;
+  }
+  const truncated = refusal.endsWith('nothing would be removed now')
+    ? ''
+    : (/, and to remove (.+)$/.exec(refusal)?.[1] ?? 'an unknown number of records');
+  const settings = [...request.settings, { key: 'truncate', value: 'true' }];
+  // After a lost response, the failback may have begun.
+  const failure = truncated === '' ? what : `${what}, which was to truncate ${truncated}`;
+  return { mirror: (await call(options, context, 'create', failure, { ...request, settings }))[0], truncated };
 }
 
 function defineAlter(command: Command, context: CliContext): void {
