@@ -218,6 +218,28 @@ describe('attempts', () => {
     expect(await fetchOne(world)).toMatchObject({ isSuspect: false });
   });
 
+  it('are not used by a suspect that a pause takes back before its start', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    await clock.until(world.add([{ value: 'a' }]));
+    for (let crashes = 0; crashes < 2; crashes++) {
+      await fetchOne(world);
+      await clock.until(world.lose('worker', 'crashed'));
+    }
+    for (const start of [{ runsAlone: true }, { endsIsolation: true }]) {
+      const waiting = await fetchOne(world);
+      world.configure('streambus.queue.paused', 'true');
+      expect(await clock.until(waiting.acknowledge(renew, start))).toBe('INVALID_RECORD_STATE');
+      await clock.advance(10);
+      world.configure('streambus.queue.paused', 'false');
+    }
+    const running = await fetchOne(world);
+    expect(running).toMatchObject({ attempt: 1, crashes: 2 });
+    await clock.until(running.acknowledge(renew, { runsAlone: true }));
+    world.configure('streambus.queue.paused', 'true');
+    expect(await clock.until(running.acknowledge(renew, { endsIsolation: true }))).toBeUndefined();
+  });
+
   it("end at the group's delivery limit for Kafka's clients", async () => {
     await using world = await createWorld(1);
     await world.clock.until(world.add([{ value: 'a' }]));

@@ -98,6 +98,11 @@ export class RecordStore implements QuarantineMember {
     if (delivery.isSuspect) queueMicrotask(() => void this.#quarantine.finish(delivery));
   }
 
+  /** Stops counting the records that workers still have, which would keep the client's other consumers from isolating. */
+  finishAll(): void {
+    for (const delivery of this.#inProgress) this.finish(delivery);
+  }
+
   /** Serves the waiting workers after the quarantine has changed. */
   resume(): void {
     while (this.#workers.length > 0) {

@@ -207,8 +207,9 @@ export class ShareWorker {
       if (this.#isQueue) record.handBack();
       else void record.release();
       record.lose(error);
-      this.#store.finish(record);
     }
+    // This includes redelivered records that wait for an abandoned handler.
+    this.#store.finishAll();
   }
 
   /** Handles records that lost their locks while in progress. */

@@ -70,6 +70,7 @@ export class Dispatcher implements SharedPartition, LogListener {
     const leases = new Leases({
       settings: dependencies.groupSettings,
       wallTimeMs: () => clock.wallTimeMs(),
+      isPaused: () => dependencies.settings().isPaused,
       change: (offset, change, crashes) => {
         if (crashes > 0) this.#crashes.set(offset, crashes);
         else this.#crashes.delete(offset);

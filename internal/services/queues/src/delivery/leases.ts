@@ -47,6 +47,7 @@ export interface Lease {
 export interface LeasesDependencies {
   settings(): Pick<DeliverySettings, 'recordLockDurationMs'>;
   wallTimeMs(): number;
+  isPaused(): boolean;
   /** Stores how a lease has ended. @param crashes - the new crash count of the job */
   change(offset: number, change: JobChange, crashes: number): void;
   /** No handler has seen the job. */
@@ -84,6 +85,7 @@ export class Leases {
     for (const { firstOffset, lastOffset } of all)
       for (let offset = firstOffset; offset <= lastOffset; offset++)
         if (this.#leases.get(offset)?.memberId !== memberId) return 'INVALID_RECORD_STATE';
+    if (this.#dependencies.isPaused() && this.#takeBackStarting(all)) return 'INVALID_RECORD_STATE';
     for (const source of all) {
       const { firstOffset, lastOffset, acknowledgeTypes: types } = source;
       const failure = source.failure ? readFailure(source.failure) : undefined;
@@ -103,14 +105,34 @@ export class Leases {
     return undefined;
   }
 
+  /**
+   * Takes back the suspects that these acknowledgements would start. They may have waited in their worker since long
+   * before a pause. @returns whether there were any
+   */
+  #takeBackStarting(all: readonly Acknowledgement[]): boolean {
+    const sizeBefore = this.size;
+    for (const { firstOffset, lastOffset, runsAlone, endsIsolation } of all) {
+      if (!runsAlone && !endsIsolation) continue;
+      for (let offset = firstOffset; offset <= lastOffset; offset++) {
+        const lease = this.#leases.get(offset);
+        if (lease === undefined || lease.isBlamed || lease.hasIsolationEnded) continue;
+        this.#takeBack(offset, lease);
+      }
+    }
+    return this.size < sizeBefore;
+  }
+
+  #takeBack(offset: number, lease: Lease): void {
+    this.#dependencies.onUnused(lease);
+    this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.crashes > 0 }, lease.crashes);
+  }
+
   /** Takes back jobs that their worker has not received. */
   takeBack(memberId: string, acquired: readonly AcquiredRecords[]): void {
     for (const { firstOffset, lastOffset } of acquired) {
       for (let offset = firstOffset; offset <= lastOffset; offset++) {
         const lease = this.#leases.get(offset);
-        if (lease?.memberId !== memberId) continue;
-        this.#dependencies.onUnused(lease);
-        this.#end(offset, { type: changeTypes.waiting, isSuspect: lease.crashes > 0 }, lease.crashes);
+        if (lease?.memberId === memberId) this.#takeBack(offset, lease);
       }
     }
   }
