@@ -84,6 +84,7 @@ class RecordProcessor implements Processor {
     if (this.#mayBeLast(delivery)) this.#lastDeliveries.set(delivery, record);
     for (let attempt = delivery.deliveryCount; ; attempt++) {
       try {
+        this.#refuseLastCrash(delivery);
         await this.#attempt(delivery, record, attempt);
         if (delivery.mayBeInterrupted) await this.#failInterrupted(delivery, delivery.signal.reason);
         this.#host.worker.finish(delivery, true);
@@ -100,6 +101,15 @@ class RecordProcessor implements Processor {
   async abandon(delivery: Delivery, cause: Error): Promise<void> {
     if (delivery.canHandBack && this.#lastDeliveries.has(delivery)) delivery.handBack();
     else await this.#failInterrupted(delivery, cause);
+  }
+
+  /** A crash in the last delivery of an isolated record would archive it without a dead letter. */
+  #refuseLastCrash(delivery: Delivery): void {
+    const limit = this.#host.worker.reports.maxDeliveries ?? Number.POSITIVE_INFINITY;
+    const { isSuspect, deliveryCount } = delivery;
+    if (!isSuspect || deliveryCount < limit || this.#dependencies.options.deadLetterTopic === undefined) return;
+    const message = `workers crashed while they held this record, so it does not get the last of its ${limit} attempts`;
+    throw new ClientError('CLIENT_ABORTED', message);
   }
 
   async #attempt(delivery: Delivery, first: DecodedRecord, number: number): Promise<void> {

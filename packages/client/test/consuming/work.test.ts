@@ -280,3 +280,27 @@ it("keeps an operator's start setting when the broker fails to describe the grou
   expect(config.get('share.auto.offset.reset')?.value).toBe('latest');
   expect(config.get('share.isolation.level')?.value).toBe('read_committed');
 });
+
+it('sends a record that keeps crashing its workers to the dead-letter topic', async () => {
+  const [name, dead, group] = [await real.topic(), await real.topic(), unique('g')];
+  await real.connect().send(name, { value: 'poison' });
+  const errors: unknown[] = [];
+  const options = { group, deadLetterTopic: dead, onError: (error: unknown) => errors.push(error) };
+  for (let crashes = 0; crashes < 6; crashes++) {
+    const { ports, crash } = createCrashingPorts();
+    const cluster = real.connect({}, ports);
+    const crashed = defer<void>();
+    cluster.work(name, { ...options, onError() {} }, () => {
+      crash();
+      crashed.resolve();
+      return forever();
+    });
+    await crashed.promise;
+    await cluster.close({ timeoutMs: 0 }).catch(() => {});
+  }
+  let calls = 0;
+  real.connect().work(name, options, () => void calls++);
+  await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
+  expect([calls, await real.values(dead)]).toEqual([0, ['poison']]);
+  expect(errors).toMatchObject([{ code: 'CLIENT_ABORTED', message: expect.stringContaining('crashed') }]);
+});
