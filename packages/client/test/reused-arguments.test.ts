@@ -1,6 +1,6 @@
 import { type Api, apis } from '@streambus/kafka';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { type Admin, type ClientError, type Cluster, connect, type ReceivedRecord, text, topic } from '../src/index.ts';
+import { describe, expect, it } from 'vitest';
+import { type Admin, type ClientError, type Cluster, type ReceivedRecord, text, topic } from '../src/index.ts';
 import { readOptions } from '../src/options/check-options.ts';
 import { Interceptor } from './support/intercept.ts';
 import { collect, numbered, unique, useRealCluster } from './support/real-cluster.ts';
@@ -162,28 +162,9 @@ describe('admin', () => {
   });
 });
 
-describe('connect', () => {
-  it('keeps the TLS options', async () => {
-    const cluster = lending((lend) => connect(real.bootstrap, { tls: lend({ ca: lend([]), ciphers: 'unknown' }) }));
-    onTestFinished(() => cluster.close());
-    await expect(cluster.ping()).rejects.toThrow(/tls is not valid: .*cipher/i);
-  });
-
-  it('keeps the credentials', () => {
-    const sasl = { mechanism: 'PLAIN', username: 'ann', password: 'secret' } as const;
-    expect(lending((lend) => readOptions({ sasl: lend(sasl) })).sasl).toEqual(sasl);
-  });
-
-  it('calls authenticate as a method of its object', async () => {
-    class Mechanism {
-      readonly mechanism = 'CUSTOM';
-      calls = 0;
-      async authenticate(): Promise<void> {
-        this.calls++;
-      }
-    }
-    const sasl = new Mechanism();
-    await (readOptions({ sasl }).sasl as Mechanism).authenticate();
-    expect(sasl.calls).toBe(1);
-  });
+it('connect keeps sasl by reference, so that programs can rotate a password', () => {
+  const sasl = { mechanism: 'PLAIN' as const, username: 'ann', password: 'old' };
+  const settings = readOptions({ sasl });
+  sasl.password = 'new';
+  expect(settings.sasl).toMatchObject({ password: 'new' });
 });

@@ -37,7 +37,7 @@ describe('Kafka', () => {
     expect([...clientIds]).toEqual(['a']);
   });
 
-  it('keeps its TLS options', async () => {
+  it('sees later changes to its TLS options', async () => {
     const ssl = { servername: 'a', ca: ['a'] };
     const received: unknown[] = [];
     const socketFactory = (options: { ssl: unknown }): never => {
@@ -49,14 +49,14 @@ describe('Kafka', () => {
     ssl.servername = 'b';
     ssl.ca[0] = 'b';
     await expect(disconnectLater(kafka.admin()).connect()).rejects.toThrow('no socket');
-    expect(received[0]).toEqual({ servername: 'a', ca: ['a'] });
+    expect(received[0]).toEqual({ servername: 'b', ca: ['b'] });
   });
 
-  it('keeps its SASL options', async () => {
+  it('sees later changes to its SASL options', async () => {
     const sasl = { mechanism: 'first' };
     const kafka = clients.kafka({ sasl: sasl as never });
     sasl.mechanism = 'second';
-    await expect(kafka.admin().connect()).rejects.toThrow('no SASL mechanism "first"');
+    await expect(kafka.admin().connect()).rejects.toThrow('no SASL mechanism "second"');
   });
 });
 

@@ -3,7 +3,6 @@ import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/nod
 import { ClientError } from '../errors/client-error.ts';
 import { guardLogger } from '../options/callbacks.ts';
 import type { TlsOptions } from '../options/connect-options.ts';
-import { copyTls } from '../options/copy-credentials.ts';
 import type { ClientPorts } from './ports.ts';
 
 /**
@@ -14,7 +13,6 @@ import type { ClientPorts } from './ports.ts';
 export function nodePorts(tls: TlsOptions | undefined, logger?: Logger, keepAliveMs = 60_000): ClientPorts {
   if (Number.parseInt(process.versions.node, 10) < 22 && !('bun' in process.versions || 'deno' in process.versions))
     throw new ClientError('CLIENT_UNSUPPORTED', `this client needs Node 22 or later; this is ${process.versions.node}`);
-  const ownTls = tls && copyTls(tls);
   const network = createNodeNetwork({ keepAliveMs });
   return {
     clock: nodeClock,
@@ -22,10 +20,10 @@ export function nodePorts(tls: TlsOptions | undefined, logger?: Logger, keepAliv
     logger: logger ? guardLogger(logger) : silentLogger,
     async dial(address, timeoutMs, signal) {
       const connection = await network.connect(address, { timeoutMs, ...(signal && { signal }) });
-      if (ownTls === undefined) return connection;
+      if (tls === undefined) return connection;
       // Loaded lazily, so that programs without TLS do not pay for it.
       const { secure } = await import('./secure.ts');
-      return secure(connection, address.host, ownTls, timeoutMs);
+      return secure(connection, address.host, tls, timeoutMs);
     },
   };
 }

@@ -1,6 +1,5 @@
 import { ClientError } from '../errors/client-error.ts';
 import type { ClientSettings, ConnectOptions } from './connect-options.ts';
-import { copyLogin } from './copy-credentials.ts';
 import { findProblems, hasMethods, isObject, type OptionRule, show } from './option-rules.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
@@ -90,7 +89,7 @@ export function readOptions(options: ConnectOptions): ClientSettings {
   return {
     clientId: options.clientId ?? 'streambus',
     tls: options.tls === true ? {} : options.tls || undefined,
-    sasl: options.sasl && copyLogin(options.sasl),
+    sasl: options.sasl,
     timeoutMs: options.timeoutMs ?? options.patienceMs ?? 120_000,
     connectTimeoutMs: options.connectTimeoutMs ?? 5000,
     requestTimeoutMs: options.requestTimeoutMs ?? 30_000,

@@ -1,4 +1,4 @@
-import type { KafkaConfig, Mechanism, SASLOptions } from '../types/connection.ts';
+import type { KafkaConfig } from '../types/connection.ts';
 import type { ConsumerConfig, ConsumerRunConfig } from '../types/consumer.ts';
 import type { ProducerConfig } from '../types/producer.ts';
 import type { Offsets } from '../types/topics.ts';
@@ -19,18 +19,6 @@ const kafkaFields: Fields<KafkaConfig> = {
   socketFactory: true,
   logLevel: true,
   logCreator: true,
-};
-
-const saslFields: Fields<SASLOptions | Mechanism> = {
-  mechanism: true,
-  authenticationProvider: true,
-  username: true,
-  password: true,
-  authorizationIdentity: true,
-  accessKeyId: true,
-  secretAccessKey: true,
-  sessionToken: true,
-  oauthBearerProvider: true,
 };
 
 const producerFields: Fields<ProducerConfig> = {
@@ -83,15 +71,10 @@ const offsetFields: Fields<Offsets | { metadata: string }> = {
   metadata: true,
 };
 
+/** `sasl` and `ssl` stay shared, as in kafkajs, because programs rotate credentials by changing them. */
 export function copyKafkaConfig(config: KafkaConfig): KafkaConfig {
   const copy = snapshot(config, kafkaFields);
-  const { ssl, sasl, retry } = copy;
-  if (retry) copy.retry = { ...retry };
-  if (sasl) copy.sasl = snapshot(sasl, saslFields);
-  if (ssl && typeof ssl === 'object') {
-    const options = Object.entries(ssl).map(([name, value]) => [name, Array.isArray(value) ? [...value] : value]);
-    copy.ssl = Object.fromEntries(options);
-  }
+  if (copy.retry) copy.retry = { ...copy.retry };
   return copy;
 }
 
