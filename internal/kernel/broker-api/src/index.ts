@@ -25,6 +25,7 @@ export {
   manageDelayedRecords,
 } from './apis/manage-delayed-records.ts';
 export {
+  checkRemoteOption,
   type MirrorAction,
   manageMirrors,
   mirrorActions,

@@ -333,6 +333,8 @@ export interface Partition extends AsyncDisposable {
    * @throws PartitionError `PARTITION_OFFSET_OUT_OF_RANGE`, `PARTITION_STORAGE_FAILED`, `PARTITION_DAMAGED`
    */
   read(request: PartitionReadRequest): PartitionRead | Promise<PartitionRead>;
+  /** Whether the remote storage has all offsets from {@link earliestOffset} up to {@link logStartOffset} now. */
+  confirmRemote(): Promise<boolean>;
   /** Returns the first readable record at or after a timestamp. @throws PartitionError */
   offsetForTimestamp(timestampMs: number, isolation?: Isolation): Promise<TimestampedOffset | undefined>;
   /** Returns the readable record with the latest timestamp. @throws PartitionError */

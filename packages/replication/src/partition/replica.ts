@@ -332,6 +332,10 @@ export class Replica implements Partition {
     return this.#fetches.answer(request);
   }
 
+  confirmRemote(): Promise<boolean> {
+    return this.#remote.confirm();
+  }
+
   read({ fromOffset, maxBytes, minOneBatch }: PartitionReadRequest): PartitionRead | Promise<PartitionRead> {
     if (this.#remote.has(fromOffset)) return this.#readOld({ fromOffset, maxBytes, minOneBatch });
     const { startOffset, endOffset } = this.#log;

@@ -66,6 +66,12 @@ export class RemoteLog {
     return offset < this.#parts.log.startOffset && offset >= this.startOffset;
   }
 
+  /** See {@link Partition.confirmRemote}. */
+  async confirm(): Promise<boolean> {
+    const [fromOffset, toOffset] = [this.startOffset, this.#parts.log.startOffset];
+    return fromOffset >= toOffset || ((await this.#required().confirmCopied?.(fromOffset, toOffset)) ?? true);
+  }
+
   /** Reads remote-only records. @returns undefined if the caller should retry @throws PartitionError */
   async read(request: Omit<RemoteRead, 'localOffset'>): Promise<RemoteBatches | undefined> {
     const localOffset = this.#parts.log.startOffset;

@@ -109,6 +109,12 @@ export const manageMirrors = {
   },
 } as const;
 
+/**
+ * The setting of a request that says whether leaders list their remote storage, which object stores bill. The default
+ * is `true` for `list`, and `false` between brokers.
+ */
+export const checkRemoteOption = 'check.remote';
+
 interface SentSetting {
   readonly key: string;
   readonly value: string;

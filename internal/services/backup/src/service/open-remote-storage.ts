@@ -112,6 +112,7 @@ function closedRecords(
     read: refuse,
     findTimestamp: refuse,
     latestTimestamp: refuse,
+    confirmCopied: async () => false,
     firstRetained: async () => 0,
     moveStart: refuse,
   };

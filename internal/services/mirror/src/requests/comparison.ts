@@ -57,10 +57,10 @@ export class Comparison implements Disposable {
   }
 
   /** Whether this cluster has what the source had when the call began. Producers may be running. */
-  async status(): Promise<Verdict> {
+  async status(checkRemote: boolean): Promise<Verdict> {
     const reading = await this.#read();
     const groups = await this.#copyGroups(reading);
-    return this.#verdict(reading, await this.#report(), groups, { isOlderThanSource: false });
+    return this.#verdict(reading, await this.#report(checkRemote), groups, { isOlderThanSource: false });
   }
 
   /**
@@ -69,7 +69,7 @@ export class Comparison implements Disposable {
    * @param drained - the final state of the partitions; default: the current one
    */
   async final(drained?: MirrorReport): Promise<Verdict> {
-    const report = drained ?? (await this.#report());
+    const report = drained ?? (await this.#report(true));
     const reading = await this.#read();
     return this.#verdict(reading, report, await this.#copyGroups(reading), { isOlderThanSource: true });
   }
@@ -85,8 +85,8 @@ export class Comparison implements Disposable {
     this.#source?.close();
   }
 
-  #report(): Promise<MirrorReport> {
-    return this.#dependencies.reports.ask('report', this.#mirror.name, this.#names);
+  #report(checkRemote: boolean): Promise<MirrorReport> {
+    return this.#dependencies.reports.ask('report', this.#mirror.name, this.#names, { checkRemote });
   }
 
   get #names(): readonly string[] {

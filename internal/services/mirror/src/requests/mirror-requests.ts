@@ -1,4 +1,4 @@
-import { mirrorActions, readMirrorSettings } from '@streambus/broker-api';
+import { checkRemoteOption, mirrorActions, readMirrorSettings } from '@streambus/broker-api';
 import { type ErrorName, errorCode } from '@streambus/kafka';
 import { MetadataError, metadataLevel, mirrorsFromLevel, submitEach, type Topic } from '@streambus/metadata';
 import {
@@ -47,7 +47,7 @@ export class MirrorRequests {
     const { name } = request;
     switch (mirrorActions[request.action]) {
       case 'list':
-        return this.#list(name);
+        return this.#list(name, readMirrorSettings(request.settings).get(checkRemoteOption) !== 'false');
       case 'create':
         await this.#create(name, readMirrorSettings(request.settings));
         return [await this.#describe(this.#find(name))];
@@ -73,15 +73,15 @@ export class MirrorRequests {
     return found;
   }
 
-  async #list(name: string): Promise<readonly DescribedMirror[]> {
+  async #list(name: string, checkRemote: boolean): Promise<readonly DescribedMirror[]> {
     const { store } = this.#dependencies;
     const mirrors = name === '' ? mirrorsIn(store.state) : [this.#find(name)];
-    return Promise.all(mirrors.map((mirror) => this.#status(mirror)));
+    return Promise.all(mirrors.map((mirror) => this.#status(mirror, checkRemote)));
   }
 
-  async #status(mirror: MirrorDefinition): Promise<DescribedMirror> {
+  async #status(mirror: MirrorDefinition, checkRemote: boolean): Promise<DescribedMirror> {
     using comparison = new Comparison(this.#dependencies, mirror);
-    const verdict = await comparison.status();
+    const verdict = await comparison.status(checkRemote);
     return { ...describeMirror(mirror, comparison.topics, verdict), missing: [...verdict.missing] };
   }
 

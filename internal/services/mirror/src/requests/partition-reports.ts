@@ -1,5 +1,6 @@
 import {
   callPeer,
+  checkRemoteOption,
   type MirrorAction,
   manageMirrors,
   mirrorActions,
@@ -18,6 +19,7 @@ import { discountMarkers } from '../returning/only-markers.ts';
 import type { RunningMirror } from '../running/running-mirror.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { finishPartition, isAcknowledged, lossesOf, skipSchemaIds } from './end-partition.ts';
+import { RemoteCheck } from './remote-check.ts';
 
 export type MirrorRequest = RequestOf<typeof manageMirrors>;
 export type MirrorResponse = ResponseInputOf<typeof manageMirrors>;
@@ -35,6 +37,15 @@ const nothing: MirrorReport = { problem: '', partitions: [] };
 /** The offsets of the control batches that a stop has appended: from and to, by `topic-partition`. */
 export type AppendedRanges = ReadonlyMap<string, readonly [number, number]>;
 
+export interface ReportOptions {
+  /** For `advance`. */
+  readonly appended?: AppendedRanges;
+  /** For `finish`, if records may be missing. */
+  readonly acceptLoss?: boolean;
+  /** Whether records that the remote storage does not confirm are a problem of their partition. */
+  readonly checkRemote?: boolean;
+}
+
 export interface PartitionReportsDependencies
   extends Pick<MirrorDependencies, 'nodeId' | 'clock' | 'random' | 'store' | 'peers' | 'leading' | 'groups'> {
   find(mirror: string): RunningMirror | undefined;
@@ -46,9 +57,11 @@ export interface PartitionReportsDependencies
 /** Collects reports from all brokers on the partitions that they lead, and serves this broker's report. */
 export class PartitionReports {
   readonly #dependencies: PartitionReportsDependencies;
+  readonly #remote: RemoteCheck;
 
   constructor(dependencies: PartitionReportsDependencies) {
     this.#dependencies = dependencies;
+    this.#remote = new RemoteCheck(dependencies.clock);
   }
 
   /**
@@ -56,19 +69,16 @@ export class PartitionReports {
    * omitted.
    *
    * @param topics - undefined for all
-   * @param options - `appended` for `advance`; `acceptLoss` for `finish`, if records may be missing
    */
   async ask(
     action: MirrorAction,
     name: string,
     topics: readonly string[] = [],
-    {
-      appended = new Map(),
-      acceptLoss = false,
-    }: { readonly appended?: AppendedRanges; readonly acceptLoss?: boolean } = {},
+    { appended = new Map(), acceptLoss = false, checkRemote = false }: ReportOptions = {},
   ): Promise<MirrorReport> {
     const { store, nodeId } = this.#dependencies;
     const settings = writeMirrorSettings(Array.from(appended, ([partition, range]) => [partition, range.join()]));
+    if (checkRemote) settings.push({ key: checkRemoteOption, value: 'true' });
     const request = { action: mirrorActions.indexOf(action), name, settings, topics: [...topics], acceptLoss };
     const brokers = [...store.state.brokers.values()].filter(({ status }) => status !== 'fenced');
     const answers = await Promise.all(
@@ -139,10 +149,11 @@ export class PartitionReports {
         return partition === undefined ? [] : [{ topic, partition }];
       }),
     );
+    const checkRemote = readMirrorSettings(request.settings).get(checkRemoteOption) === 'true';
     const described = await Promise.all(
       led.map(async ({ topic, partition }) => {
         if (!(await this.#work(request, mirror, topic, partition))) return [];
-        const one = this.#describe(mirror, topic, partition);
+        const one = await this.#describe(mirror, topic, partition, checkRemote);
         const checked = await checkTruncationPoint(one, topic, partition);
         if (action !== 'return') return checked ?? one;
         return checked === undefined ? [] : discountMarkers(checked, topic, partition);
@@ -177,9 +188,15 @@ export class PartitionReports {
       : finishPartition(this.#dependencies.store, partition);
   }
 
-  #describe(mirror: RunningMirror | undefined, topic: Topic, partition: Partition): DescribedPartition {
+  async #describe(
+    mirror: RunningMirror | undefined,
+    topic: Topic,
+    partition: Partition,
+    checkRemote: boolean,
+  ): Promise<DescribedPartition> {
     const described = mirror?.describe(topic, partition) ?? describeUncopied(topic, partition);
     const problems = [described.problem, ...lossesOf(this.#dependencies.store, partition)];
+    if (checkRemote) problems.push(await this.#remote.problemOf(partition));
     return { ...described, problem: problems.filter((problem) => problem !== '').join('; ') };
   }
 

@@ -15,6 +15,7 @@ import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { DescribedPartition } from '../ports/dependencies.ts';
 import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
 import { Comparison, type ComparisonDependencies, nameOf, type Verdict } from './comparison.ts';
+import type { ReportOptions } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
 
 /** How long each step waits for partitions that get another leader. */
@@ -81,7 +82,7 @@ export async function stopTopics(
   if (isWhole) await changeState(dependencies, name, 'active', 'stopping');
   await configure(dependencies, comparison.topics, () => [markStopping]);
   const { topics } = comparison;
-  const drained = await collect(dependencies, 'drain', name, topics);
+  const drained = await collect(dependencies, 'drain', name, topics, { checkRemote: true });
   const after = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
   const verdict = { ...after, missing: [...after.missing, ...unfinished] };
   if (verdict.missing.length > 0 && !acceptLoss) return refuse(verdict, false);
@@ -153,7 +154,7 @@ export async function finishStop(
   ]);
   // Until now, a concurrent stop that was refused could resume the copy. Groups must not skip what it has added.
   const halted = await collect(dependencies, 'drain', mirror, ready);
-  const finished = await collect(dependencies, 'finish', mirror, ready, acceptLoss);
+  const finished = await collect(dependencies, 'finish', mirror, ready, { acceptLoss });
   const over = ready.filter((topic) => hasAll(topic, finished));
   const names = over.map(({ name }) => name);
   const appended = new Map(
@@ -174,13 +175,13 @@ async function collect(
   action: MirrorAction,
   mirror: string,
   topics: readonly Topic[],
-  acceptLoss = false,
+  options: ReportOptions = {},
 ): Promise<Partitions> {
   const partitions = new Map<string, DescribedPartition>();
   const untilMs = clock.monotonicMs() + leaderTimeoutMs;
   for (let left = topics; left.length > 0; ) {
     const names = left.map(({ name }) => name);
-    for (const partition of (await reports.ask(action, mirror, names, { acceptLoss })).partitions)
+    for (const partition of (await reports.ask(action, mirror, names, options)).partitions)
       if (!partitions.has(nameOf(partition))) partitions.set(nameOf(partition), partition);
     left = left.filter((topic) => !hasAll(topic, partitions));
     if (clock.monotonicMs() > untilMs) break;

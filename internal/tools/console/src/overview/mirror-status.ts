@@ -1,4 +1,4 @@
-import { manageMirrors, mirrorActions } from '@streambus/broker-api';
+import { checkRemoteOption, manageMirrors, mirrorActions } from '@streambus/broker-api';
 import { partitionName } from '@streambus/client/admin';
 import type { ResponseOf } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
@@ -25,7 +25,8 @@ export class MirrorStatus {
   async read(cluster: ClusterClient): Promise<readonly MirrorHealth[]> {
     const timeMs = this.#clock.monotonicMs();
     if (this.#last !== undefined && timeMs - this.#last.timeMs < maxAgeMs) return this.#last.mirrors;
-    const request = { action: mirrorActions.indexOf('list'), name: '', settings: [], topics: [] };
+    const settings = [{ key: checkRemoteOption, value: 'false' }];
+    const request = { action: mirrorActions.indexOf('list'), name: '', settings, topics: [] };
     const { errorCode, errorMessage, mirrors } = await cluster.call('any', manageMirrors, request, { timeoutMs });
     requireSuccess(errorCode, 'the mirrors', 'Describe', errorMessage);
     this.#last = { timeMs, mirrors: mirrors.map(summarize) };
