@@ -53,7 +53,7 @@ function withConstants(options: readonly JsonNode[], choice: Check): Check {
   const values = options.flatMap((option) => option.enum ?? []);
   const constants = new ValueSet(values);
   if (constants.size < values.length) return choice;
-  return (value, run, seen) => (constants.has(value) ? valid : choice(value, run, seen));
+  return (value, run, seen) => (constants.has(value, run) ? valid : choice(value, run, seen));
 }
 
 function choiceCheck(options: readonly Compiled[], isExclusive: boolean): Check {

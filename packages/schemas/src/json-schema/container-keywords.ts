@@ -115,7 +115,7 @@ export function arrayChecks(schema: JsonNode, compile: Compile): Check<readonly 
   if (schema.uniqueItems) {
     checks.push((value, run) => {
       run.spend(value.length);
-      const isUnique = value.length < 2 || new ValueSet(value).size === value.length;
+      const isUnique = value.length < 2 || new ValueSet(value, run).size === value.length;
       return isUnique ? valid : run.reject(() => 'an item exists twice', value);
     });
   }

@@ -12,7 +12,7 @@ export function enumCheck(values: readonly Json[]): Check {
   const allowed = new ValueSet(values);
   const describe = (value: Json): string =>
     `${show(value)} is not one of ${values.slice(0, 10).map(show).join(', ')}${values.length > 10 ? ', ...' : ''}`;
-  return (value, run) => (allowed.has(value) ? valid : run.reject(describe, value));
+  return (value, run) => (allowed.has(value, run) ? valid : run.reject(describe, value));
 }
 
 export function numberChecks(schema: JsonNode): Check<number | bigint>[] {

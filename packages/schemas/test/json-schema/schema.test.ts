@@ -140,6 +140,17 @@ describe('hostile JSON Schemas and documents', () => {
     expect(() => schema.decode(Buffer.from('1'))).toThrow(expect.objectContaining({ code: 'SCHEMA_TOO_COMPLEX' }));
     expect(schema.findReadProblems(schema)).toEqual([]);
   });
+
+  it.each([{ not: { enum: [[1]] } }, { not: { oneOf: [{ const: [1] }, { const: [2] }] } }, { uniqueItems: true }])(
+    'count the size of a value that %j compares',
+    (leaf) => {
+      const twice = (index: number) => ({ allOf: Array(2).fill({ $ref: `#/definitions/d${index + 1}` }) });
+      const levels = Array.from({ length: 13 }, (_, index) => [`d${index}`, index === 12 ? leaf : twice(index)]);
+      const schema = parse({ definitions: Object.fromEntries(levels), $ref: '#/definitions/d0' });
+      const record = Buffer.from(JSON.stringify([['a'.repeat(4000)], []]));
+      expect(() => schema.decode(record)).toThrow(expect.objectContaining({ code: 'SCHEMA_TOO_COMPLEX' }));
+    },
+  );
 });
 
 describe('a nested id of draft 4', () => {
