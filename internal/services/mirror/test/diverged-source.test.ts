@@ -100,3 +100,27 @@ it('refuses a failback to a reverted cluster that has a batch across the end of 
   // The last one is the control batch of the stop.
   expect(await valuesFrom(client, 'across')).toEqual(['shared', 'lost 1', 'lost 2', null]);
 });
+
+it('remembers a diverged source across a pause, until it has the copied batch again', async () => {
+  using folder = makeFolder();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(folder.path, 'paused');
+  {
+    await using source = await start(snapshot, port);
+    await expect.poll(mirror.missing).toContainEqual(lostRecords);
+    await mirror.succeed('pause');
+    await source.send('paused', 'new 1', 'new 2', 'new 3');
+    await source.client.admin.deleteRecords([{ topic: 'paused', partition: 0, offset: 3 }]);
+    await mirror.succeed('resume');
+    expect(await mirror.stop()).toMatchObject({ isStopped: false });
+    expect(await valuesFrom(target.client, 'paused')).toEqual(['shared', 'lost 1', 'lost 2']);
+  }
+  await using original = await start(join(folder.path, 'data'), port);
+  await mirror.succeed('pause');
+  await mirror.succeed('resume');
+  await mirror.whenMissing();
+  // The doubt is gone, so the next leader needs no batch to compare.
+  await mirror.succeed('pause');
+  await original.client.admin.deleteRecords([{ topic: 'paused', partition: 0, offset: 3 }]);
+  await mirror.succeed('resume');
+  await mirror.whenMissing();
+});

@@ -14,7 +14,7 @@ import { expect, it } from 'vitest';
 import { mirrorCalls } from './mirror-calls.ts';
 
 const source = useBroker();
-const unconfirmed = expect.stringContaining('old-0: offsets 0 to 0 are only in the remote storage of this cluster');
+const unconfirmed = expect.stringContaining('offsets 0 to 0 are only in the remote storage of this cluster');
 
 async function start(dir: string, bucket?: string) {
   const remote = { backupLocation: `file:${bucket}`, backupMaxDelayMs: 1000, remoteLogStorageSystemEnable: true };
@@ -59,6 +59,7 @@ it('does not count records as copied that the remote storage of the target canno
   {
     await using withoutStorage = await start(data);
     await withoutStorage.mirror.whenMissing(unconfirmed);
+    await withoutStorage.mirror.whenMissing(expect.stringContaining('the last copied batch cannot be compared'));
   }
   await using repaired = await start(data, bucket);
   expect(await repaired.mirror.stop()).toMatchObject({ isStopped: true, missing: [] });

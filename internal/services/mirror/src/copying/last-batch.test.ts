@@ -5,7 +5,7 @@ import {
   retainRecordsInSteps,
   stampBatch,
 } from '@streambus/kafka';
-import type { Partition } from '@streambus/replication';
+import { type Partition, PartitionError } from '@streambus/replication';
 import { assert, expect, it } from 'vitest';
 import { isOtherBatch, readLastBatch, receivedEpochs } from './last-batch.ts';
 
@@ -47,7 +47,7 @@ it('tells another batch of a compacted topic from one that compaction has change
   };
   const isOther = async (here: Uint8Array, there: Uint8Array): Promise<boolean> => {
     const read = async () => ({ chunks: [here] });
-    const partition = { highWatermark: 2, logStartOffset: 0, settings: { compacted: true }, read };
+    const partition = { highWatermark: 2, earliestOffset: 0, settings: { compacted: true }, read };
     const last = await readLastBatch(partition as unknown as Partition);
     return last !== undefined && isOtherBatch(last, there);
   };
@@ -61,4 +61,12 @@ it('tells another batch of a compacted topic from one that compaction has change
     expect(await isOther(here, batch(2, 0))).toBe(false);
     expect(await isOther(here, compact(original('x', 8), 1))).toBe(true);
   }
+});
+
+it('reads a last batch that is only in the remote storage, and does not take a failure there for its absence', async () => {
+  const offsets = { earliestOffset: 0, logStartOffset: 1, highWatermark: 1, settings: {} };
+  const remote = { ...offsets, read: async () => ({ chunks: [encodeRecordBatch([{ value: 'old' }])] }) };
+  expect(await readLastBatch(remote as never)).toMatchObject({ offset: 0 });
+  const error = new PartitionError('PARTITION_STORAGE_FAILED', 'the bucket is unavailable');
+  await expect(readLastBatch({ ...offsets, read: () => Promise.reject(error) } as never)).rejects.toBe(error);
 });

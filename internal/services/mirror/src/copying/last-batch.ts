@@ -22,10 +22,13 @@ export interface LastBatch {
   readonly compacted?: { readonly origin: string; readonly isOriginal: boolean };
 }
 
-/** Reads the last batch of a copy; undefined if there is none. */
+/**
+ * Reads the last batch of a copy; undefined if there is none.
+ * @throws PartitionError if it is only in the remote storage, and cannot be read there
+ */
 export async function readLastBatch(partition: Partition): Promise<LastBatch | undefined> {
-  const { highWatermark: endOffset, logStartOffset, settings } = partition;
-  if (endOffset <= logStartOffset) return undefined;
+  const { highWatermark: endOffset, earliestOffset, settings } = partition;
+  if (endOffset <= earliestOffset) return undefined;
   const offset = endOffset - 1;
   try {
     const { chunks } = await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true });
@@ -40,7 +43,8 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
       ...(settings.compacted && { compacted }),
     };
   } catch (thrown) {
-    if (thrown instanceof PartitionError) return undefined;
+    const isRemote = offset >= partition.earliestOffset && offset < partition.logStartOffset;
+    if (thrown instanceof PartitionError && !isRemote) return undefined;
     throw thrown;
   }
 }

@@ -49,6 +49,7 @@ export class PartitionCopy {
   /** Compared with the source cluster before anything is appended. */
   #lastBatch: LastBatch | undefined;
   #isOpen = false;
+  #hasOpenFailed = false;
   /**
    * - `interrupted`: the source partition has not responded since an outage.
    * - `diverged`: it has lost copied records. Only the same last batch disproves that.
@@ -88,12 +89,21 @@ export class PartitionCopy {
     this.#tombstones = new TombstoneCheck(partition, parts.clock);
     this.#tombstones.advance(this.#notes.createdMs, 0);
     this.#completeMs = parts.clock.monotonicMs();
-    void this.#open();
+    if (partition.logEndOffset > 0 && this.#notes.isDiverged) this.#failAsOther(-1);
+    else void this.#open();
   }
 
   async #open(): Promise<void> {
     this.#isOpen = false;
-    this.#lastBatch = await readLastBatch(this.partition);
+    this.#hasOpenFailed = false;
+    try {
+      this.#lastBatch = await readLastBatch(this.partition);
+    } catch (thrown) {
+      if (!(thrown instanceof PartitionError)) throw thrown;
+      this.#hasOpenFailed = true;
+      this.fail(`the last copied batch cannot be compared with the source cluster: ${thrown.message}`);
+      return;
+    }
     if (this.#lastBatch !== undefined)
       this.#tombstones.advance(this.#lastBatch.timestampMs, this.#lastBatch.offset + 1);
     this.#isOpen = true;
@@ -155,7 +165,9 @@ export class PartitionCopy {
     return `the source cluster removed the marker of the transaction at offset ${firstOffset} before it was copied, so read_committed consumers wait there until the mirror is stopped; delete ${this.partition.topic} here to copy it again`;
   }
 
+  /** Also repeats a failed read of the last batch when its backoff has passed. */
   isReady(nowMs: number): boolean {
+    if (this.#hasOpenFailed && this.#retryAtMs <= nowMs) void this.#open();
     return this.#isOpen && !this.#isWritingNotes && this.#pendingBytes < maxPendingBytes && this.#retryAtMs <= nowMs;
   }
 
@@ -186,12 +198,7 @@ export class PartitionCopy {
       this.#failAsOther(divergingEpoch.endOffset);
       return 'fetch';
     }
-    if (this.#lastBatch !== undefined && this.#sourceEpoch >= 0 && records !== null && records.length > 0) {
-      // The next fetch lets the source check the epoch too, which needs no batch that compaction may have removed.
-      this.#lastBatch = undefined;
-      return 'fetch';
-    }
-    this.#doubt = undefined;
+    if (!this.#clearDoubt(records)) return 'fetch';
     this.#stableOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
     this.#sourceEndOffset = Math.max(highWatermark, lastStableOffset);
     this.inflow.noteEnd(this.#stableOffset, askedMs);
@@ -217,19 +224,36 @@ export class PartitionCopy {
     return 'fetch';
   }
 
+  /** @returns whether the copy can continue; otherwise another fetch is needed first */
+  #clearDoubt(records: Uint8Array | null): boolean {
+    if (this.#lastBatch !== undefined && this.#sourceEpoch >= 0 && records !== null && records.length > 0) {
+      // The next fetch lets the source check the epoch too, which needs no batch that compaction may have removed.
+      this.#lastBatch = undefined;
+      return false;
+    }
+    if (this.#doubt === 'diverged' && this.#notes.isDiverged) {
+      void this.#writeNotes(() => this.#notes.setDiverged(false));
+      return false;
+    }
+    this.#doubt = undefined;
+    return true;
+  }
+
   #noteError(errorCode: number): void {
     const { message } = protocolError(
       `the source cluster sends no records from offset ${this.fetchOffset} on`,
       errorCode,
     );
-    this.fail(this.#doubt === 'diverged' ? this.#problem : message);
+    this.fail(message);
     if (outageErrors.has(errorCode)) this.noteOutage();
   }
 
   #differs(records: Uint8Array | null): boolean {
     const last = this.#lastBatch;
     if (last === undefined || records === null) return this.#doubt === 'diverged';
-    return this.#doubt === 'diverged' ? !isSameBatch(last, records) : isOtherBatch(last, records);
+    if (this.#doubt !== 'diverged') return isOtherBatch(last, records);
+    // The high watermark of a new leader can lag, and a batch before the last one proves nothing.
+    return last.offset + 1 < this.partition.logEndOffset || !isSameBatch(last, records);
   }
 
   /** Whether no leader has found out yet where the copy begins. */
@@ -371,6 +395,7 @@ export class PartitionCopy {
     // The source cluster will reach the end of the copy with other records, and perhaps in the same epoch.
     this.#sourceEpoch = -1;
     this.#doubt = 'diverged';
+    if (!this.#notes.isDiverged) void this.#writeNotes(() => this.#notes.setDiverged(true));
     void this.#open();
     const { topic, logEndOffset } = this.partition;
     const from = endOffset >= 0 ? `from offset ${endOffset} on` : `before offset ${logEndOffset}`;
@@ -379,9 +404,10 @@ export class PartitionCopy {
     );
   }
 
-  /** Records a problem and backs off. */
+  /** Records a problem and backs off. A divergence stays in the text, because it keeps group offsets from being copied. */
   fail(problem: string): void {
-    this.#problem = problem;
+    const isKept = this.#doubt === 'diverged' && !problem.startsWith(divergedProblem);
+    if (!isKept) this.#problem = problem;
     this.#failures++;
     this.#retryAtMs = this.#parts.clock.monotonicMs() + backoffMs(this.#failures, retryBounds, this.#parts.random);
   }

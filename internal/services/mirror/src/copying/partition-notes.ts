@@ -1,4 +1,4 @@
-import type { ConfigureTopicCommand, ConfigValues, MetadataStore } from '@streambus/metadata';
+import type { ConfigChange, ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import { lowestRetentionMs, retentionChanges } from '../topics/tombstone-retention.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
@@ -97,6 +97,21 @@ export class PartitionNotes {
     return this.#replace(topicMarks.gaps, this.#allGapMembers.filter(isOfCompaction), [member]);
   }
 
+  /** Whether a leader has found that the source partition lost copied records. It may not show that again later. */
+  get isDiverged(): boolean {
+    return this.#configs.get(topicMarks.gaps)?.split(',').includes(this.#divergedMember) ?? false;
+  }
+
+  /** Sets {@link isDiverged}. @throws MetadataError */
+  setDiverged(isDiverged: boolean): Promise<void> {
+    return this.#replace(topicMarks.gaps, [this.#divergedMember], isDiverged ? [this.#divergedMember] : []);
+  }
+
+  /** Earlier versions would take a member that begins with the partition for a gap. */
+  get #divergedMember(): string {
+    return `diverged:${this.#partition.partition}`;
+  }
+
   /** The time of the topic's `createdNote`; 0 if it has none. */
   get createdMs(): number {
     return Number(/(?:^|,)created:(\d+)/.exec(this.#configs.get(topicMarks.gaps) ?? '')?.[1] ?? 0);
@@ -128,10 +143,10 @@ export class PartitionNotes {
   }
 
   async #replace(key: string, removed: readonly string[], added: readonly string[]): Promise<void> {
-    const changes: ConfigureTopicCommand['changes'] = [
-      { operation: 'subtract', key, value: removed.join(',') },
-      { operation: 'append', key, value: added.join(',') },
-    ];
+    const subtract: ConfigChange = { operation: 'subtract', key, value: removed.join(',') };
+    // The metadata rejects an empty member.
+    const changes =
+      added.length === 0 ? [subtract] : [subtract, { operation: 'append', key, value: added.join(',') } as const];
     await this.#store.configureTopic({ name: this.#partition.topic, changes });
   }
 
