@@ -189,10 +189,10 @@ export class Delivery implements ShareRecord {
     return this.#reportIsolation({ runsAlone: true });
   }
 
-  /** Makes a suspect an ordinary record. Once this has resolved, no crash counts against it. */
-  async endIsolation(): Promise<void> {
+  /** Makes a suspect an ordinary record. @returns whether the broker has confirmed that no crash counts against it */
+  endIsolation(): Promise<boolean> {
     this.isSuspect = false;
-    await this.#reportIsolation({ endsIsolation: true });
+    return this.#reportIsolation({ endsIsolation: true });
   }
 
   #reportIsolation(report: IsolationReport): Promise<boolean> {

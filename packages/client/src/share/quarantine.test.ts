@@ -8,7 +8,7 @@ const from = { topicId: 'id', topic: 'orders', partition: 0 };
 const confirmationMs = 10;
 
 /** Two consumers of one client, with three handlers each. */
-function setUp(seed = 1) {
+function setUp(seed = 1, reportMs = confirmationMs) {
   const clock = createManualClock();
   const quarantine = new Quarantine(clock, createSeededRandom(seed));
   const started: Delivery[] = [];
@@ -22,7 +22,7 @@ function setUp(seed = 1) {
     releaseLater: () => expect.unreachable(),
     acknowledge: (_delivery, _type, onDone) => void clock.setTimer(confirmationMs, () => onDone(undefined)),
     reportIsolation: ({ offset }, { endsIsolation }, onDone) =>
-      void clock.setTimer(confirmationMs, () => {
+      void clock.setTimer(reportMs, () => {
         if (endsIsolation) ended.push(offset);
         onDone(undefined);
       }),
@@ -71,6 +71,13 @@ it('starts a suspect beside a handler that never returns, once the broker knows 
   one.add([record(2, 2)]);
   expect([await startedAfter(10_000), ended]).toEqual([[1], []]);
   expect([await startedAfter(confirmationMs), ended]).toEqual([[1, 2], [2]]);
+});
+
+it('hands back a suspect instead of starting it, if the broker does not confirm that in time', async () => {
+  const { one, handedBack, record, startedAfter } = setUp(1, 6000);
+  one.add([record(1)]);
+  one.add([record(2, 2)]);
+  expect([await startedAfter(20_000), handedBack]).toEqual([[1], [2]]);
 });
 
 it('starts the suspect of another consumer for which a running suspect waits', async () => {

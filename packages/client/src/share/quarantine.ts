@@ -149,10 +149,16 @@ export class Quarantine {
 
   async #end(): Promise<void> {
     this.#phase = 'ending';
-    const reports: Promise<unknown>[] = this.#waiting.map(({ delivery }) => delivery.endIsolation());
+    const confirmed = new Set<Delivery>();
+    const reports: Promise<unknown>[] = this.#waiting.map(async ({ delivery }) => {
+      if (await delivery.endIsolation()) confirmed.add(delivery);
+    });
     const running = this.#running;
     if (running !== undefined) reports.push(running.isSettled ? running.confirmation : running.endIsolation());
     await this.#withinTimeout(Promise.all(reports));
+    // A paused queue takes such a job back, and it may have been cancelled since.
+    for (const { delivery } of this.#waiting) if (!confirmed.has(delivery)) delivery.handBack();
+    this.#waiting = this.#waiting.filter(({ delivery }) => confirmed.has(delivery));
     this.#release();
   }
 

@@ -54,6 +54,7 @@ export function consumeRecords(dependencies: RecordProcessorDependencies): Share
       },
       checkCrcs: options.checkCrcs,
       prefetch: options.prefetch,
+      hasDeadLetters: options.deadLetterTopic !== undefined,
     },
     createProcessor: (host) => new RecordProcessor(dependencies, host),
   });
@@ -84,7 +85,7 @@ class RecordProcessor implements Processor {
     if (this.#mayBeLast(delivery)) this.#lastDeliveries.set(delivery, record);
     for (let attempt = delivery.deliveryCount; ; attempt++) {
       try {
-        this.#refuseLastCrash(delivery);
+        if (this.#host.worker.mustSkipHandler(delivery)) throw crashedError();
         await this.#attempt(delivery, record, attempt);
         if (delivery.mayBeInterrupted) await this.#failInterrupted(delivery, delivery.signal.reason);
         this.#host.worker.finish(delivery, true);
@@ -101,15 +102,6 @@ class RecordProcessor implements Processor {
   async abandon(delivery: Delivery, cause: Error): Promise<void> {
     if (delivery.canHandBack && this.#lastDeliveries.has(delivery)) delivery.handBack();
     else await this.#failInterrupted(delivery, cause);
-  }
-
-  /** A crash in the last delivery of an isolated record would archive it without a dead letter. */
-  #refuseLastCrash(delivery: Delivery): void {
-    const limit = this.#host.worker.reports.maxDeliveries ?? Number.POSITIVE_INFINITY;
-    const { isSuspect, deliveryCount } = delivery;
-    if (!isSuspect || deliveryCount < limit || this.#dependencies.options.deadLetterTopic === undefined) return;
-    const message = `workers crashed while they held this record, so it does not get the last of its ${limit} attempts`;
-    throw new ClientError('CLIENT_ABORTED', message);
   }
 
   async #attempt(delivery: Delivery, first: DecodedRecord, number: number): Promise<void> {
@@ -246,6 +238,13 @@ class RecordProcessor implements Processor {
     record.markReported();
     callSafely('onError', () => onError(thrown, record));
   }
+}
+
+function crashedError(): ClientError {
+  return new ClientError(
+    'CLIENT_ABORTED',
+    'workers crashed while they held this record, so it does not get its last attempt',
+  );
 }
 
 function archivedError(

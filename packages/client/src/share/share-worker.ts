@@ -18,6 +18,8 @@ export interface ShareWorkerOptions {
   readonly queue?: QueueMembership;
   readonly checkCrcs: boolean | undefined;
   readonly prefetch: boolean | undefined;
+  /** Whether a suspect becomes a dead letter instead of getting its last attempt. */
+  readonly hasDeadLetters?: boolean;
   /** Receives the errors that do not stop the worker. */
   onError(error: ShareError): void;
   /** Called whenever the worker has been assigned partitions. */
@@ -49,6 +51,7 @@ export class ShareWorker {
   readonly #reader: GroupReader;
   readonly #isPrefetchForced: boolean;
   readonly #isQueue: boolean;
+  readonly #hasDeadLetters: boolean;
   readonly #onAbandoned: ShareWorkerOptions['onAbandoned'];
   readonly #loops = new Set<Promise<void>>();
   /** The records in progress. The promise of a record's outcome is created only if a caller waits for it. */
@@ -59,11 +62,12 @@ export class ShareWorker {
   #failure: Error | undefined;
   #drained: Promise<void> | undefined;
 
-  constructor({ link, onError, onAssigned, onAbandoned, ...options }: ShareWorkerOptions) {
+  constructor({ link, onError, onAssigned, onAbandoned, hasDeadLetters = false, ...options }: ShareWorkerOptions) {
     this.#clock = link.ports.clock;
     this.#store = new RecordStore(this.#clock, quarantineOf(link), () => this.#reader.poke());
     this.#isPrefetchForced = options.prefetch === true;
     this.#isQueue = options.queue !== undefined;
+    this.#hasDeadLetters = hasDeadLetters;
     this.#onAbandoned = onAbandoned;
     this.reports = new ErrorReports(this.#clock, onError);
     this.#reader = new GroupReader({
@@ -144,7 +148,7 @@ export class ShareWorker {
         this.finish(record, true);
         void record.accept();
       } else if (record.isLost) this.finish(record, false);
-      else if (record.isSuspect && !(await record.startAlone())) {
+      else if (record.isSuspect && !this.mustSkipHandler(record) && !(await record.startAlone())) {
         this.finish(record, false);
         record.handBack();
       } else {
@@ -152,6 +156,12 @@ export class ShareWorker {
         return record;
       }
     }
+  }
+
+  /** Whether a crash in the handler would archive the record without its dead letter. No crash counts against it then. */
+  mustSkipHandler({ isSuspect, deliveryCount }: Delivery): boolean {
+    const limit = this.reports.maxDeliveries ?? Number.POSITIVE_INFINITY;
+    return this.#hasDeadLetters && isSuspect && deliveryCount >= limit;
   }
 
   /** Called when the application has finished with the record, which still has to be acknowledged. */

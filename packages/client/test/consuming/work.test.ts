@@ -286,13 +286,17 @@ it('sends a record that keeps crashing its workers to the dead-letter topic', as
   await real.connect().send(name, { value: 'poison' });
   const errors: unknown[] = [];
   const options = { group, deadLetterTopic: dead, onError: (error: unknown) => errors.push(error) };
-  for (let crashes = 0; crashes < 6; crashes++) {
+  // The last of these workers calls no handler, and crashes before it has sent the dead letter.
+  for (let crashes = 0; crashes < 7; crashes++) {
     const { ports, crash } = createCrashingPorts();
     const cluster = real.connect({}, ports);
     const crashed = defer<void>();
-    cluster.work(name, { ...options, onError() {} }, () => {
+    const crashNow = () => {
       crash();
       crashed.resolve();
+    };
+    cluster.work(name, { ...options, onError: crashNow }, () => {
+      crashNow();
       return forever();
     });
     await crashed.promise;
