@@ -71,7 +71,7 @@ const offsetFields: Fields<Offsets | { metadata: string }> = {
   metadata: true,
 };
 
-/** `sasl` and `ssl` stay shared, as in kafkajs, because programs rotate credentials by changing them. */
+/** `sasl` and `ssl` stay shared, as in kafkajs, because programs change them for later producers and consumers. */
 export function copyKafkaConfig(config: KafkaConfig): KafkaConfig {
   const copy = snapshot(config, kafkaFields);
   if (copy.retry) copy.retry = { ...copy.retry };

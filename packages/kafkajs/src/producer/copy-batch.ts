@@ -43,10 +43,22 @@ function detach(message: Message): Message {
       partition,
       timestamp,
     },
-    Object.getPrototypeOf(message),
+    prototypeFor(message),
   );
   originals.set(copy, message);
   return copy;
+}
+
+/** Getters and methods of a class must run on the original, which alone has its private fields. */
+function prototypeFor(message: Message): object | null {
+  const prototype = Object.getPrototypeOf(message) as object | null;
+  if (prototype === null || prototype === Object.prototype) return prototype;
+  return new Proxy(message, {
+    get(original, name) {
+      const member: unknown = Reflect.get(original, name);
+      return typeof member === 'function' && name !== 'constructor' ? member.bind(original) : member;
+    },
+  });
 }
 
 function copyHeaders(headers: IHeaders): IHeaders {
