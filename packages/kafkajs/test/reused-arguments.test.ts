@@ -61,6 +61,13 @@ describe('Kafka', () => {
 });
 
 describe('a producer', () => {
+  it('reports the end of a transaction before a missing argument', async () => {
+    const { name } = await clients.broker.topic();
+    const transaction = await (await clients.producer({ transactionalId: name })).transaction();
+    await transaction.abort();
+    await expect(transaction.sendBatch(undefined as never)).rejects.toMatchObject({ name: 'KafkaJSNonRetriableError' });
+  });
+
   it('keeps its transactional id', async () => {
     const { name: topic } = await clients.broker.topic();
     const config = { transactionalId: `${topic}-a` };

@@ -7,6 +7,7 @@ const originals = new WeakMap<Message, Message>();
 
 /** Copies the options and arrays of a call, but not its messages. It leaves invalid values to `checkBatch`. */
 export function copyBatch(batch: ProducerBatch): ProducerBatch {
+  if (typeof batch !== 'object' || batch === null) return batch;
   const { topicMessages = [], acks, compression } = batch;
   const copyTopic = (one: TopicMessages): TopicMessages =>
     Array.isArray(one?.messages) ? { topic: one.topic, messages: [...one.messages] } : one;

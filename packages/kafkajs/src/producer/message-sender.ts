@@ -178,7 +178,7 @@ export async function reportingFailures<T>(
     const error = toError(thrown);
     if ('failedMessages' in error) throw error;
     // The arguments may be malformed, because that may be what caused the error.
-    const batches = Array.isArray(batch.topicMessages) ? batch.topicMessages : [];
+    const batches = Array.isArray(batch?.topicMessages) ? batch.topicMessages : [];
     const failedMessages = batches.flatMap((one): FailedMessage<Message>[] =>
       Array.isArray(one?.messages)
         ? one.messages.map((message) => ({ topic: one.topic, message, outcome: 'rejected' }))
