@@ -121,6 +121,31 @@ describe('a replica whose files are gone, or end too early', () => {
     await follower.close();
     expect(await open(disk, memory)).toBeUndefined();
   });
+
+  it('does not remember records again while it truncates them all', async () => {
+    const disk = createMemoryDisk({ directories: ['/data'] });
+    const { memory, told } = createMemory();
+    const replicas = await replicated(memory, disk);
+    const { follower } = replicas;
+    const empty = await replicas.open(3);
+    empty.becomeLeader(registration({ leaderEpoch: 2, partitionEpoch: 2, replicas: [2, 3], isr: [3] }));
+    follower.becomeFollower({ leaderEpoch: 2, leader: 3, uncleanEpoch: 2 });
+    const lowered = defer<void>();
+    const { lower } = memory;
+    memory.lower = (endOffset) => lower(endOffset).then(() => lowered.promise);
+    const fetch = follower.nextFetch();
+    if (fetch === undefined) throw new Error('the follower must ask');
+    const truncated = follower.takeAnswer(fetch, leaderAnswer(await empty.fetch(followerRequest(fetch, 2))));
+    await replicas.clock.settle();
+    expect([told, follower.logEndOffset]).toEqual([['begin', 'lower 0'], 3]);
+    const stored = follower.whenStored(3);
+    await replicas.clock.settle();
+    lowered.resolve();
+    await replicas.clock.until(Promise.all([truncated, stored]));
+    expect(told).toEqual(['begin', 'lower 0']);
+    await follower.close();
+    expect(await open(disk, memory)).toBeUndefined();
+  });
 });
 
 describe('a leader that lacks records that were replicated', () => {

@@ -22,8 +22,8 @@ export interface FollowerLogDependencies extends WriteGateDependencies {
   epochEndOffset: FollowerEnds['epochEndOffset'];
   /** Whether this replica may truncate its log at `endOffset`. */
   mayTruncate(endOffset: number): boolean;
-  /** Awaited before the log is truncated. */
-  willEnd(endOffset: number): Promise<void>;
+  /** Stores that no records are expected from `endOffset` on, and then calls `remove`. */
+  truncate(endOffset: number, remove: () => Promise<unknown>): Promise<void>;
   /** Receives the leader's high watermark and start offset after the records were appended. */
   onLeaderEnds(ends: PartitionEnds): void;
   /** The log was truncated or restarted. */
@@ -241,12 +241,9 @@ export class FollowerLog {
   }
 
   async #removeFrom(endOffset: number): Promise<void> {
-    const { log, partitionState, gate, willEnd } = this.#parts;
+    const { log, partitionState, gate, truncate } = this.#parts;
     if (endOffset < log.startOffset) return this.#restart(endOffset);
-    await gate.rewrite(async () => {
-      await willEnd(endOffset);
-      await log.truncateSuffix(endOffset);
-    });
+    await gate.rewrite(() => truncate(endOffset, () => log.truncateSuffix(endOffset)));
     partitionState.cut();
     this.counters.truncations++;
     this.#parts.onCut();
@@ -272,13 +269,14 @@ export class FollowerLog {
   }
 
   async #restart(startOffset: number): Promise<void> {
-    const { log, partitionState, gate, logger, willEnd } = this.#parts;
+    const { log, partitionState, gate, logger, truncate } = this.#parts;
     const before = { from: log.startOffset, to: log.endOffset };
-    await gate.rewrite(async () => {
-      await willEnd(startOffset);
-      await partitionState.forget();
-      await log.reset(startOffset);
-    });
+    await gate.rewrite(() =>
+      truncate(startOffset, async () => {
+        await partitionState.forget();
+        await log.reset(startOffset);
+      }),
+    );
     partitionState.cut();
     this.counters.truncations++;
     this.#parts.onCut();

@@ -47,15 +47,19 @@ export function missingRecords(
 /** Delays the acknowledgement of a new replica's records until {@link ReplicaMemory.begin} has resolved. */
 export class RememberedLog {
   readonly #memory: ReplicaMemory | undefined;
+  readonly #log: Log;
   readonly #onRemembered: () => void;
   #isRemembered: boolean;
   #begun: Promise<void> | undefined;
+  /** Set while the log is truncated; never rejects. */
+  #truncating: Promise<void> | undefined;
 
-  constructor(memory: ReplicaMemory | undefined, { endOffset }: Log, onRemembered: () => void) {
+  constructor(memory: ReplicaMemory | undefined, log: Log, onRemembered: () => void) {
     this.#memory = memory;
+    this.#log = log;
     this.#onRemembered = onRemembered;
     this.#isRemembered = memory === undefined || memory.highWatermark !== undefined;
-    if (this.#isRemembered || endOffset === 0) return;
+    if (this.#isRemembered || log.endOffset === 0) return;
     // Records that are older than the stored information were acknowledged long ago.
     this.#isRemembered = true;
     memory?.begin().catch(ignored);
@@ -66,15 +70,17 @@ export class RememberedLog {
   }
 
   /** The offset below which durable records may be acknowledged. */
-  safeEndOffset({ startOffset }: Log, safeEndOffset: number): number {
+  safeEndOffset(safeEndOffset: number): number {
     if (this.#isRemembered || safeEndOffset === 0) return safeEndOffset;
     this.remembered().catch(ignored);
-    return startOffset;
+    return this.#log.startOffset;
   }
 
   /** Resolves when records may be acknowledged. */
   remembered(): Promise<void> {
-    if (this.#isRemembered) return Promise.resolve();
+    if (this.#isRemembered || this.#log.endOffset === 0) return Promise.resolve();
+    // If records that are about to be removed were remembered, the empty log would look like a loss after a restart.
+    if (this.#truncating !== undefined) return this.#truncating.then(() => this.remembered());
     this.#begun ??= this.#begin();
     return this.#begun;
   }
@@ -94,12 +100,22 @@ export class RememberedLog {
   }
 
   /** The replica is the leader. If it has fewer records than expected, an unclean election has discarded the rest. */
-  leads({ endOffset }: Log): void {
-    this.willEnd(endOffset).catch(ignored);
+  leads(): void {
+    this.#lower(this.#log.endOffset).catch(ignored);
   }
 
-  /** Must be awaited before the log is truncated. */
-  async willEnd(endOffset: number): Promise<void> {
+  /** Stores that no records are expected from `endOffset` on, and then calls `remove`. */
+  async truncate(endOffset: number, remove: () => Promise<unknown>): Promise<void> {
+    const removed = this.#lower(endOffset).then(remove);
+    this.#truncating = removed.then(ignored, ignored);
+    try {
+      await removed;
+    } finally {
+      this.#truncating = undefined;
+    }
+  }
+
+  async #lower(endOffset: number): Promise<void> {
     const remembered = this.#memory?.highWatermark;
     if (remembered === undefined || (endOffset > 0 && endOffset >= remembered)) return;
     await this.#begun;

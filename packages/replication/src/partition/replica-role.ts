@@ -95,7 +95,7 @@ export class ReplicaRoleDriver {
       whenSafe: (endOffset) => this.whenStored(endOffset),
       epochEndOffset: (epoch) => partitionState.epochs.endOffsetFor(epoch, log.endOffset),
       mayTruncate: (endOffset) => this.#mayTruncate(endOffset),
-      willEnd: (endOffset) => this.#remembered.willEnd(endOffset),
+      truncate: (endOffset, remove) => this.#remembered.truncate(endOffset, remove),
       onLeaderEnds: (ends) => this.#onLeaderEnds(ends),
       onCut: () => this.#onCut(),
     });
@@ -331,7 +331,7 @@ export class ReplicaRoleDriver {
     const { partitionState, gate, folder, topic, partition, brokerId, brokers, lagTimeMaxMs, events } = this.#parts;
     const { leaderEpoch } = registration;
     if (partitionState.epochs.latest > leaderEpoch) gate.fail(epochDamage(folder, partitionState.epochs, leaderEpoch));
-    this.#remembered.leads(this.#log);
+    this.#remembered.leads();
     let state = this.#lastState;
     if (state?.leaderEpoch !== leaderEpoch) {
       state = new LeaderState({
@@ -437,7 +437,7 @@ export class ReplicaRoleDriver {
 
   get #safeEndOffset(): number {
     const { durableEndOffset, writtenEndOffset } = this.#log;
-    return this.#remembered.safeEndOffset(this.#log, this.#parts.waitsForSync() ? durableEndOffset : writtenEndOffset);
+    return this.#remembered.safeEndOffset(this.#parts.waitsForSync() ? durableEndOffset : writtenEndOffset);
   }
 
   get #nowMs(): number {
