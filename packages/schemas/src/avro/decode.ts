@@ -70,10 +70,14 @@ class DecoderFactory {
       branch.kind === writer.kind && typeName(branch) === typeName(writer);
     const sameKind = (branch: AvroType): boolean => branch.kind === writer.kind;
     if (union.branches.includes(writer)) return writer;
-    const readable = this.#comparison
-      .candidates(union, writer)
-      .filter((branch) => this.#comparison.canRead(branch, writer));
-    return readable.find(sameName) ?? readable.find(sameKind) ?? readable[0];
+    const candidates = this.#comparison.candidates(union, writer);
+    const readable = candidates.filter((branch) => this.#comparison.canRead(branch, writer));
+    // A branch that lacks some values of the writer, such as a new enum symbol, still reads the others.
+    const partial = candidates.filter(
+      (branch) => sameKind(branch) && (!isNamed(branch) || (isNamed(writer) && namesMatch(branch, writer))),
+    );
+    const usable = readable.length > 0 ? readable : partial;
+    return usable.find(sameName) ?? usable.find(sameKind) ?? usable[0];
   }
 
   #plainDecoder(writer: Exclude<AvroType, UnionType>, reader: Exclude<AvroType, UnionType>): Decode {

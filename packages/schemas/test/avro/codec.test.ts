@@ -201,3 +201,27 @@ it.each(['decode', 'validate'] as const)('checks the size that a block declares 
   expect(problemWith(2)).toBe('none');
   expect(problemWith(50)).toBe('INVALID_DATA: value: a block has 2 bytes, but declares 50');
 });
+
+describe('a branch of a union that cannot read all values of the writer', () => {
+  const status = (...symbols: string[]): object => ({ type: 'enum', name: 'Status', symbols });
+  const line = (type: object, name = 'Line'): object => ({ type: 'record', name, fields: [{ name: 'status', type }] });
+
+  it.each<[string, (type: object) => object, (symbol: string) => unknown]>([
+    ['an enum', (type) => type, (symbol) => symbol],
+    ['an array', (items) => ({ type: 'array', items }), (symbol) => [symbol]],
+    ['a map', (values) => ({ type: 'map', values }), (symbol) => ({ key: symbol })],
+    ['a record', line, (symbol) => ({ status: symbol })],
+  ])('reads the values that it has, in %s', (_, typeOf, wrap) => {
+    const [reader, writer] = [field(['null', typeOf(status('OPEN'))]), field(['null', typeOf(status('OPEN', 'LOST'))])];
+    const read = (symbol: string): unknown => reader.decode(writer.encode({ value: wrap(symbol) }), { writer });
+    expect(read('OPEN')).toEqual({ value: wrap('OPEN') });
+    expect(problemOf(() => read('LOST'))).toContain('does not have the symbol LOST');
+  });
+
+  it('is found by an alias', () => {
+    const reader = field(['null', { ...line(status('OPEN'), 'Item'), aliases: ['Line'] }]);
+    const writer = field(line(status('OPEN', 'LOST')));
+    const value = { status: 'OPEN' };
+    expect(reader.decode(writer.encode({ value }), { writer })).toEqual({ value });
+  });
+});
