@@ -191,3 +191,60 @@ describe('a version that a soft-deleted version refers to', () => {
     expect(codeOf(body)).toBe(42206);
   });
 });
+
+describe('a rule that leaves out its defaults', () => {
+  const short = { name: 'mask', type: 'CEL_FIELD', tags: ['PII', 'CARD'] };
+  const complete = { ...short, kind: 'TRANSFORM', mode: 'WRITEREAD' };
+  const metadata = { tags: { name: ['PII', 'CARD'] }, sensitive: ['b', 'a'] };
+
+  async function start(): Promise<TestRegistry> {
+    const test = await startTestRegistry();
+    const ruleSet = { domainRules: [short], encodingRules: [short] };
+    await test.send('POST', '/subjects/orders/versions', { schema: '"int"', metadata, ruleSet });
+    return test;
+  }
+
+  it('is returned with them, because serializers skip a rule without a mode', async () => {
+    const { send } = await start();
+    const responses = [
+      await send('GET', '/subjects/orders/versions/latest'),
+      await send('GET', '/schemas/ids/1'),
+      await send('POST', '/subjects/orders', { schema: '"int"' }),
+      await send('POST', '/subjects/orders/versions', { schema: '"long"' }),
+    ];
+    for (const { body } of responses)
+      expect(body).toMatchObject({ ruleSet: { domainRules: [complete], encodingRules: [complete] } });
+  });
+
+  it("is found in the form in which Java's client sends it back", async () => {
+    const { send } = await start();
+    const withRule = (rule: object): object => ({
+      schema: '"int"',
+      metadata: { tags: { name: ['CARD', 'PII'] }, sensitive: ['a', 'b'] },
+      ruleSet: { domainRules: [rule], encodingRules: [rule] },
+    });
+    const sent = withRule({ ...complete, tags: ['CARD', 'PII'], params: {}, disabled: false });
+    for (const path of ['orders', 'orders/versions', 'others/versions'])
+      expect((await send('POST', `/subjects/${path}`, sent)).body).toMatchObject({ id: 1, version: 1 });
+    for (const change of [{ disabled: true }, { mode: 'READ' }, { tags: ['PII'] }])
+      expect(codeOf((await send('POST', '/subjects/orders', withRule({ ...complete, ...change }))).body)).toBe(40403);
+  });
+});
+
+it('warns of a rule with an unknown kind', async () => {
+  const { send } = await startTestRegistry();
+  const ruleSet = { domainRules: [{ name: 'mask', kind: 'transform' }] };
+  expect((await send('POST', '/subjects/orders/versions', { schema: '"int"', ruleSet })).body).toMatchObject({
+    warnings: ['clients do not execute the rule "mask": its kind must be one of TRANSFORM, CONDITION'],
+  });
+});
+
+it('returns the type and the references with a schema that inherits rules, because clients cache it', async () => {
+  const { send } = await startTestRegistry();
+  const ruleSet = { domainRules: [{ name: 'mask', kind: 'TRANSFORM', mode: 'WRITE', type: 'CEL_FIELD' }] };
+  await send('PUT', '/config/orders', { defaultRuleSet: ruleSet });
+  await send('POST', '/subjects/ids/versions', { schemaType: 'JSON', schema: '{"type": "string"}' });
+  const references = [{ name: 'id.json', subject: 'ids', version: 1 }];
+  const sent = { schemaType: 'JSON', schema: '{"$ref": "id.json"}', references };
+  expect((await send('POST', '/subjects/orders/versions', sent)).body).toMatchObject({ ...sent, ruleSet });
+});

@@ -1,4 +1,3 @@
-import { stableText } from '../base/json.ts';
 import { KeyedQueues } from '../base/keyed-queues.ts';
 import { escapeInTurns } from '../base/long-text.ts';
 import { refuse } from '../base/registry-error.ts';
@@ -17,7 +16,7 @@ import { checkVersions, listReasons } from './compatibility.ts';
 import { addExtras, addsExtras } from './merge-rules.ts';
 import { readSchema } from './references.ts';
 import { findExtrasWarnings } from './registration-warnings.ts';
-import { describeVersion, json } from './responses.ts';
+import { describeContent, describeVersion, json } from './responses.ts';
 import { checkAccess, findSubject, nameVersion, type Services, scopeOf, targetSubject } from './services.ts';
 
 /** A request to register a schema. */
@@ -313,10 +312,12 @@ export function registerRoutes(services: Services): readonly Route[] {
         const warnings = [...(unenforced ?? []), ...findExtrasWarnings(request.body, sent, schema)];
         if (unenforced !== undefined && version > 1 && request.body.value('propagateSchemaTags') === true)
           warnings.push('propagateSchemaTags is not supported: the tags in the previous schema were not copied');
-        const { id, metadata, ruleSet } = schema;
-        const isExtended = stableText([metadata, ruleSet]) !== stableText([sent.metadata, sent.ruleSet]);
-        // Clients cache the schema in the response, so it is returned in the form in which it was sent.
-        const details = isExtended ? { metadata, ruleSet, schema: request.body.text('schema') } : {};
+        const { id } = schema;
+        // Clients cache the schema in the response, so it is complete, and in the form in which it was sent.
+        const details =
+          extrasOf(schema) === extrasOf(sent)
+            ? {}
+            : { ...describeContent({ ...schema, references: sent.references }), schema: request.body.text('schema') };
         return json({ id, version, guid: guidOf(schema), ...details, ...(warnings.length > 0 && { warnings }) });
       },
     },

@@ -1,5 +1,6 @@
 import { shorten } from '../base/shorten.ts';
 import type { Body } from '../http/body.ts';
+import { withRuleDefaults } from '../state/extras.ts';
 import { type RuleSet, ruleKinds, type SchemaContent } from '../state/model.ts';
 
 const maxRuleWarnings = 100;
@@ -11,18 +12,24 @@ export function findExtrasWarnings(body: Body, sent: SchemaContent, stored: Sche
     .map((name) => `an empty ${name} counts as absent: the version keeps the ${name} that it has or inherits`);
   return [
     ...inherited,
-    ...findIdleRules(sent.ruleSet ?? {})
+    ...findIdleRules(withRuleDefaults(sent.ruleSet ?? {}))
       .slice(0, maxRuleWarnings)
       .map(shorten),
   ];
 }
 
-/** Clients skip a rule whose mode does not belong to its list. Without a mode, it is WRITEREAD. */
+/** Clients skip a rule whose mode does not belong to its list, and ignore the result of one with an unknown kind. */
 function findIdleRules(ruleSet: RuleSet): string[] {
-  return ruleKinds.flatMap((kind) => {
-    const modes = kind === 'migrationRules' ? ['UPGRADE', 'DOWNGRADE', 'UPDOWN'] : ['WRITE', 'READ', 'WRITEREAD'];
-    return (ruleSet[kind] ?? [])
-      .filter(({ mode = 'WRITEREAD' }) => !modes.includes(mode as string))
-      .map(({ name }) => `clients do not execute the rule "${name}": its mode must be one of ${modes.join(', ')}`);
+  return ruleKinds.flatMap((list) => {
+    const modes = list === 'migrationRules' ? ['UPGRADE', 'DOWNGRADE', 'UPDOWN'] : ['WRITE', 'READ', 'WRITEREAD'];
+    const allowed = Object.entries({ mode: modes, kind: ['TRANSFORM', 'CONDITION'] });
+    return (ruleSet[list] ?? []).flatMap((rule) =>
+      allowed
+        .filter(([field, values]) => !values.includes(rule[field] as string))
+        .map(
+          ([field, values]) =>
+            `clients do not execute the rule "${rule.name}": its ${field} must be one of ${values.join(', ')}`,
+        ),
+    );
   });
 }

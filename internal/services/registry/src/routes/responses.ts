@@ -1,7 +1,8 @@
 import type { RouteRequest, RouteResponse } from '../http/router.ts';
 import type { Catalog, Scope } from '../schemas/catalog.ts';
+import { withRuleDefaults } from '../state/extras.ts';
 import { guidOf } from '../state/guid.ts';
-import type { StoredSchema, Version } from '../state/model.ts';
+import type { SchemaContent, StoredSchema, Version } from '../state/model.ts';
 import { checkAccess } from './services.ts';
 
 /** A version in the format of responses. */
@@ -28,14 +29,20 @@ export async function describeSchema(
   schema: StoredSchema,
   request: RouteRequest,
 ): Promise<object> {
-  const { type, references, metadata, ruleSet } = schema;
   return {
     guid: guidOf(schema),
+    ...describeContent(schema),
+    schema: await formatSchema(catalog, scope, schema, request),
+  };
+}
+
+/** What a client needs beside the text to parse a schema and to execute its rules. */
+export function describeContent({ type, references, metadata, ruleSet }: SchemaContent): object {
+  return {
     ...(type === 'AVRO' ? {} : { schemaType: type }),
     ...(references.length === 0 ? {} : { references }),
     ...(metadata === undefined ? {} : { metadata }),
-    ...(ruleSet === undefined ? {} : { ruleSet }),
-    schema: await formatSchema(catalog, scope, schema, request),
+    ...(ruleSet === undefined ? {} : { ruleSet: withRuleDefaults(ruleSet) }),
   };
 }
 

@@ -1,7 +1,7 @@
 import { type CompatibilityLevel, SchemaError, type SchemaReference, type VersionProblem } from '@streambus/schemas';
-import { stableText } from '../base/json.ts';
 import { RegistryError, refuse } from '../base/registry-error.ts';
 import type { Context } from '../state/context.ts';
+import { metadataIdentity, rulesIdentity } from '../state/extras.ts';
 import type { Metadata, RuleSet, SchemaContent, StoredSchema, Version, VersionReference } from '../state/model.ts';
 import type { RegistryState } from '../state/state.ts';
 import { contextOf, subjectInContext } from '../state/subject-name.ts';
@@ -237,13 +237,13 @@ async function refuseInvalid<T>(work: Promise<T>): Promise<T> {
 
 /** Equal for schemas with the same metadata and rules. */
 export function extrasOf({ metadata, ruleSet }: SchemaContent): string {
-  return stableText([metadata, ruleSet]);
+  return metadataIdentity(metadata) + rulesIdentity(ruleSet);
 }
 
 function hasExtras(schema: StoredSchema, { metadata, ruleSet }: { metadata?: Metadata; ruleSet?: RuleSet }): boolean {
   return (
-    (metadata === undefined || stableText(metadata) === stableText(schema.metadata)) &&
-    (ruleSet === undefined || stableText(ruleSet) === stableText(schema.ruleSet))
+    (metadata === undefined || metadataIdentity(metadata) === metadataIdentity(schema.metadata)) &&
+    (ruleSet === undefined || rulesIdentity(ruleSet) === rulesIdentity(schema.ruleSet))
   );
 }
 

@@ -61,14 +61,17 @@ async function findDifference(
   return part && `other ${part}`;
 }
 
-/** What decides, beside the text, how serializers write and read records. Registries may leave out empty fields. */
+/** What decides, beside the text, how serializers write and read records. Registries may leave out defaults. */
 function partsOf(version: RegisteredVersion): Readonly<Record<'references' | 'rules' | 'tags', unknown>> {
   const { migrationRules, domainRules, encodingRules } = version.ruleSet ?? {};
-  const withoutEmpty = (rule: object): object =>
-    Object.fromEntries(Object.entries(rule).filter(([, value]) => value !== null && value !== false));
+  const withDefaults = (rule: object): object => ({
+    kind: 'TRANSFORM',
+    mode: 'WRITEREAD',
+    ...Object.fromEntries(Object.entries(rule).filter(([, value]) => value !== null && value !== false)),
+  });
   return {
     references: new Set(referencesOf(version)),
-    rules: [migrationRules, domainRules, encodingRules].map((rules) => (rules ?? []).map(withoutEmpty)),
+    rules: [migrationRules, domainRules, encodingRules].map((rules) => (rules ?? []).map(withDefaults)),
     tags: version.metadata?.tags ?? {},
   };
 }

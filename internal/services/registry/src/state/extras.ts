@@ -1,0 +1,47 @@
+import { isObject, stableText } from '../base/json.ts';
+import { type Metadata, type Rule, type RuleSet, ruleKinds } from './model.ts';
+
+/*
+ * Metadata and rules are stored as they were sent. Confluent's registry reads them into classes that fill in defaults
+ * and sort sets, and its clients rely on that.
+ */
+
+/** The serializers for Python and Node skip a rule without a `mode`, and drop the result of one without a `kind`. */
+export function withRuleDefaults(ruleSet: RuleSet): RuleSet {
+  return mapRules(ruleSet, withDefaults);
+}
+
+/** Equal for rule sets that differ only in defaults, empty values and the order of tags. */
+export function rulesIdentity(ruleSet: RuleSet | undefined): string {
+  return stableText(ruleSet === undefined ? null : mapRules(ruleSet, canonicalRule));
+}
+
+/** Equal for metadata that differs only in the order of its sets. */
+export function metadataIdentity(metadata: Metadata | undefined): string {
+  if (metadata === undefined) return stableText(null);
+  const tags = Object.entries(metadata.tags ?? {}).map(([path, names]) => [path, sortSet(names)]);
+  return stableText({ ...metadata, tags: Object.fromEntries(tags), sensitive: sortSet(metadata.sensitive) });
+}
+
+function mapRules(ruleSet: RuleSet, map: (rule: Rule) => object): RuleSet {
+  const lists = ruleKinds.flatMap((kind) => (Array.isArray(ruleSet[kind]) ? [[kind, ruleSet[kind].map(map)]] : []));
+  return { ...ruleSet, ...Object.fromEntries(lists) };
+}
+
+function withDefaults(rule: Rule): Rule {
+  return { ...rule, kind: rule['kind'] ?? 'TRANSFORM', mode: rule['mode'] ?? 'WRITEREAD' };
+}
+
+function canonicalRule(rule: Rule): object {
+  const entries = Object.entries({ ...withDefaults(rule), tags: sortSet(rule['tags']) });
+  return Object.fromEntries(entries.filter(([, value]) => !isEmpty(value)));
+}
+
+function isEmpty(value: unknown): boolean {
+  if (Array.isArray(value)) return value.length === 0;
+  return isObject(value) ? Object.keys(value).length === 0 : value === false || value === '';
+}
+
+function sortSet(values: unknown): unknown {
+  return Array.isArray(values) ? [...new Set(values)].sort() : values;
+}

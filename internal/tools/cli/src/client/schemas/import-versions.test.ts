@@ -1,0 +1,26 @@
+import { nodeClock } from '@streambus/runtime/node';
+import { expect, it } from 'vitest';
+import { compareVersions } from './import-versions.ts';
+import type { RegisteredVersion } from './registered-versions.ts';
+import type { RegistryClient } from './registry-client.ts';
+
+const withRule = (rule: object): RegisteredVersion => ({
+  subject: 'orders',
+  version: 1,
+  id: 1,
+  schema: '"int"',
+  ruleSet: { domainRules: [{ name: 'mask', ...rule }] },
+  isDeleted: false,
+});
+
+it('counts a version as present if only the target spells out the defaults of its rules', async () => {
+  const stored = withRule({ kind: 'TRANSFORM', mode: 'WRITEREAD' });
+  const find = (path: string) => Promise.resolve(path.startsWith('/mode/') ? undefined : stored);
+  const target = { url: 'target', find } as unknown as RegistryClient;
+  const [same, other] = [withRule({}), withRule({ mode: 'READ' })];
+  expect(await compareVersions(target, nodeClock, [same, other])).toEqual({
+    imported: [],
+    present: [same],
+    failed: [{ ...other, reason: 'target has this version with other rules' }],
+  });
+});
