@@ -65,6 +65,32 @@ it('rejects compressed files and workbooks, unless their bytes are wanted', asyn
   expect((await read('a.xlsx', 'PK\x03\x04', { binary: true })).values).toEqual(['PK\x03\x04']);
 });
 
+it.each([
+  ['\xfd7zXZ\0\0\x04', 'xzcat'],
+  ['BZh91AY&SY\x01', 'bzcat'],
+  ['\x04"M\x18d@', 'lz4cat'],
+  ["7z\xbc\xaf'\x1c", '7z archive'],
+  ['PAR1\x15\x04\x15', 'Parquet'],
+  ['Obj\x01\x04\x14avro.codec', 'Avro container'],
+  ['SQLite format 3\0', 'SQLite'],
+  ['\xff\xfe\0\0a\0\0\0\n\0\0\0', 'is not UTF-16LE text'],
+])('rejects a file that begins with %j', (start, message) =>
+  expect(read('data', Buffer.from(start, 'latin1'))).rejects.toThrow(message),
+);
+
+it.each(['BZh9', 'PAR1', 'Object', 'SQLite format 3', '{"a":1}'])('reads the line %s', async (line) =>
+  expect(await read('', line)).toEqual({ values: [line], warnings: [] }),
+);
+
+it('warns if lines that end in CR become one record', async () =>
+  expect(await read('', 'a\rb\r\n')).toEqual({ values: ['a\rb'], warnings: [expect.stringContaining('has a CR')] }));
+
+it('warns if the lines of a text may be one JSON document', async () => {
+  const text = '{"items": [\n1]}';
+  expect(await read('', text)).toEqual({ values: text.split('\n'), warnings: [expect.stringContaining('.json')] });
+  expect(await read('a.json', text)).toEqual({ values: ['{"items":[1]}'], warnings: [] });
+});
+
 it('rejects a key field that another encoding would alter', async () => {
   const line = Buffer.from('{"id":7,"name":"Müller"}', 'latin1');
   await expect(read('', line, { keyField: 'name' })).rejects.toThrow('line 1 is not UTF-8 text');

@@ -58,13 +58,20 @@ export async function readRecords(
   const place = (): string => `${name === '' ? '' : `${name}, `}line ${line}`;
   const toRecords = (join: () => readonly Buffer[]): readonly RecordContent[] =>
     atLine(place, () => join().flatMap((each) => read(each) ?? []));
+  const warnOfLine = (text: Buffer, isSent: boolean): void => {
+    if (!isText(text))
+      warn?.(`${place()} is not UTF-8 text, and is sent as it is; convert the input with iconv, or add --binary`);
+    if (line !== 1 || !isSent) return;
+    if (text.subarray(0, -1).includes('\r'))
+      warn?.(`${place()} has a CR, which does not end a record in an input that also has LF`);
+    warnOfDocument(text, source, warn);
+  };
   for await (const lines of readLines(bytes, { maxLineBytes, keepsCarriageReturn: !passesText })) {
     for (const text of lines) {
       line += 1;
       if (line === 1) rejectBinaryFormat(text, source, options);
       const records = toRecords(() => joiner.add(text));
-      if (passesText && !isText(text))
-        warn?.(`${place()} is not UTF-8 text, and is sent as it is; convert the input with iconv, or add --binary`);
+      if (passesText) warnOfLine(text, records.length > 0);
       for (const record of onRecord === undefined ? [] : records) await onRecord?.({ ...record, line });
     }
     if (stop.aborted) return;
@@ -76,6 +83,13 @@ export async function readRecords(
 function warnOfTable(name: string, warn: Reading['warn']): void {
   if (/\.[ct]sv$/i.test(name))
     warn?.(`each line of ${name} is sent as it is, also the header; --csv sends rows as JSON`);
+}
+
+/** Such a line is not joined with the next ones, because it may be a malformed record that is sent on purpose. */
+function warnOfDocument(firstLine: Buffer, source: string, warn: Reading['warn']): void {
+  const text = firstLine.toString('latin1').trim();
+  if (/^\{\s*"/.test(text) && /[[{,]$/.test(text))
+    warn?.(`each line of ${source} is sent as it is; if it is one JSON document, pass it as a .json file`);
 }
 
 function isText(line: Buffer): boolean {
@@ -92,18 +106,27 @@ function joinerFor(name: string, options: RecordOptions): LineJoiner {
   return isJson ? requireJson(joiner) : joiner;
 }
 
-/** Files that are mistaken for text, by their first four bytes or fewer in hex. */
+const exportIt = 'export it as JSON Lines or CSV';
+
+/** Files that are mistaken for text, by their first bytes in hex. */
 const binaryFormats = [
   ['1f8b08', 'is compressed with gzip; pipe it through zcat'],
   ['28b52ffd', 'is compressed with zstd; pipe it through zstdcat'],
+  ['fd377a585a00', 'is compressed with xz; pipe it through xzcat'],
+  ['425a683[1-9]314159265359', 'is compressed with bzip2; pipe it through bzcat'],
+  ['04224d18', 'is compressed with lz4; pipe it through lz4cat'],
+  ['377abcaf271c', 'is a 7z archive; unpack it'],
+  ['5041523115[0-9a-f]{2}15', `is a Parquet file; ${exportIt}`],
+  ['4f626a01', `is an Avro container file; ${exportIt}`],
+  ['53514c69746520666f726d6174203300', `is an SQLite database; ${exportIt}`],
   ['504b0304', 'is a workbook or a ZIP archive; save it as CSV, or unpack it'],
   ['d0cf11e0', 'is an Office document; save it as CSV'],
 ] as const;
 
 function rejectBinaryFormat(firstLine: Buffer, source: string, { binary }: RecordOptions): void {
   if (binary) return;
-  const head = firstLine.toString('hex', 0, 4);
-  const problem = binaryFormats.find(([magic]) => head.startsWith(magic))?.[1];
+  const head = firstLine.toString('hex', 0, 16);
+  const problem = binaryFormats.find(([magic]) => new RegExp(`^${magic}`).test(head))?.[1];
   if (problem !== undefined) throw new CliError('CLI_FAILED', `${source} ${problem}`);
 }
 

@@ -3,7 +3,11 @@ import type { RecordContent } from './record.ts';
 const separators: readonly string[] = [',', ';', '\t', '|'];
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
+/** Export-Csv of Windows PowerShell writes the type of its objects above the header. */
+const typeLine = /^#TYPE [\w.`]+(?:[#+][^,;\t|]*)?$/;
+
 const notUtf8 = 'is not UTF-8 text; save the file as "CSV UTF-8", or convert it with iconv';
+const mixedLineEnds = 'mixes the line ends CR and LF; save the file with one of them';
 const asFiles = 'name several files as arguments instead of concatenating them';
 
 interface Header {
@@ -34,11 +38,19 @@ export function createCsvReader(): CsvReader {
   let declared: string | undefined;
   let header: Header | undefined;
   let isFirstRow = true;
+  /** @returns whether the text is a line above the header that describes the file */
+  const readPreamble = (text: string): boolean => {
+    if (header !== undefined || declared !== undefined) return false;
+    // Spreadsheet programs use a `sep=` line to declare the separator.
+    declared = /^("?)sep=(.)\1$/.exec(text)?.[2];
+    return declared !== undefined || typeLine.test(text);
+  };
   const readRow = (text: string): readonly string[] | undefined => {
     // The separator is known only once the header is complete.
     if (header === undefined && declared === undefined && endsWithinQuotes(text)) return undefined;
     if (header === undefined) rejectOtherText(text);
     else if (text.startsWith('\ufeff')) throw new Error(`begins another file; ${asFiles}`);
+    else if (hasSeveralRows(header, text)) throw new Error(mixedLineEnds);
     else if (isFirstRow && declared === undefined) rejectOtherSeparator(header, text);
     return splitRow(text, header?.separator ?? declared ?? separatorOf(text), header?.isPadded === true);
   };
@@ -56,11 +68,7 @@ export function createCsvReader(): CsvReader {
       const text = [...pending, last.replace(/\r\r?$/, '')].join('\n');
       // The `copy` of Windows ends a file with Ctrl-Z.
       if (text.trim() === '' || text === '\x1a') return undefined;
-      if (header === undefined && declared === undefined) {
-        // Spreadsheet programs use a `sep=` line to declare the separator.
-        declared = /^("?)sep=(.)\1$/.exec(text)?.[2];
-        if (declared !== undefined) return undefined;
-      }
+      if (readPreamble(text)) return undefined;
       const fields = readRow(text);
       if (fields === undefined) {
         pending.push(last);
@@ -114,8 +122,14 @@ function countColumns(text: string, separator: string): number {
 function rejectOtherText(header: string): void {
   // UTF-16 without a byte-order mark is valid UTF-8, with a zero in every second place.
   if (header.includes('\0')) throw new Error(notUtf8);
-  if (withoutQuoted(header).includes('\r'))
-    throw new Error('mixes the line ends CR and LF; save the file with one of them');
+  if (withoutQuoted(header).includes('\r')) throw new Error(mixedLineEnds);
+}
+
+/** Whether a line consists of complete rows that end in CR alone. Any other CR belongs to its cell. */
+function hasSeveralRows({ text, separator }: Header, line: string): boolean {
+  if (!line.includes('\r')) return false;
+  const rows = line.replace(quotedField, 'x').split('\r');
+  return rows.length > 1 && rows.every((row) => countColumns(row, separator) === countColumns(text, separator));
 }
 
 /** Only the true separator needs quotes, so the names of columns may have another one more often. */

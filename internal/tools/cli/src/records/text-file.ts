@@ -105,9 +105,12 @@ function mayBecomeMark(head: Buffer): boolean {
 function utf8From(encoding: Exclude<TextEncoding, 'utf-8'>, source: string): (chunk: Buffer) => Buffer {
   const decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
   const isMixed = createMixDetector(encoding);
+  let first: string | undefined;
   return (chunk) => {
     const text = attempt(() => decoder.decode(chunk, { stream: chunk.length > 0 }));
-    if (text === undefined) throw new Error(`${source} ${notText(encoding)}`);
+    first ??= text?.[0];
+    // The byte-order mark of UTF-32LE is that of UTF-16LE and a zero.
+    if (text === undefined || first === '\0') throw new Error(`${source} ${notText(encoding)}`);
     if (isMixed(text, chunk.length === 0)) throw new Error(`${source} ${mixed}`);
     return Buffer.from(text);
   };
