@@ -9,10 +9,13 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { BrokerConnection } from '../connection/broker-connection.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import type { ErrorReports } from './error-reports.ts';
 import {
+  findDifference,
   type GroupLimits,
+  type PreparedGroup,
   prepareGroup,
   prepareQueue,
   type QueueMembership,
@@ -67,10 +70,14 @@ export class GroupReader implements RecordTaker {
   /** Whether something changed since the last metadata request was sent. */
   #isStale = true;
   /**
-   * The partitions that were fetched so far; undefined when that no longer matters. A new group that begins at the end
-   * skips the records that arrive before its first fetch, so that fetch is sent even if no records are wanted.
+   * A new group that begins at the end skips the records that arrive before its first fetch, so that fetch is sent even
+   * if no records are wanted.
    */
-  #started: Set<SharedPartition> | undefined;
+  #isFixingStart = false;
+  /** The partitions that were fetched since the member last joined. */
+  readonly #fetched = new Set<SharedPartition>();
+  /** Undefined for a queue. */
+  #group: PreparedGroup | undefined;
   #isOffering = false;
   #maxReleaseDelayMs = 0;
 
@@ -85,7 +92,10 @@ export class GroupReader implements RecordTaker {
       topics,
       link: this.#link,
       onAssignment: (assignment) => this.#follow(assignment),
-      beforeRejoin: () => this.#restoreSettings(),
+      beforeRejoin: () => {
+        this.#fetched.clear();
+        return this.#restoreSettings();
+      },
       onFailure: (error) => reports.failed(error),
     });
   }
@@ -111,7 +121,8 @@ export class GroupReader implements RecordTaker {
       if (start !== undefined) {
         const group = await prepareGroup(this.#link, groupId, { start, reports, signal });
         this.onLimits(group);
-        if (!group.startsAtOldest) this.#started = new Set();
+        this.#group = group;
+        this.#isFixingStart = !group.startsAtOldest;
       }
       this.refresh();
       await this.#membership.run();
@@ -188,18 +199,16 @@ export class GroupReader implements RecordTaker {
 
   /** Apache Kafka ignores an empty fetch, so a leader that will get its turn for an ordinary one waits for that. */
   needsEmptyFetch(partitions: ReadonlySet<SharedPartition>): boolean {
-    return this.#lacksStart(partitions) && !this.#options.store.hasReserved;
+    return this.#isFixingStart && this.#lacksStart(partitions) && !this.#options.store.hasReserved;
   }
 
   #lacksStart(partitions: Iterable<SharedPartition>): boolean {
-    const started = this.#started;
-    return started !== undefined && [...partitions].some((partition) => !started.has(partition));
+    return [...partitions].some((partition) => !this.#fetched.has(partition));
   }
 
   onFetched(partitions: ReadonlySet<SharedPartition>): void {
-    if (this.#started === undefined) return;
-    for (const partition of partitions) this.#started.add(partition);
-    this.#announce();
+    for (const partition of partitions) this.#fetched.add(partition);
+    if (this.#isFixingStart) this.#announce();
   }
 
   unreserve(count: number): void {
@@ -261,13 +270,31 @@ export class GroupReader implements RecordTaker {
   }
 
   /** The cluster may have lost the group with its settings. A new group would start at the end, and skip records. */
-  async #restoreSettings(): Promise<void> {
+  async #restoreSettings(mayReplace = false): Promise<void> {
     const { groupId, start, reports } = this.#options;
     if (start === undefined) return;
     // What an operator has set since the start stays.
     const missing = { ...start, oldest: start.oldest === 'never' ? 'never' : 'unless-set' } as const;
     const { signal } = this.#stop;
-    await prepareGroup(this.#link, groupId, { start: missing, reports, signal });
+    this.#group = await prepareGroup(this.#link, groupId, { start: mayReplace ? start : missing, reports, signal });
+  }
+
+  /**
+   * The first fetch fixes the start of a partition for good, with the settings that its leader has at that moment. A
+   * leader that is elected after that fetch has them, because brokers apply metadata changes in order.
+   *
+   * @throws ShareError, which is retriable if the leader lags
+   */
+  async #confirmSettings(leader: BrokerConnection, partitions: ReadonlySet<SharedPartition>): Promise<void> {
+    const { groupId } = this.#options;
+    const group = this.#group;
+    if (group === undefined || !this.#lacksStart(partitions)) return;
+    const name = await findDifference(leader, groupId, group.settings);
+    if (name === undefined) return;
+    // The leader may be right: an operator may have changed or deleted the setting since.
+    await this.#restoreSettings(group.hasReplacedStart);
+    const message = `${leader.address} does not have the current ${name} of the group ${groupId} yet`;
+    throw new ShareError('SHARE_UNREACHABLE', message);
   }
 
   #follow(assignment: Assignment): void {
@@ -280,8 +307,8 @@ export class GroupReader implements RecordTaker {
     if (this.#assignment.size === 0) return;
     // The metadata may lack an assigned topic.
     const isKnown = this.#assigned.length === [...this.#assignment.values()].flat().length;
-    if (this.#started !== undefined && (!isKnown || this.#lacksStart(this.#assigned))) return;
-    this.#started = undefined;
+    if (this.#isFixingStart && (!isKnown || this.#lacksStart(this.#assigned))) return;
+    this.#isFixingStart = false;
     this.#options.onAssigned();
   }
 
@@ -346,6 +373,7 @@ export class GroupReader implements RecordTaker {
       link: this.#link,
       compression: this.#compression,
       taker: this,
+      confirm: (connection, partitions) => this.#confirmSettings(connection, partitions),
       onIdle: () => this.#leaders.delete(formatAddress(address)),
       onFatal,
     });

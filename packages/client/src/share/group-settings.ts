@@ -1,9 +1,10 @@
 import { apis, errorByCode, errorCodes } from '@streambus/kafka';
 import { Backoff, delay } from '@streambus/runtime';
+import type { BrokerConnection } from '../connection/broker-connection.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import type { ErrorReports } from './error-reports.ts';
-import { nameOfError, ShareError } from './share-error.ts';
+import { nameOfError, ShareError, toShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
 
 const groupResource = 32;
@@ -55,6 +56,14 @@ export interface GroupLimits {
   readonly maxReleaseDelayMs: number;
 }
 
+export interface PreparedGroup extends GroupLimits {
+  readonly startsAtOldest: boolean;
+  /** The group's own start and isolation settings by name, as far as they are known. */
+  readonly settings: ReadonlyMap<string, string | null>;
+  /** Whether the group had another start setting of its own, which a lagging broker still reports. */
+  readonly hasReplacedStart: boolean;
+}
+
 /**
  * Reads the settings of a group, and changes them where the options say so.
  *
@@ -65,21 +74,33 @@ export async function prepareGroup(
   link: ShareLink,
   groupId: string,
   { start, reports, signal }: PrepareOptions,
-): Promise<GroupLimits & { readonly startsAtOldest: boolean }> {
+): Promise<PreparedGroup> {
   const backoff = new Backoff(retryBounds, link.ports.random);
   while (!signal.aborted) {
     try {
       const present = await describe(link, groupId);
+      const settings = new Map<string, string | null>();
+      for (const name of [offsetReset, isolationLevel]) {
+        const config = present.get(name);
+        if (config?.configSource === ownSource) settings.set(name, config.value);
+      }
       // All workers of a group run this, but only the first one needs to change the setting.
       const reset = present.get(offsetReset);
       const isWanted =
         start.oldest === 'always' || (start.oldest === 'unless-set' && reset?.configSource !== ownSource);
-      if (isWanted && reset?.value !== oldest) await startAtOldest(link, groupId, start);
-      if (start.isCommittedOnly) await readCommitted(link, groupId, present.get(isolationLevel));
+      const mustChange = isWanted && reset?.value !== oldest;
+      if (mustChange) {
+        await startAtOldest(link, groupId, start);
+        settings.set(offsetReset, oldest);
+      }
+      if (start.isCommittedOnly && (await readCommitted(link, groupId, present.get(isolationLevel))))
+        settings.set(isolationLevel, committed);
       return {
         maxDeliveries: Number(present.get(deliveryLimit)?.value) || undefined,
         maxReleaseDelayMs: Number(present.get(releaseDelayLimit)?.value ?? 0),
         startsAtOldest: isWanted || reset?.value === oldest,
+        settings,
+        hasReplacedStart: mustChange && reset?.configSource === ownSource,
       };
     } catch (thrown) {
       if (!(thrown instanceof ShareError) || !thrown.retriable) throw thrown;
@@ -87,7 +108,31 @@ export async function prepareGroup(
     }
     await delay(link.ports.clock, backoff.next(), signal).catch(() => {});
   }
-  return { maxDeliveries: undefined, maxReleaseDelayMs: 0, startsAtOldest: false };
+  return {
+    maxDeliveries: undefined,
+    maxReleaseDelayMs: 0,
+    startsAtOldest: false,
+    settings: new Map(),
+    hasReplacedStart: false,
+  };
+}
+
+/**
+ * Returns the name of a setting for which a broker has another value. A user who may not read the settings finds none.
+ *
+ * @throws ShareError
+ */
+export async function findDifference(
+  broker: BrokerConnection,
+  groupId: string,
+  settings: PreparedGroup['settings'],
+): Promise<string | undefined> {
+  if (settings.size === 0) return undefined;
+  const present = await describe(broker, groupId).catch((thrown: unknown) => {
+    throw toShareError(thrown);
+  });
+  for (const [name, value] of settings) if (present.has(name) && present.get(name)?.value !== value) return name;
+  return undefined;
 }
 
 /** Creates a queue unless it exists, however long the cluster is unreachable. @throws ClientError that is not retriable */
@@ -110,8 +155,8 @@ export async function prepareQueue(
 }
 
 /** Returns the settings of the group, or none if the user lacks permission to read them. */
-async function describe(link: ShareLink, groupId: string): Promise<ReadonlyMap<string, GroupConfig>> {
-  const { results } = await link.call(apis.describeConfigs, {
+async function describe(broker: Pick<ShareLink, 'call'>, groupId: string): Promise<ReadonlyMap<string, GroupConfig>> {
+  const { results } = await broker.call(apis.describeConfigs, {
     resources: [
       {
         resourceType: groupResource,
@@ -138,20 +183,23 @@ function startAtOldest(link: ShareLink, groupId: string, { alternative }: StartS
   });
 }
 
-/** Only the group has an isolation level, so a worker that cannot set it can only warn. */
-async function readCommitted(link: ShareLink, groupId: string, level: GroupConfig | undefined): Promise<void> {
-  if (level?.value === committed) return;
-  const warn = (reason: string): void =>
+/** Only the group has an isolation level, so a worker that cannot set it can only warn. @returns whether it set it */
+async function readCommitted(link: ShareLink, groupId: string, level: GroupConfig | undefined): Promise<boolean> {
+  if (level?.value === committed) return false;
+  const warn = (reason: string): false => {
     warnOnce(
       `work may deliver records of open and aborted transactions, because ${reason}; let an operator set ${isolationLevel}=${committed} for the group, or pass uncommitted: true`,
     );
+    return false;
+  };
   if (level === undefined) return warn(`it cannot read the settings of the group ${groupId} (DescribeConfigs)`);
   if (level.configSource === ownSource) return warn(`the group ${groupId} is set to ${level.value}`);
   try {
     await change(link, groupId, { name: isolationLevel, value: committed, advice: '' });
+    return true;
   } catch (thrown) {
     if (!(thrown instanceof ShareError) || thrown.retriable) throw thrown;
-    warn(thrown.message);
+    return warn(thrown.message);
   }
 }
 

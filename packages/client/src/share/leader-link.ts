@@ -1,5 +1,6 @@
 import type { Compression } from '@streambus/kafka';
-import { Backoff, delay, type SocketAddress, toError } from '@streambus/runtime';
+import { Backoff, delay, type SocketAddress, toError, untilAborted } from '@streambus/runtime';
+import type { BrokerConnection } from '../connection/broker-connection.ts';
 import type { SharedPartition } from './delivery.ts';
 import type { RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
@@ -15,6 +16,8 @@ export interface LeaderLinkOptions {
   readonly compression: Compression;
   readonly checkCrcs: boolean | undefined;
   readonly taker: RecordTaker;
+  /** Awaited before the first fetch on a connection. @throws ShareError if the leader must not get that fetch */
+  confirm(connection: BrokerConnection, partitions: ReadonlySet<SharedPartition>): Promise<void>;
   /** Called when the connection is closed and no partition needs a new one. */
   onIdle(): void;
   onFatal(error: Error): void;
@@ -100,7 +103,18 @@ export class LeaderLink {
   async #hold(): Promise<void> {
     const { address, link } = this.#options;
     const connection = await link.open(address);
-    if (this.#stop.signal.aborted) {
+    const { signal } = this.#stop;
+    // A session without partitions could get some later, without a confirmation.
+    const isWanted = !signal.aborted && this.#partitions.size > 0;
+    try {
+      if (isWanted) await untilAborted(this.#options.confirm(connection, this.#partitions), signal);
+    } catch (thrown) {
+      if (!signal.aborted) {
+        connection.close();
+        throw thrown;
+      }
+    }
+    if (!isWanted || signal.aborted) {
       connection.close();
       return;
     }
