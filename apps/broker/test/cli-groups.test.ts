@@ -80,7 +80,7 @@ it('lists groups by their lag, with names that stay in one line', async () => {
   expect(rows).toEqual([
     ['GROUP', 'LAG', 'MEMBERS', 'STATE', 'TYPE'],
     ['slow', '12', '0', 'Empty', 'classic'],
-    ['a\\nb\\u001b[31m', '2', '0', 'Empty', 'classic'],
+    ['a\\nb\\u001b[31m', '7', '0', 'Empty', 'classic'],
     [''],
   ]);
   expect(JSON.parse((await groups('list', '--json')).stdout)).toMatchObject([{ group: 'slow' }, { group: strange }]);

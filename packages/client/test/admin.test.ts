@@ -443,3 +443,27 @@ it('refuses to reset a misspelled setting', async () => {
   await cluster.admin.configure(resource, { 'retention.ms': undefined });
   expect((await cluster.admin.config(resource)).get('retention.ms')?.isSet).toBe(false);
 });
+
+it('counts the records of a partition without a committed offset as lag', async () => {
+  const { admin } = cluster;
+  const { name: topic } = await filled('uncommitted');
+  await admin.setGroupOffsets('partial', [{ topic, partition: 1, offset: 0 }]);
+  await admin.deleteRecords([{ topic, partition: 0, offset: 3 }]);
+  expect(await admin.lag('partial')).toMatchObject({
+    total: 7,
+    partitions: [
+      { partition: 0, committedOffset: null, endOffset: 10, lag: 7 },
+      { partition: 1, committedOffset: 0, lag: 0 },
+    ],
+  });
+  expect(await admin.resetGroupOffsets('partial', { by: 1 }, { dryRun: true })).toMatchObject([{ partition: 1 }]);
+  await admin.deleteRecords([{ topic, partition: 0, offset: 10 }]);
+  expect(await admin.lag('partial')).toMatchObject({ total: 0, partitions: [{ partition: 1 }] });
+});
+
+it('reports an unknown lag for a consumer that has stopped', async () => {
+  const consumer = cluster.run(await filled('stopped'), { group: 'stopped' }, () => {});
+  await expect.poll(() => consumer.status().lag).toBe(0);
+  await consumer.close();
+  expect(consumer.status()).toMatchObject({ state: 'closed', lag: undefined });
+});

@@ -39,9 +39,9 @@ export interface GroupMemberSummary {
 
 /** How far a group is behind. */
 export interface GroupLag {
-  /** The sum over the partitions with a committed offset; null if there is none. */
+  /** The sum over the partitions; null if none has a committed offset. */
   readonly total: number | null;
-  /** The partitions that have a committed offset, or are assigned to a member. */
+  /** The partitions of the group's topics that have records, a committed offset or a member. */
   readonly partitions: readonly PartitionProgress[];
 }
 
@@ -118,7 +118,7 @@ export async function resetGroupOffsets(
   const { partitions, changes } = await withRetries(link, what, async (transport) => {
     const group = await groupRef(transport, id);
     const read = await readProgress(transport, [group]);
-    const progress = valueAt(read, id);
+    const progress = valueAt(read, id).filter(({ committedOffset }) => committedOffset !== null);
     const names = topics ?? progress.map(({ topic }) => topic);
     const metadata = await readMetadata(transport, [...new Set(names)]);
     for (const error of metadata.errors.values()) {

@@ -46,7 +46,10 @@ export class GroupConsumption implements Consumption {
   status(): ConsumerStatus {
     const { state, contactError, lastError } = this.#consumer;
     const partitions = Array.from(this.#consumer.partitions, describe);
-    const isKnown = state !== 'joining' && partitions.every(({ lag }) => lag !== undefined);
+    // Only a member in good standing knows that an empty assignment leaves it nothing to read.
+    const isIdle = state === 'running' && contactError === undefined;
+    const isReading = (state === 'running' || state === 'closing') && partitions.length > 0;
+    const isKnown = (isIdle || isReading) && partitions.every(({ lag }) => lag !== undefined);
     const lag = isKnown ? partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0) : undefined;
     if (state === 'running' && contactError !== undefined)
       return { state: 'disconnected', partitions, lag, lastError: contactError };

@@ -3,8 +3,8 @@ import type { GroupMember } from './describe-groups.ts';
 import { type CommittedOffset, fetchOffsets } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
 import { readMetadata } from './metadata.ts';
-import { listOffsets, logEnd } from './offsets.ts';
-import { comparePartitions, partitionName } from './partitions.ts';
+import { listOffsets, logEnd, logStart } from './offsets.ts';
+import { comparePartitions, type LedPartition, partitionName } from './partitions.ts';
 import type { Errors, Results } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 
@@ -14,7 +14,10 @@ export interface PartitionProgress extends TopicPartition {
   readonly committedOffset: number | null;
   /** Null if the partition does not exist or its leader did not respond. */
   readonly endOffset: number | null;
-  /** The distance between the two offsets; for a share group, the number of unfinished records. Null if unknown. */
+  /**
+   * The distance between the two offsets; for a share group, the number of unfinished records. Without a committed
+   * offset, all records of the partition count. Null if unknown.
+   */
   readonly lag: number | null;
   /** The ids of the members that it is assigned to: at most one, except in a share group. */
   readonly members: readonly string[];
@@ -22,52 +25,60 @@ export interface PartitionProgress extends TopicPartition {
 
 /** Progress by group, in partition order. A group whose offsets could not all be read has only an error. */
 export interface GroupProgress extends Results<string, readonly PartitionProgress[]> {
-  /** The reason why a partition's end offset is unknown, by partition name. */
+  /** The reason why a partition's lag is unknown, by partition name. */
   readonly leaderErrors: Errors<string>;
 }
 
 type Group = GroupRef & { readonly members?: readonly GroupMember[] };
 
 /**
- * Reads the progress of groups in the partitions for which they have committed offsets, and in the partitions that
- * their `members` read.
+ * Reads the progress of groups in the topics for which they have committed offsets, or that their `members` read. An
+ * empty partition is left out unless it has a committed offset or a member.
  */
 export async function readProgress(transport: AdminTransport, groups: readonly Group[]): Promise<GroupProgress> {
   const { values: committed, errors } = await fetchOffsets(transport, groups);
   const readable = groups.filter(({ group }) => !errors.has(group));
   const read = new Map(readable.map(({ group, members }) => [group, partitionsOf(committed.get(group), members)]));
-  const names = new Set<string>();
-  const topics = new Set<string>();
+  const topics = new Set([...read.values()].flatMap((partitions) => [...topicsOf(partitions)]));
+  const metadata = topics.size === 0 ? undefined : await readMetadata(transport, [...topics]);
+  const uncommitted = new Set<LedPartition>();
   for (const partitions of read.values()) {
-    for (const [name, { topic }] of partitions) {
-      names.add(name);
-      topics.add(topic);
+    for (const each of [...topicsOf(partitions)].flatMap((topic) => metadata?.topics.get(topic)?.partitions ?? [])) {
+      const name = partitionName(each);
+      if (!partitions.has(name)) partitions.set(name, { topic: each.topic, partition: each.partition, members: [] });
+      if (partitions.get(name)?.offset === undefined) uncommitted.add(each);
     }
   }
-  const existing = topics.size === 0 ? [] : (await readMetadata(transport, [...topics])).partitions;
-  const wanted = existing.filter((partition) => names.has(partitionName(partition)));
-  const ends = await listOffsets(transport, wanted, logEnd);
+  const ends = await listOffsets(transport, metadata?.partitions ?? [], logEnd);
+  const written = [...uncommitted].filter((each) => (ends.values.get(partitionName(each)) ?? 0) > 0);
+  const starts = await listOffsets(transport, written, logStart);
   const values = new Map<string, readonly PartitionProgress[]>();
   for (const [group, partitions] of read) {
-    const progress = Array.from(partitions, ([name, partition]) => toProgress(partition, ends.values.get(name)));
+    const progress = Array.from(partitions, ([name, partition]) =>
+      toProgress(partition, starts.values.get(name), ends.values.get(name)),
+    ).filter(({ committedOffset, members, lag }) => committedOffset !== null || members.length > 0 || lag !== 0);
     values.set(group, progress.sort(comparePartitions));
   }
-  return { values, errors, leaderErrors: ends.errors };
+  return { values, errors, leaderErrors: new Map([...ends.errors, ...starts.errors]) };
 }
 
-/** The sum over the partitions with a committed offset. Null if there is none, or if any part is unknown. */
+/** The sum over the partitions. Null if none has a committed offset, or if any part is unknown. */
 export function totalLag(partitions: readonly Pick<PartitionProgress, 'committedOffset' | 'lag'>[]): number | null {
-  const lags = partitions.filter(({ committedOffset }) => committedOffset !== null).map(({ lag }) => lag);
-  if (lags.length === 0) return null;
+  if (partitions.every(({ committedOffset }) => committedOffset === null)) return null;
+  const lags = partitions.map(({ lag }) => lag);
   return lags.reduce((sum, lag) => (sum === null || lag === null ? null : sum + lag), 0);
 }
 
 type ReadPartition = TopicPartition & Partial<CommittedOffset> & { readonly members: string[] };
 
+function topicsOf(partitions: ReadonlyMap<string, ReadPartition>): ReadonlySet<string> {
+  return new Set(Array.from(partitions.values(), ({ topic }) => topic));
+}
+
 function partitionsOf(
   committed: readonly CommittedOffset[] = [],
   members: readonly GroupMember[] = [],
-): ReadonlyMap<string, ReadPartition> {
+): Map<string, ReadPartition> {
   const read = new Map<string, ReadPartition>(committed.map((one) => [partitionName(one), { ...one, members: [] }]));
   for (const { memberId, partitions } of members) {
     for (const partition of partitions) {
@@ -79,8 +90,13 @@ function partitionsOf(
   return read;
 }
 
-function toProgress({ topic, partition, offset, lag, members }: ReadPartition, end?: number): PartitionProgress {
+function toProgress(
+  { topic, partition, offset, lag, members }: ReadPartition,
+  start?: number,
+  end?: number,
+): PartitionProgress {
+  const from = offset ?? (end === 0 ? 0 : start);
   // A topic that was created again may end before the committed offset.
-  const behind = end === undefined || offset === undefined ? null : Math.max(0, end - offset);
+  const behind = end === undefined || from === undefined ? null : Math.max(0, end - from);
   return { topic, partition, committedOffset: offset ?? null, endOffset: end ?? null, lag: lag ?? behind, members };
 }

@@ -28,7 +28,7 @@ export async function planGroupReset(
   const what = `cannot reset ${JSON.stringify(group.group)}`;
   const { values, errors } = await readProgress(transport, [group]);
   for (const error of errors.values()) throw new CliError('CLI_FAILED', `${what}: ${describeFailure(error)}`);
-  const progress = values.get(group.group) ?? [];
+  const progress = (values.get(group.group) ?? []).filter(({ committedOffset }) => committedOffset !== null);
   const selected = await selectPartitions(transport, progress, names, target);
   if (selected.length === 0) {
     const reason = target.kind === 'listed' ? `${target.source} has none of them` : 'it has read no topic that exists';
