@@ -383,3 +383,19 @@ describe('a topic that is recreated while a handler runs', () => {
     await expect.poll(committed).toBe('7');
   });
 });
+
+it.each([
+  { later: [], expected: '2' },
+  { later: ['f'], expected: '6' },
+])('commits $expected at disconnect after commitOffsets and the messages $later', async ({ later, expected }) => {
+  const { testTopic, topic, consumer, eachMessage, committed, received } = await setUp();
+  const commits = payloadsOf(consumer, 'COMMIT_OFFSETS');
+  await consumer.run({ eachMessage });
+  await expect.poll(committed).toBe('5');
+  await expect.poll(() => commits.length).toBeGreaterThan(0);
+  await consumer.commitOffsets([{ topic, partition: 0, offset: '2' }]);
+  for (const value of later) await testTopic.send(value);
+  await expect.poll(received).toBe(`abcde${later.join('')}`);
+  await consumer.disconnect();
+  expect(await committed()).toBe(expected);
+});

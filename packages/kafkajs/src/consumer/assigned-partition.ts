@@ -13,6 +13,8 @@ export class AssignedPartition {
   topicId: string | undefined;
   /** The group's committed offset; undefined if there is none. */
   committed: number | undefined;
+  /** The position at which the application last committed an offset of its own choice. */
+  manuallyCommittedAt: number | undefined;
   /** Whether a handler is processing its messages. */
   isBusy = false;
   /** Whether the batch in progress was fetched before the application called `seek`. */

@@ -50,25 +50,32 @@ export class Committer {
   async commit(partitions: readonly AssignedPartition[], requested?: TopicCommits): Promise<void> {
     const topics = requested ?? this.uncommitted(partitions);
     if (topics.length > 0) {
+      const positions = new Map(partitions.map((one) => [one, one.position]));
       const deleted = await this.#offsets.commit(partitions, topics);
       if (requested !== undefined && deleted.size > 0) {
         const what = `cannot commit offsets of ${[...deleted].join(', ')}, which was deleted after it was read`;
         throw protocolError(what, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
       }
       // Offsets of a deleted topic are noted too, so that they are not tried again.
-      this.note(partitions, topics);
+      for (const own of this.note(partitions, topics))
+        own.manuallyCommittedAt = requested === undefined ? undefined : positions.get(own);
       const committed = topics.filter(({ topic }) => !deleted.has(topic));
       if (committed.length > 0) this.#onCommit(committed);
     }
     this.#lastMs = this.#clock.monotonicMs();
   }
 
-  note(partitions: readonly AssignedPartition[], topics: TopicCommits): void {
+  /** @returns the assigned partitions among the committed ones */
+  note(partitions: readonly AssignedPartition[], topics: TopicCommits): readonly AssignedPartition[] {
+    const noted: AssignedPartition[] = [];
     for (const { topic, partitions: commits } of topics) {
       for (const { partition, offset } of commits) {
         const own = partitions.find((one) => one.topic === topic && one.partition === Number(partition));
-        if (own !== undefined) own.committed = Number(offset);
+        if (own === undefined) continue;
+        own.committed = Number(offset);
+        noted.push(own);
       }
     }
+    return noted;
   }
 }

@@ -289,7 +289,10 @@ export class ConsumerRun implements RunningMember {
     const context = this.#contextOf(generation);
     void emitIdleFetchEvents(this.#parts, () => this.assigned.every(context.isPaused), generation.signal);
     await Promise.all(Array.from({ length: Math.max(1, workers) }, () => this.#work(generation, context)));
-    await this.#autoCommit();
+    // An offset that the application has committed stays, unless its partition has moved on since.
+    await this.#autoCommit(
+      this.assigned.filter(({ position, manuallyCommittedAt }) => position !== manuallyCommittedAt),
+    );
     generation.heartbeats?.stop();
   }
 
@@ -394,14 +397,14 @@ export class ConsumerRun implements RunningMember {
     };
   }
 
-  async #autoCommit(): Promise<void> {
-    if (isOn(this.#parts.config.autoCommit)) await this.#commitProcessed();
+  async #autoCommit(partitions = this.assigned): Promise<void> {
+    if (isOn(this.#parts.config.autoCommit)) await this.#commitProcessed(partitions);
   }
 
-  async #commitProcessed(): Promise<void> {
+  async #commitProcessed(partitions = this.assigned): Promise<void> {
     const generation = this.#generation;
     try {
-      await this.#committer.commit(this.assigned);
+      await this.#committer.commit(partitions);
     } catch (thrown) {
       // A failed commit loses nothing: the messages are redelivered to this member or to another one.
       this.#handleCoordinatorError(thrown, generation);
