@@ -19,7 +19,7 @@ export { isOutdated } from './groups/group-offsets.ts';
 export { withinDeadline } from './options/callbacks.ts';
 export { readOptions } from './options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './options/connect-options.ts';
-export { checkOptions, hasMethods, isObject, type OptionRule, show } from './options/option-rules.ts';
+export { checkOptions, copyFields, hasMethods, isObject, type OptionRule, show } from './options/option-rules.ts';
 export { parseBrokers } from './options/parse-brokers.ts';
 export type { BatchCodec } from './producer/compress.ts';
 export { murmur2 } from './producer/core/murmur2.ts';
@@ -28,7 +28,13 @@ export { JobData } from './queues/job-data.ts';
 export { checkAddOptions } from './queues/queue-options.ts';
 export { findPlaces } from './reading/find-ends.ts';
 export { deliveryHeaders } from './records/delivery-options.ts';
-export { checkFields, type OutgoingRecord, type SentRecord, toRecordInput } from './records/outgoing-record.ts';
+export {
+  checkFields,
+  copyBytes,
+  type OutgoingRecord,
+  type SentRecord,
+  toRecordInput,
+} from './records/outgoing-record.ts';
 export { encodeRecord } from './topics/encode-record.ts';
 export { checkTopicName } from './topics/topic.ts';
 export type { GroupMember, GroupOffset } from './transactions/commit-offsets.ts';

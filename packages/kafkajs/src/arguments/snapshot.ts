@@ -1,3 +1,5 @@
+import { copyFields } from '@streambus/client/parts';
+
 /** The names of an argument's fields, and of the fields of the objects in its arrays. */
 type FieldName<T> = T extends readonly (infer Element)[]
   ? FieldName<Element>
@@ -16,10 +18,8 @@ export type Fields<T> = Readonly<Record<FieldName<T>, true>>;
 export function snapshot<T>(argument: T, fields: Readonly<Record<string, true>>): T {
   if (Array.isArray(argument)) return argument.map((element) => snapshot(element, fields)) as T;
   if (typeof argument !== 'object' || argument === null) return argument;
-  const copy: Record<string, unknown> = {};
-  for (const name in fields) {
-    const value: unknown = Reflect.get(argument, name);
-    if (value !== undefined) copy[name] = Array.isArray(value) ? snapshot(value, fields) : value;
-  }
-  return copy as T;
+  const copy = copyFields(argument, Object.keys(fields));
+  for (const [name, value] of Object.entries(copy))
+    if (Array.isArray(value)) Reflect.set(copy, name, snapshot(value, fields));
+  return copy;
 }

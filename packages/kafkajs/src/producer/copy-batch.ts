@@ -1,3 +1,4 @@
+import { copyBytes } from '@streambus/client/parts';
 import { fromString } from '../arguments/with-defaults.ts';
 import type { IHeaders, Message } from '../types/messages.ts';
 import type { ProducerBatch, TopicMessages } from '../types/producer.ts';
@@ -67,6 +68,5 @@ function copyHeaders(headers: IHeaders): IHeaders {
 }
 
 function copyContent<T>(content: T): T {
-  if (Array.isArray(content)) return content.map(copyContent) as T;
-  return content instanceof Uint8Array ? (Buffer.from(content) as T) : content;
+  return (Array.isArray(content) ? content.map(copyContent) : copyBytes(content)) as T;
 }
