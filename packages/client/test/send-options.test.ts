@@ -388,3 +388,21 @@ it.each([
   const sending = cluster.sendAll('orders', [...before, { value: 'b', partition: -1 }]);
   await expect(clock.until(sending)).rejects.toMatchObject({ code: 'CLIENT_INVALID', outcome });
 });
+
+it('closes an idle source of sendAll when its signal is aborted', async () => {
+  const { clock, cluster } = await startFake();
+  const [abort, asked] = [new AbortController(), Promise.withResolvers<void>()];
+  let closes = 0;
+  const source: AsyncIterable<OutgoingRecord> = {
+    [Symbol.asyncIterator]: () => ({
+      next: () => new Promise(() => asked.resolve()),
+      return: async () => ({ done: true, value: closes++ }),
+    }),
+  };
+  const sending = cluster.sendAll('orders', source, { signal: abort.signal });
+  await clock.until(asked.promise);
+  abort.abort();
+  await expect(sending).rejects.toMatchObject({ code: 'CLIENT_ABORTED' });
+  await clock.until(cluster.close());
+  expect(closes).toBe(1);
+});

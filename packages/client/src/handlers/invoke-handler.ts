@@ -16,14 +16,23 @@ export interface Invocation {
 /** Every handler of records is called through this function. It never throws synchronously. */
 export function invokeHandler(link: ClusterLink, invocation: Invocation, call: () => unknown): Promise<unknown> {
   const { telemetry } = link;
-  const complete = invocation.method === 'runBatches' ? () => awaitEach(call) : call;
+  const complete = () => awaitEach(call());
   return callHandler(link, telemetry.isActive ? () => telemetry.process(invocation, complete) : complete);
 }
 
-/** A handler such as `(records) => records.map(async …)` has processed its batch only when all promises are fulfilled. */
-async function awaitEach(call: () => unknown): Promise<unknown> {
-  const result = await call();
-  if (!Array.isArray(result)) return result;
+/**
+ * A handler that returns `items.map(async …)` has succeeded only when all promises are fulfilled. Other synchronous
+ * results pass through, which saves a promise for each record.
+ */
+export function awaitEach(result: unknown): unknown {
+  return isThenable(result) ? Promise.resolve(result).then(awaitIfArray) : awaitIfArray(result);
+}
+
+function awaitIfArray(result: unknown): unknown {
+  return Array.isArray(result) ? awaitAll(result) : result;
+}
+
+async function awaitAll(result: readonly unknown[]): Promise<unknown> {
   const outcomes = await Promise.allSettled(result.filter(isThenable));
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   return result;

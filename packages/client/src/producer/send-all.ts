@@ -2,6 +2,7 @@ import { errorCodes } from '@streambus/kafka';
 import { type Clock, nextTurn, untilAborted } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import { isThenable } from '../options/callbacks.ts';
+import { onAbort } from '../options/on-abort.ts';
 import type { Receipt } from './receipt.ts';
 
 export interface SendAllDependencies<Item> {
@@ -57,8 +58,8 @@ class BulkSend<Item> implements Receipt {
   /** The number of records that were certainly not written. */
   #rejected = 0;
   #wake: (() => void) | undefined;
-  /** Resolves after a failure, so that a source without further records does not hold back the error. */
-  readonly #failed = Promise.withResolvers<void>();
+  /** Resolves after a failure or an abort, so that a source without further records does not hold back the end. */
+  readonly #interrupted = Promise.withResolvers<void>();
   #turnBeganMs: number;
   /** False when the buffer is full or the turn is over. */
   #mayContinue = true;
@@ -86,7 +87,7 @@ class BulkSend<Item> implements Receipt {
 
   failed(error: ClientError): void {
     // A source that has a record ready is closed within this turn, before the call rejects.
-    if (this.#failure === undefined) this.#dependencies.clock.nextTurn(() => this.#failed.resolve());
+    if (this.#failure === undefined) this.#dependencies.clock.nextTurn(() => this.#interrupted.resolve());
     this.#failure ??= error;
     if (error.outcome === 'rejected') this.#rejected++;
     this.written();
@@ -134,7 +135,7 @@ class BulkSend<Item> implements Receipt {
     }
   }
 
-  /** Also closes a source that is waiting for its next record at a failure, such as the reader of an idle topic. */
+  /** Also closes a source that is waiting for its next record at a failure or an abort, such as an idle reader. */
   async #takeUntilFailure(records: AsyncIterable<Item>): Promise<void> {
     const iterator = records[Symbol.asyncIterator]();
     let closing: Promise<unknown> | undefined;
@@ -144,7 +145,11 @@ class BulkSend<Item> implements Receipt {
       return { done: true, value: undefined };
     };
     const taking = this.#takeAsync({ [Symbol.asyncIterator]: () => ({ next: () => iterator.next(), return: close }) });
-    const isWaiting = await Promise.race([taking.then(() => false), this.#failed.promise.then(() => true)]);
+    const { signal } = this.#dependencies;
+    const stopListening = signal && onAbort(signal, () => this.#interrupted.resolve());
+    if (signal?.aborted) this.#interrupted.resolve();
+    const interrupted = this.#interrupted.promise.then(() => true);
+    const isWaiting = await Promise.race([taking.then(() => false), interrupted]).finally(stopListening);
     // A generator closes only after its next record, so this is not awaited. The record's error takes precedence.
     if (isWaiting) close().catch(() => {});
   }

@@ -2,7 +2,7 @@ import { jobHeaders, jobRef, jobRefHeader } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../handlers/handler-errors.ts';
-import { invokeHandler } from '../handlers/invoke-handler.ts';
+import { awaitEach, invokeHandler } from '../handlers/invoke-handler.ts';
 import { warn } from '../handlers/warn.ts';
 import { callSafely, withinDeadline } from '../options/callbacks.ts';
 import { DecodedRecord } from '../reading/received-record.ts';
@@ -100,7 +100,7 @@ export class JobProcessor implements Processor {
       return error;
     };
     const deadline = { clock: link.ports.clock, timeoutMs, timeoutError, signal: this.#host.abandoned };
-    return invokeHandler(link, invocation, () => withinDeadline(handler(job, attempt), deadline));
+    return invokeHandler(link, invocation, () => withinDeadline(awaitEach(handler(job, attempt)), deadline));
   }
 
   #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {

@@ -51,6 +51,12 @@ export class RecordIterator implements AsyncIterator<DecodedRecord, unknown> {
     });
   }
 
+  /** Ends the reading as `return` does. `yield*` and `Readable.from` pass their errors on through this method. */
+  async throw(thrown?: unknown): Promise<Result> {
+    await this.return();
+    throw thrown;
+  }
+
   /** Runs a step after all earlier calls, or synchronously if none is pending. */
   async #enqueue(step: () => Promise<Result>): Promise<Result> {
     const earlier = this.#lastCall;

@@ -2,6 +2,7 @@ import { defer } from '@streambus/runtime';
 import { ClusterLink } from '../cluster/cluster-link.ts';
 import { nodePorts } from '../connection/node-ports.ts';
 import type { ClientPorts } from '../connection/ports.ts';
+import { awaitEach } from '../handlers/invoke-handler.ts';
 import { retryBackoffMs } from '../handlers/retry-policy.ts';
 import { warn } from '../handlers/warn.ts';
 import { callSafely } from '../options/callbacks.ts';
@@ -153,7 +154,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   async #process(record: Delivery, handler: (record: ShareRecord) => unknown): Promise<void> {
     const worker = this.#worker;
     try {
-      await handler(record);
+      await awaitEach(handler(record));
       worker.finish(record, true);
       if (!record.isSettled) void record.accept();
       worker.reports.finished(record);

@@ -193,3 +193,33 @@ it('sets up a share group again that has lost its settings when it joins again',
     .poll(clock.skipping(1000, async () => (await admin.config({ group })).get('share.auto.offset.reset')))
     .toMatchObject({ value: 'earliest' });
 });
+
+it.each(['run', 'work'] as const)(
+  'retries a record whose handler of %s returns a rejected promise in an array',
+  async (method) => {
+    const [name, cluster] = [await real.topic(), real.connect()];
+    await cluster.send(name, { value: 'coffee' });
+    const attempts: number[] = [];
+    const handler = async (_: unknown, { attempt }: { attempt: number }) =>
+      [attempt].map(async () => {
+        attempts.push(attempt);
+        if (attempt === 1) throw new Error('503');
+      });
+    const options = { group: unique('g'), retryDelayMs: 1, onError() {} };
+    if (method === 'run') cluster.run(name, options, handler);
+    else cluster.work(name, options, handler);
+    await expect.poll(() => attempts).toEqual([1, 2]);
+  },
+);
+
+it('passes on an error that is thrown into a delegating generator, and commits nothing', async () => {
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  await cluster.send(name, { value: 'coffee' });
+  async function* delegate() {
+    yield* cluster.read(name, { group });
+  }
+  const records = delegate();
+  await records.next();
+  await expect(records.throw(new Error('503'))).rejects.toThrow('503');
+  expect((await real.committed(group, name))[0] ?? 0).toBe(0);
+});
