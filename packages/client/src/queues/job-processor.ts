@@ -49,7 +49,7 @@ export class JobProcessor implements Processor {
       isDecoded = true;
       // The lock can end while the schema runs, or while another handler blocks the event loop. The job may have been
       // cancelled since.
-      if (!delivery.isLocked) {
+      if (!delivery.isLocked || this.#host.worker.mustHandBack(delivery)) {
         this.#host.worker.finish(delivery, false);
         delivery.handBack();
         return;

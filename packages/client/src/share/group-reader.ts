@@ -42,6 +42,8 @@ export interface GroupReaderOptions {
   readonly reports: ErrorReports;
   /** Called with each assignment that has partitions, once the group's start in them is fixed. */
   onAssigned(): void;
+  /** Called with the fetched records, to add them to the store. */
+  onDeliveries(deliveries: readonly Delivery[]): void;
   /** Called when records in progress have lost their locks. */
   onLost(deliveries: readonly Delivery[], error: ShareError): void;
   /** The broker has not confirmed that a record was processed. */
@@ -217,7 +219,7 @@ export class GroupReader implements RecordTaker {
   }
 
   onDeliveries(deliveries: readonly Delivery[]): void {
-    this.#options.store.add(deliveries);
+    this.#options.onDeliveries(deliveries);
   }
 
   onLost(deliveries: readonly Delivery[], error: ShareError): void {

@@ -86,7 +86,11 @@ class RecordProcessor implements Processor {
     for (let attempt = delivery.deliveryCount; ; attempt++) {
       try {
         if (this.#host.worker.mustSkipHandler(delivery)) throw crashedError();
-        await this.#attempt(delivery, record, attempt);
+        if (!(await this.#attempt(delivery, record, attempt))) {
+          this.#host.worker.finish(delivery, false);
+          delivery.handBack();
+          return;
+        }
         if (delivery.mayBeInterrupted) await this.#failInterrupted(delivery, delivery.signal.reason);
         this.#host.worker.finish(delivery, true);
         void delivery.accept();
@@ -104,18 +108,20 @@ class RecordProcessor implements Processor {
     else await this.#failInterrupted(delivery, cause);
   }
 
-  async #attempt(delivery: Delivery, first: DecodedRecord, number: number): Promise<void> {
+  /** @returns false if the handler was not called, and the record has to be handed back */
+  async #attempt(delivery: Delivery, first: DecodedRecord, number: number): Promise<boolean> {
     const { link, handler, options } = this.#dependencies;
     const attempt = new DeliveryAttempt(delivery, number);
     for (let record = first; ; record = record.copy()) {
       const invocation = { method: 'work', group: options.group, records: [record], attempt: number } as const;
       try {
         await record.decode(this.#limitCodec);
+        if (this.#host.worker.mustHandBack(delivery)) return false;
         await invokeHandler(link, invocation, () => handler(record, attempt));
-        return;
+        return true;
       } catch (thrown) {
         // Releasing a record on its last delivery would archive it although it has not failed, so hold it locally.
-        const mustWait = thrown instanceof RetryAfter && this.#mayBeLast(delivery);
+        const mustWait = thrown instanceof RetryAfter && this.#mayBeLast(delivery) && !delivery.canHandBack;
         if (!mustWait || !(await this.#sleep(thrown.delayMs)) || delivery.isLost) throw thrown;
       }
     }
@@ -162,12 +168,15 @@ class RecordProcessor implements Processor {
     this.#report(archivedError(delivery, group, cause, false), record);
   }
 
-  /** A record gets here in its last delivery only if the worker is closing. */
+  /** A record gets here in its last delivery only if it can be handed back. */
   #postpone(delivery: Delivery, delayMs: number): void {
-    this.#host.worker.finish(delivery, false);
+    const { worker, closing } = this.#host;
+    worker.finish(delivery, false);
     if (delivery.isLost) void delivery.release();
-    else if (this.#mayBeLast(delivery)) delivery.handBack();
-    else void this.#host.worker.retry(delivery, delayMs);
+    else if (!this.#mayBeLast(delivery)) void worker.retry(delivery, delayMs);
+    // While this worker held it, the broker would blame it for the crashes of other records.
+    else if (delivery.isSuspect) delivery.handBack(Math.ceil(delayMs));
+    else void worker.handBackLater(delivery, delayMs, closing);
   }
 
   /** Gives up a failed record that has no dead letter. */

@@ -51,6 +51,11 @@ export class RecordStore implements QuarantineMember {
     if (isPaused) this.#handBackAll();
   }
 
+  /** Whether the consumer is paused or stopping. */
+  get isSuspended(): boolean {
+    return this.#isClosed || this.#isDraining || this.#isPaused;
+  }
+
   /** Resolves with the next record; undefined after {@link close}. */
   take(): Promise<Delivery | undefined> {
     // Handlers that never yield to the event loop keep the timer from firing.
@@ -134,7 +139,7 @@ export class RecordStore implements QuarantineMember {
 
   /** Reserves one broker's share of the wanted records. Returns undefined if none are wanted. */
   reserve(brokers: number, mayPrefetch: boolean): Demand | undefined {
-    if (this.#isClosed || this.#isDraining || this.#isPaused || this.#postponed >= maxPostponed) return undefined;
+    if (this.isSuspended || this.#postponed >= maxPostponed) return undefined;
     // During a quarantine it fetches until it gets an ordinary record, because its next ones may be suspects too.
     const { isActive } = this.#quarantine;
     if (isActive && this.#quarantine.isBlocked(this)) return undefined;
@@ -182,8 +187,7 @@ export class RecordStore implements QuarantineMember {
 
   /** Hands back the new records that must not wait here. @returns the others */
   #admit(deliveries: readonly Delivery[]): readonly Delivery[] {
-    if (this.#isClosed || this.#isDraining || this.#isPaused)
-      return handBack(deliveries, ({ canHandBack }) => canHandBack);
+    if (this.isSuspended) return handBack(deliveries, ({ canHandBack }) => canHandBack);
     const suspects = deliveries.filter(({ isSuspect }) => isSuspect);
     if (suspects.length === 0 || !this.#quarantine.isOpen) return this.#admitOrdinary(deliveries);
     const ordinary = deliveries.filter(({ isSuspect }) => !isSuspect);

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer } from '@streambus/runtime';
+import { type Clock, defer, delay } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import { ErrorReports } from './error-reports.ts';
@@ -54,9 +54,10 @@ export class ShareWorker {
   readonly #hasDeadLetters: boolean;
   readonly #onAbandoned: ShareWorkerOptions['onAbandoned'];
   readonly #loops = new Set<Promise<void>>();
-  /** The records in progress. The promise of a record's outcome is created only if a caller waits for it. */
-  readonly #inProgress = new Map<Delivery, Deferred<boolean> | undefined>();
+  readonly #inProgress = new Set<Delivery>();
   readonly #unconfirmed = new UnconfirmedWork();
+  /** Redeliveries whose earlier run has just ended. They wait for {@link next}, when that run has its acknowledgement. */
+  readonly #redeliveries: Delivery[] = [];
   readonly #abandoned = defer<void>();
   readonly #failed = defer<void>();
   #failure: Error | undefined;
@@ -76,9 +77,10 @@ export class ShareWorker {
       store: this.#store,
       reports: this.reports,
       onAssigned: () => onAssigned?.(),
+      onDeliveries: (records) => this.#store.add(records.filter((record) => !this.#deduplicate(record))),
       onLost: (records, error) => this.#lose(records, error),
       onUnacknowledged: (record, error) => {
-        this.#unconfirmed.add(record, Promise.resolve(true));
+        this.#unconfirmed.add(record);
         if (this.#drained !== undefined) this.unacknowledged.add(record.from);
         this.reports.notAcknowledged(record, error);
       },
@@ -140,22 +142,27 @@ export class ShareWorker {
   /** Resolves with the next record; undefined when the worker has stopped. */
   async next(): Promise<Delivery | undefined> {
     for (;;) {
-      const taken = this.#store.take();
-      this.#reader.poke();
-      const record = await taken;
+      const record = this.#resolveRedeliveries() ?? (await this.#take());
       if (record === undefined) return undefined;
-      if (await this.#unconfirmed.take(record)) {
-        this.finish(record, true);
-        void record.accept();
-      } else if (record.isLost) this.finish(record, false);
-      else if (record.isSuspect && !this.mustSkipHandler(record) && !(await record.startAlone())) {
-        this.finish(record, false);
-        record.handBack();
-      } else {
-        this.#inProgress.set(record, undefined);
-        return record;
+      // The loss of an earlier delivery may have been noticed only after this one had arrived.
+      if (record.isLost || this.#deduplicate(record)) {
+        this.#store.finish(record);
+        continue;
       }
+      const mustRunAlone = record.isSuspect && !this.mustSkipHandler(record) && !this.mustHandBack(record);
+      if ((mustRunAlone && !(await record.startAlone())) || this.mustHandBack(record)) {
+        this.#store.finish(record);
+        record.handBack();
+        continue;
+      }
+      this.#inProgress.add(record);
+      return record;
     }
+  }
+
+  /** Whether the record must not start, because the worker is paused or stopping. Ask after every wait before a handler. */
+  mustHandBack(record: Delivery): boolean {
+    return this.#store.isSuspended && record.canHandBack;
   }
 
   /** Whether a crash in the handler would archive the record without its dead letter. No crash counts against it then. */
@@ -167,17 +174,20 @@ export class ShareWorker {
   /** Called when the application has finished with the record, which still has to be acknowledged. */
   finish(record: Delivery, isProcessed: boolean): void {
     this.#store.finish(record);
-    this.#inProgress.get(record)?.resolve(isProcessed);
     this.#inProgress.delete(record);
+    const held = this.#unconfirmed.finish(record, isProcessed);
+    if (held !== undefined) this.#redeliveries.push(...held);
   }
 
   /** Releases a record for redelivery after a delay. */
-  async retry(record: Delivery, delayMs: number): Promise<void> {
-    const release = this.#store.postpone();
-    await record.retryLater({ delayMs }).catch(() => {});
-    release();
-    // Fetching was paused while too many records waited.
-    this.#reader.poke();
+  retry(record: Delivery, delayMs: number): Promise<void> {
+    return this.#postpone(record.retryLater({ delayMs }));
+  }
+
+  /** Hands back a finished record after a delay, or when the signal is aborted. */
+  async handBackLater(record: Delivery, delayMs: number, signal: AbortSignal): Promise<void> {
+    await this.#postpone(delay(this.#clock, delayMs, signal));
+    record.handBack();
   }
 
   /** Stops fetching, and resolves when the records that the worker has are processed or abandoned. */
@@ -200,6 +210,45 @@ export class ShareWorker {
     return this.#reader.end(due);
   }
 
+  async #postpone(wait: Promise<void>): Promise<void> {
+    const release = this.#store.postpone();
+    await wait.catch(() => {});
+    release();
+    // Fetching was paused while too many records waited.
+    this.#reader.poke();
+  }
+
+  #take(): Promise<Delivery | undefined> {
+    const taken = this.#store.take();
+    this.#reader.poke();
+    return taken;
+  }
+
+  /**
+   * Accepts a redelivery that was already processed, and holds one whose earlier run is in progress. That one must not
+   * occupy a handler, because the run may be waiting for another record. @returns false if the record has to run
+   */
+  #deduplicate(record: Delivery): boolean {
+    if (this.#unconfirmed.hold(record)) return true;
+    const isProcessed = this.#unconfirmed.take(record);
+    if (isProcessed) void record.accept();
+    return isProcessed;
+  }
+
+  /**
+   * Hands back the redeliveries whose earlier run has failed, because their queue may have been paused since.
+   *
+   * @returns one that cannot be handed back, and so takes the place of that run
+   */
+  #resolveRedeliveries(): Delivery | undefined {
+    for (let record = this.#redeliveries.pop(); record !== undefined; record = this.#redeliveries.pop()) {
+      if (record.isLost || this.#deduplicate(record)) continue;
+      if (!record.canHandBack) return record;
+      record.handBack();
+    }
+    return undefined;
+  }
+
   async #drain(): Promise<void> {
     // There may be too many prefetched records to wait for, and they cannot be handed back.
     if (this.#isPrefetchForced) this.#store.close();
@@ -210,26 +259,24 @@ export class ShareWorker {
     timer.cancel();
     this.#store.close();
     const error = new ShareError('SHARE_STOPPED', 'the consumer was stopped');
-    for (const record of this.#inProgress.keys()) {
+    for (const record of this.#inProgress) {
       this.unfinished.add(record.from);
       this.#onAbandoned?.(record, error);
       // The handler has timed out, which counts as an attempt. But a deployment must never make a job fail.
       if (this.#isQueue) record.handBack();
       else void record.release();
       record.lose(error);
+      this.#redeliveries.push(...(this.#unconfirmed.finish(record, false) ?? []));
     }
-    // This includes redelivered records that wait for an abandoned handler.
+    for (let left = this.#resolveRedeliveries(); left !== undefined; left = this.#resolveRedeliveries())
+      void left.release();
     this.#store.finishAll();
   }
 
   /** Handles records that lost their locks while in progress. */
   #lose(records: readonly Delivery[], error: ShareError): void {
     for (const record of records) {
-      if (this.#inProgress.has(record)) {
-        const finished = defer<boolean>();
-        this.#inProgress.set(record, finished);
-        this.#unconfirmed.add(record, finished.promise);
-      }
+      if (this.#inProgress.has(record)) this.#unconfirmed.addRunning(record);
       record.lose(error);
     }
   }

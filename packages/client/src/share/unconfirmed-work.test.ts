@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { Delivery, DeliveryAttempt } from './delivery.ts';
 import { ShareError } from './share-error.ts';
@@ -22,49 +21,54 @@ function deliver(offset: number, value: string, deliveryCount: number): Delivery
   });
 }
 
-it('recognizes a record that was processed without a confirmation, once', async () => {
+it('recognizes a record that was processed without a confirmation, once', () => {
   const work = new UnconfirmedWork();
-  work.add(deliver(1, 'one', 1), Promise.resolve(true));
-  expect(await work.take(deliver(2, 'two', 2))).toBe(false);
-  expect(await work.take(deliver(1, 'one', 2))).toBe(true);
-  expect(await work.take(deliver(1, 'one', 3))).toBe(false);
+  work.add(deliver(1, 'one', 1));
+  expect(work.take(deliver(2, 'two', 2))).toBe(false);
+  expect(work.take(deliver(1, 'one', 2))).toBe(true);
+  expect(work.take(deliver(1, 'one', 3))).toBe(false);
 });
 
-it('has a record processed again whose work failed, and one that only has the same offset', async () => {
+it('has a record processed again whose work failed, and one that only has the same offset', () => {
   const work = new UnconfirmedWork();
-  work.add(deliver(1, 'one', 1), Promise.resolve(false));
-  expect(await work.take(deliver(1, 'one', 2))).toBe(false);
-  work.add(deliver(1, 'one', 1), Promise.resolve(true));
-  expect(await work.take(deliver(1, 'another', 1))).toBe(false);
+  const failed = deliver(1, 'one', 1);
+  work.addRunning(failed);
+  expect(work.hold(deliver(1, 'another', 1))).toBe(false);
+  work.finish(failed, false);
+  expect(work.take(deliver(1, 'one', 2))).toBe(false);
+  work.add(deliver(1, 'one', 1));
+  expect(work.take(deliver(1, 'another', 1))).toBe(false);
 });
 
-it('recognizes a record that several failovers redeliver while it is in progress', async () => {
+it('recognizes a record that several failovers redeliver while it is in progress', () => {
   const work = new UnconfirmedWork();
-  const isDone = defer<boolean>();
-  work.add(deliver(1, 'one', 1), isDone.promise);
-  const redelivered = [2, 3].map((deliveryCount) => work.take(deliver(1, 'one', deliveryCount)));
-  isDone.resolve(true);
-  expect(await Promise.all(redelivered)).toEqual([true, true]);
+  const [first, second, third] = [deliver(1, 'one', 1), deliver(1, 'one', 2), deliver(1, 'one', 3)];
+  work.addRunning(first);
+  expect(work.hold(second)).toBe(true);
+  second.lose(new ShareError('SHARE_LOCK_LOST', 'the connection closed'));
+  expect(work.hold(third)).toBe(true);
+  expect(work.finish(first, true)).toEqual([third]);
+  expect([work.hold(third), work.take(third)]).toEqual([false, true]);
 });
 
-it.each(['reject', 'release'] as const)('does not take an unconfirmed %s for a success', async (method) => {
+it.each(['reject', 'release'] as const)('does not take an unconfirmed %s for a success', (method) => {
   const work = new UnconfirmedWork();
   const record = deliver(1, 'one', 1);
   void record[method]();
-  work.add(record, Promise.resolve(true));
-  expect(await work.take(deliver(1, 'one', 1))).toBe(false);
+  work.add(record);
+  expect(work.take(deliver(1, 'one', 1))).toBe(false);
 });
 
 it.each([
   ['signal', false],
   ['isLost', false],
   ['attempt', true],
-] as const)('after a lost lock, a handler that has read %s and returned counts as done: %s', async (field, isDone) => {
+] as const)('after a lost lock, a handler that has read %s and returned counts as done: %s', (field, isDone) => {
   const work = new UnconfirmedWork();
   const record = deliver(1, 'one', 1);
   void new DeliveryAttempt(record)[field];
   record.lose(new ShareError('SHARE_LOCK_LOST', 'the connection closed'));
   void record.accept();
-  work.add(record, Promise.resolve(true));
-  expect(await work.take(deliver(1, 'one', 1))).toBe(isDone);
+  work.add(record);
+  expect(work.take(deliver(1, 'one', 1))).toBe(isDone);
 });

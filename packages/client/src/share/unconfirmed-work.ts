@@ -4,10 +4,10 @@ import type { Delivery } from './delivery.ts';
 /** Above this limit, the oldest records are forgotten, and are processed again if they are redelivered. */
 const maxRecords = 10_000;
 
-interface Work {
+interface Run {
   readonly record: Delivery;
-  /** Resolves with whether the record was processed. */
-  readonly isDone: Promise<boolean>;
+  /** The redeliveries that wait for the outcome of the run. */
+  redeliveries: readonly Delivery[];
 }
 
 /**
@@ -15,31 +15,57 @@ interface Work {
  * consumer, it is not processed again, unless its handler may have stopped early.
  */
 export class UnconfirmedWork {
-  readonly #work = new Map<string, Work>();
+  readonly #processed = new Map<string, Delivery>();
+  readonly #running = new Map<string, Run>();
 
-  add(record: Delivery, isDone: Promise<boolean>): void {
+  /** Notes a record that was processed. */
+  add(record: Delivery): void {
     const key = keyOf(record);
-    this.#work.delete(key);
-    this.#work.set(key, { record, isDone });
-    if (this.#work.size <= maxRecords) return;
-    for (const oldest of this.#work.keys()) {
-      this.#work.delete(oldest);
+    this.#processed.delete(key);
+    this.#processed.set(key, record);
+    if (this.#processed.size <= maxRecords) return;
+    for (const oldest of this.#processed.keys()) {
+      this.#processed.delete(oldest);
       return;
     }
   }
 
-  /** Resolves with whether the record was already processed, and waits if it is still in progress. */
-  async take(record: Delivery): Promise<boolean> {
-    if (this.#work.size === 0) return false;
+  /** Notes a record that is still in progress. Call {@link finish} after it. */
+  addRunning(record: Delivery): void {
     const key = keyOf(record);
-    const work = this.#work.get(key);
-    if (work === undefined) return false;
-    // The entry stays during the wait, because another failover may deliver the record a third time.
-    const isDone = isSame(work.record, record) && (await work.isDone);
-    if (this.#work.get(key) === work) this.#work.delete(key);
-    if (work.record.mayBeInterrupted) return false;
+    this.#running.set(key, { record, redeliveries: this.#running.get(key)?.redeliveries ?? [] });
+  }
+
+  /** Keeps a redelivery if its earlier run is still in progress. @returns whether it does */
+  hold(record: Delivery): boolean {
+    const run = this.#runAt(record);
+    if (run === undefined || !isSame(run.record, record)) return false;
+    run.redeliveries = [...run.redeliveries.filter(({ isLost }) => !isLost), record];
+    return true;
+  }
+
+  /** Called when any record is no longer in progress. @returns the redeliveries that were held for it */
+  finish(record: Delivery, isProcessed: boolean): readonly Delivery[] | undefined {
+    const run = this.#runAt(record);
+    if (run?.record !== record) return undefined;
+    this.#running.delete(keyOf(record));
+    if (isProcessed) this.add(record);
+    return run.redeliveries;
+  }
+
+  /** Returns whether a redelivered record was already processed, and forgets it. */
+  take(record: Delivery): boolean {
+    if (this.#processed.size === 0) return false;
+    const key = keyOf(record);
+    const earlier = this.#processed.get(key);
+    this.#processed.delete(key);
+    if (earlier === undefined || !isSame(earlier, record) || earlier.mayBeInterrupted) return false;
     // The caller accepts the record, which must not turn a rejection or a release into a success.
-    return isDone && (work.record.settledAs ?? acknowledgeTypes.accept) === acknowledgeTypes.accept;
+    return (earlier.settledAs ?? acknowledgeTypes.accept) === acknowledgeTypes.accept;
+  }
+
+  #runAt(record: Delivery): Run | undefined {
+    return this.#running.size === 0 ? undefined : this.#running.get(keyOf(record));
   }
 }
 

@@ -101,6 +101,47 @@ it('hands back a record that waits in its last delivery when it closes', async (
   expect(await again.promise).toBe(5);
 });
 
+it('runs other records while one waits in its last delivery', async () => {
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  await cluster.send(name, { value: 'busy' });
+  const runs: string[] = [];
+  cluster.work(name, { group }, ({ value }, { attempt }) => {
+    runs.push(`${value} ${attempt}`);
+    if (String(value) === 'busy') throw new RetryAfter(runs.length === 6 ? 3_600_000 : 1);
+  });
+  await expect.poll(() => runs).toHaveLength(6);
+  await cluster.send(name, { value: 'other' });
+  await expect.poll(() => runs.slice(4)).toEqual(['busy 5', 'busy 5', 'other 1']);
+});
+
+it('on Kafka, repeats a failed run whose record was redelivered meanwhile, even while it closes', async () => {
+  collectWarnings();
+  const [name, group, broker] = [await real.topic(), unique('g'), hideGroupSettings()];
+  await real.connect().send(name, { value: 'parent' });
+  const firstRun = defer<void>();
+  const runs: unknown[] = [];
+  let signal: AbortSignal | undefined;
+  const cluster = real.connect({}, { dial: broker.dial });
+  const worker = cluster.work(name, { group, concurrency: 2, onError() {} }, ({ value }, attempt) => {
+    signal ??= attempt.signal;
+    return runs.push(String(value)) === 1 ? firstRun.promise : undefined;
+  });
+  await expect.poll(() => signal).toBeDefined();
+  let isDropped = false;
+  broker.on(apis.shareFetch, (response) => {
+    if (isDropped) return { ...response, attemptLimit: 0, prefetchDeliveryLimit: 0 };
+    isDropped = true;
+    return 'drop';
+  });
+  await expect.poll(() => signal?.aborted).toBe(true);
+  await real.connect().send(name, { value: 'child' });
+  await expect.poll(() => runs).toEqual(['parent', 'child']);
+  const closed = worker.close();
+  firstRun.reject(new Error('interrupted'));
+  await closed;
+  expect(runs).toEqual(['parent', 'child', 'parent']);
+});
+
 it('hands back a record whose handler close abandons in its last delivery', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'slow' });
