@@ -3,7 +3,7 @@ import type { ErrorName } from '@streambus/kafka';
 import { metadataLevel, queuesFromLevel } from '@streambus/metadata';
 import { lookupError } from '@streambus/partitions';
 import type { Partition } from '@streambus/replication';
-import type { Timer } from '@streambus/runtime';
+import { fallbackTo, type Timer } from '@streambus/runtime';
 import type { BrokerServices } from '../services/services.ts';
 import type { DeadLetters } from './dead-letters/dead-letters.ts';
 import { shareErrorName } from './share-errors.ts';
@@ -102,10 +102,7 @@ export class SharePartitions {
       // A write may be retried for some time, and would overwrite later state.
       await this.#ending.get(text);
       const state = await shareState.read(key, leaderEpoch);
-      const startOffset =
-        state.startOffset < 0
-          ? await startOffsetOf(partition, settings().autoOffsetReset, clock.wallTimeMs())
-          : state.startOffset;
+      const startOffset = state.startOffset < 0 ? await this.#findStart(key, partition) : state.startOffset;
       if (startOffset === undefined) return 'OFFSET_NOT_AVAILABLE';
       if (partition.leaderEpoch !== leaderEpoch) return 'NOT_LEADER_OR_FOLLOWER';
       const found = new SharePartition(state, startOffset, {
@@ -146,6 +143,14 @@ export class SharePartitions {
       }
       return error;
     }
+  }
+
+  /** The start is final, so it must not come from stale settings: the default would skip the group's backlog. */
+  async #findStart({ groupId }: SharePartitionKey, partition: Partition): Promise<number | undefined> {
+    const { store, stopping, groupSettings, clock } = this.#services;
+    const current = await store.read({ barrier: true, signal: stopping }).catch(fallbackTo(undefined));
+    if (current === undefined) return undefined;
+    return startOffsetOf(partition, groupSettings(groupId).share.autoOffsetReset, clock.wallTimeMs());
   }
 
   #forget(text: string): void {
