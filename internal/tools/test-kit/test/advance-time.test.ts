@@ -81,6 +81,25 @@ it('delivers delayed records, and lets retention remove nothing', async () => {
   expect(await values()).toEqual(['now', 'later']);
 });
 
+it('runs no delayed job while retention is applied', async () => {
+  await using broker = await startBroker({ storage: 'temp' });
+  await using cluster = connect(broker.bootstrap);
+  const mails = cluster.queue('mails');
+  await mails.add('later', { delayMs: dayMs });
+  // Removing these segments waits for the disk, and the broker handles requests meanwhile.
+  const topic = await broker.topic({ partitions: 8 });
+  await Promise.all(Array.from({ length: 8 }, (_, partition) => cluster.send(topic.name, { partition, value: 'old' })));
+  let isApplied = false;
+  const applied = broker.applyRetention(30 * dayMs).finally(() => {
+    isApplied = true;
+  });
+  let added = 0;
+  for (; !isApplied; added++) await mails.add('now');
+  await applied;
+  expect(await mails.counts()).toMatchObject({ waiting: added, delayed: 1 });
+  expect(await topic.records()).toEqual([]);
+});
+
 it('says why it cannot advance or drain', async () => {
   const { broker, cluster } = await start();
   await expect(broker.advanceTime(-1)).rejects.toThrow('durationMs of advanceTime is -1');

@@ -397,8 +397,9 @@ export interface Partition extends AsyncDisposable {
    * appended since the last one.
    *
    * @param neededOffset - retention keeps the records from here on. Default: none
+   * @param aheadMs - for tests: applies retention as if this much time had passed. Default 0
    */
-  maintain(neededOffset?: number): Promise<void>;
+  maintain(neededOffset?: number, aheadMs?: number): Promise<void>;
   /**
    * Compacts the log: removes records that are replaced by later ones with the same key, and expired tombstones.
    * Records above the high watermark and in the last segment are kept, and so are all offsets. Calls during a run

@@ -432,16 +432,16 @@ export class Replica implements Partition {
     return Math.max(this.earliestOffset, Math.min(offset, this.#log.startOffset));
   }
 
-  async maintain(neededOffset: number = Number.POSITIVE_INFINITY): Promise<void> {
+  async maintain(neededOffset: number = Number.POSITIVE_INFINITY, aheadMs = 0): Promise<void> {
     const { startOffset: from } = this.#log;
     // A mirror looks up the outcome of an open transaction by the offset and the epoch of its first batch.
     const endOffset = this.#settings.mirroredBy === undefined ? this.highWatermark : this.lastStableOffset;
     const belowOffset = Math.min(endOffset, neededOffset);
-    const now = { belowOffset, nowMs: this.#dependencies.clock.wallTimeMs() };
+    const now = { belowOffset, nowMs: this.#dependencies.clock.wallTimeMs() + aheadMs };
     // Without the remote storage, remote records cannot expire, and removing later local ones would leave a gap.
     const isCut =
       this.#settings.local?.hasStorage === true
-        ? await this.#remote.retain(belowOffset)
+        ? await this.#remote.retain(belowOffset, aheadMs)
         : !this.#remote.isAnnounced && (await applyRetention(this.#log, this.#settings, now));
     // The remote storage may respond long after the partition was closed.
     if (this.#gate.isClosed) return;

@@ -120,9 +120,10 @@ export class RemoteLog {
    * Applies the retention of the disks and that of the partition. Followers remove what their leader has removed.
    *
    * @param keptOffset - the records from here on stay, on the disk if they are there
+   * @param aheadMs - is added to the current time
    * @returns whether the start of the log has changed
    */
-  async retain(keptOffset: number): Promise<boolean> {
+  async retain(keptOffset: number, aheadMs = 0): Promise<boolean> {
     const records = this.#records;
     const { log, clock, settings, lastStableOffset, leaderEpoch } = this.#parts;
     const applied = settings();
@@ -139,7 +140,7 @@ export class RemoteLog {
     const neededOffset = isAnnounced ? 0 : this.#parts.followersStartOffset();
     const belowOffset = copiedOffset >= neededOffset ? copiedOffset : 0;
     if (oldest !== undefined && oldest.endOffset <= belowOffset && !isAnnounced) await this.#moveStart(before);
-    const nowMs = clock.wallTimeMs();
+    const nowMs = clock.wallTimeMs() + aheadMs;
     // This removes nothing. It seals the active segment if that has expired.
     await log.retain({
       nowMs,

@@ -234,8 +234,12 @@ export class PartitionManager {
     return this.#neededOffset(partition);
   }
 
-  /** Runs periodic work of open partitions, such as retention, one after the other. Default: of all of them. */
-  async maintain(isSelected: (partition: Partition) => boolean = () => true): Promise<void> {
+  /**
+   * Runs periodic work of open partitions, such as retention, one after the other. Default: of all of them.
+   *
+   * @param aheadMs - see {@link Partition.maintain}
+   */
+  async maintain(isSelected: (partition: Partition) => boolean = () => true, aheadMs = 0): Promise<void> {
     const turns = createTurns(this.#dependencies.clock);
     for (const partition of [...this.open()]) {
       // Partitions with nothing to do need no I/O.
@@ -243,7 +247,7 @@ export class PartitionManager {
       if (this.#isClosed) return;
       if (!isSelected(partition)) continue;
       try {
-        await partition.maintain(this.#neededOffset(partition));
+        await partition.maintain(this.#neededOffset(partition), aheadMs);
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         const { topic, partition: index } = partition;

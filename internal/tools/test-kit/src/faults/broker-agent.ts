@@ -57,7 +57,6 @@ export class LocalAgent implements BrokerAgent {
   readonly clock: Clock & { advancedMs: number };
   readonly observer: AgentObserver;
   readonly #faults: RequestFaults;
-  #aheadMs = 0;
   #services: BrokerServices | undefined;
   #host: CatchingUp | undefined;
   #server: KafkaServer | undefined;
@@ -65,7 +64,7 @@ export class LocalAgent implements BrokerAgent {
 
   constructor({ clock, take }: LocalAgentDependencies) {
     this.clock = {
-      wallTimeMs: () => clock.wallTimeMs() + this.#aheadMs,
+      wallTimeMs: () => clock.wallTimeMs(),
       monotonicMs: () => clock.monotonicMs(),
       setTimer: (delayMs, callback) => clock.setTimer(delayMs, callback),
       nextTurn: (callback) => clock.nextTurn(callback),
@@ -112,17 +111,9 @@ export class LocalAgent implements BrokerAgent {
     this.#server?.disconnect();
   }
 
-  /**
-   * The clock is advanced only during this call. Otherwise later records, which have their clients' timestamps, would
-   * expire immediately.
-   */
+  /** The clock stays as it is, because the broker keeps working meanwhile and would run delayed jobs early. */
   async applyRetention(afterMs: number): Promise<void> {
-    this.#aheadMs += afterMs;
-    try {
-      await this.#services?.partitions.maintain();
-    } finally {
-      this.#aheadMs -= afterMs;
-    }
+    await this.#services?.partitions.maintain(() => true, afterMs);
   }
 
   async advanceTime(durationMs: number): Promise<void> {
