@@ -5,7 +5,7 @@ import type { Handler } from '../groups/group-worker.ts';
 import { type SendRecord, sendDeadLetter } from '../handlers/dead-letter.ts';
 import { NonRetryableError, RetryAfter } from '../handlers/handler-errors.ts';
 import { invokeHandler } from '../handlers/invoke-handler.ts';
-import { isFinalFailure, retryBackoffMs } from '../handlers/retry-policy.ts';
+import { defaultMaxAttempts, isFinalFailure, retryBackoffMs } from '../handlers/retry-policy.ts';
 import { warn } from '../handlers/warn.ts';
 import { callSafely, messageOf } from '../options/callbacks.ts';
 import { warnOnce } from '../options/warn-once.ts';
@@ -54,7 +54,7 @@ export function consumeRecords(dependencies: RecordProcessorDependencies): Share
       },
       checkCrcs: options.checkCrcs,
       prefetch: options.prefetch,
-      hasDeadLetters: options.deadLetterTopic !== undefined,
+      maxAttempts: options.deadLetterTopic === undefined ? undefined : (options.maxAttempts ?? defaultMaxAttempts),
     },
     createProcessor: (host) => new RecordProcessor(dependencies, host),
   });
@@ -252,7 +252,7 @@ class RecordProcessor implements Processor {
 function crashedError(): ClientError {
   return new ClientError(
     'CLIENT_ABORTED',
-    'workers crashed while they held this record, so it does not get its last attempt',
+    'workers crashed while they held this record, so it gets no further attempt',
   );
 }
 

@@ -18,8 +18,8 @@ export interface ShareWorkerOptions {
   readonly queue?: QueueMembership;
   readonly checkCrcs: boolean | undefined;
   readonly prefetch: boolean | undefined;
-  /** Whether a suspect becomes a dead letter instead of getting its last attempt. */
-  readonly hasDeadLetters?: boolean;
+  /** The attempts after which a record becomes a dead letter; undefined without a dead-letter topic. */
+  readonly maxAttempts?: number | undefined;
   /** Receives the errors that do not stop the worker. */
   onError(error: ShareError): void;
   /** Called whenever the worker has been assigned partitions. */
@@ -51,7 +51,7 @@ export class ShareWorker {
   readonly #reader: GroupReader;
   readonly #isPrefetchForced: boolean;
   readonly #isQueue: boolean;
-  readonly #hasDeadLetters: boolean;
+  readonly #maxAttempts: number | undefined;
   readonly #onAbandoned: ShareWorkerOptions['onAbandoned'];
   readonly #loops = new Set<Promise<void>>();
   readonly #inProgress = new Set<Delivery>();
@@ -63,12 +63,12 @@ export class ShareWorker {
   #failure: Error | undefined;
   #drained: Promise<void> | undefined;
 
-  constructor({ link, onError, onAssigned, onAbandoned, hasDeadLetters = false, ...options }: ShareWorkerOptions) {
+  constructor({ link, onError, onAssigned, onAbandoned, maxAttempts, ...options }: ShareWorkerOptions) {
     this.#clock = link.ports.clock;
     this.#store = new RecordStore(this.#clock, quarantineOf(link), () => this.#reader.poke());
     this.#isPrefetchForced = options.prefetch === true;
     this.#isQueue = options.queue !== undefined;
-    this.#hasDeadLetters = hasDeadLetters;
+    this.#maxAttempts = maxAttempts;
     this.#onAbandoned = onAbandoned;
     this.reports = new ErrorReports(this.#clock, onError);
     this.#reader = new GroupReader({
@@ -165,10 +165,14 @@ export class ShareWorker {
     return this.#store.isSuspended && record.canHandBack;
   }
 
-  /** Whether a crash in the handler would archive the record without its dead letter. No crash counts against it then. */
+  /**
+   * Whether a suspect becomes a dead letter at once: it has used up its attempts, or a crash in the handler would archive
+   * it without its dead letter. No crash counts against it then.
+   */
   mustSkipHandler({ isSuspect, deliveryCount }: Delivery): boolean {
+    if (!isSuspect || this.#maxAttempts === undefined) return false;
     const limit = this.reports.maxDeliveries ?? Number.POSITIVE_INFINITY;
-    return this.#hasDeadLetters && isSuspect && deliveryCount >= limit;
+    return deliveryCount > this.#maxAttempts || deliveryCount >= limit;
   }
 
   /** Called when the application has finished with the record, which still has to be acknowledged. */

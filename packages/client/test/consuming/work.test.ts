@@ -322,30 +322,36 @@ it("keeps an operator's start setting when the broker fails to describe the grou
   expect(config.get('share.isolation.level')?.value).toBe('read_committed');
 });
 
-it('sends a record that keeps crashing its workers to the dead-letter topic', async () => {
-  const [name, dead, group] = [await real.topic(), await real.topic(), unique('g')];
-  await real.connect().send(name, { value: 'poison' });
-  const errors: unknown[] = [];
-  const options = { group, deadLetterTopic: dead, onError: (error: unknown) => errors.push(error) };
-  // The last of these workers calls no handler, and crashes before it has sent the dead letter.
-  for (let crashes = 0; crashes < 7; crashes++) {
-    const { ports, crash } = createCrashingPorts();
-    const cluster = real.connect({}, ports);
-    const crashed = defer<void>();
-    const crashNow = () => {
-      crash();
-      crashed.resolve();
-    };
-    cluster.work(name, { ...options, onError: crashNow }, () => {
-      crashNow();
-      return forever();
-    });
-    await crashed.promise;
-    await cluster.close({ timeoutMs: 0 }).catch(() => {});
-  }
-  let calls = 0;
-  real.connect().work(name, options, () => void calls++);
-  await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
-  expect([calls, await real.values(dead)]).toEqual([0, ['poison']]);
-  expect(errors).toMatchObject([{ code: 'CLIENT_ABORTED', message: expect.stringContaining('crashed') }]);
-});
+it.each([
+  { maxAttempts: undefined, workers: 7 },
+  { maxAttempts: 1, workers: 4 },
+])(
+  'dead-letters a record that keeps crashing its workers, with maxAttempts $maxAttempts',
+  async ({ maxAttempts, workers }) => {
+    const [name, dead, group] = [await real.topic(), await real.topic(), unique('g')];
+    await real.connect().send(name, { value: 'poison' });
+    const errors: unknown[] = [];
+    const options = { group, maxAttempts, deadLetterTopic: dead, onError: (error: unknown) => errors.push(error) };
+    // The last of these workers calls no handler, and crashes before it has sent the dead letter.
+    for (let crashes = 0; crashes < workers; crashes++) {
+      const { ports, crash } = createCrashingPorts();
+      const cluster = real.connect({}, ports);
+      const crashed = defer<void>();
+      const crashNow = () => {
+        crash();
+        crashed.resolve();
+      };
+      cluster.work(name, { ...options, onError: crashNow }, () => {
+        crashNow();
+        return forever();
+      });
+      await crashed.promise;
+      await cluster.close({ timeoutMs: 0 }).catch(() => {});
+    }
+    let calls = 0;
+    real.connect().work(name, options, () => void calls++);
+    await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
+    expect([calls, await real.values(dead)]).toEqual([0, ['poison']]);
+    expect(errors).toMatchObject([{ code: 'CLIENT_ABORTED', message: expect.stringContaining('crashed') }]);
+  },
+);
