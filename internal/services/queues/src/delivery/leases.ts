@@ -80,7 +80,11 @@ export class Leases {
     this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lease.lockedUntilMs);
   }
 
-  /** Applies all acknowledgements or, with an error, none. */
+  /**
+   * Applies all acknowledgements or, with an error, none, so that the worker can repeat them in smaller groups. If a
+   * pause is the reason, the suspects that were to start are taken back: their worker treats the error as a lost lock, and
+   * would not release them.
+   */
   acknowledge(memberId: string, all: readonly Acknowledgement[], nowMs: number): 'INVALID_RECORD_STATE' | undefined {
     for (const { firstOffset, lastOffset } of all)
       for (let offset = firstOffset; offset <= lastOffset; offset++)
