@@ -24,7 +24,7 @@ import { ShareConsumption } from '../share/share-consumption.ts';
 import type { StandardSchema } from '../topics/standard-schema.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
-import { defaultAttempts, headersOf } from './job-headers.ts';
+import { defaultAttempts, headersOf, scheduleOf } from './job-headers.ts';
 import { JobProcessor } from './job-processor.ts';
 import { isMissing, type JobSender } from './job-sender.ts';
 import type { JobTransport } from './job-transport.ts';
@@ -281,7 +281,8 @@ export class ClusterQueue implements Queue {
     const error = stored.error && { ...stored.error, stack: stored.error.stack || undefined };
     const runAt = state === 'delayed' && dueMs !== undefined ? new Date(dueMs) : undefined;
     const data = parseLeniently(stored.value);
-    const job = { id, state, data, failedAttempts: attempts, addedAt: new Date(addedMs), runAt, error };
+    const schedule = scheduleOf(stored, this.name);
+    const job = { id, state, data, failedAttempts: attempts, addedAt: new Date(addedMs), runAt, schedule, error };
     if (state !== 'failed') return job;
     return {
       ...job,

@@ -1,4 +1,4 @@
-import { jobHeaders } from '@streambus/kafka';
+import { jobHeaders, type RecordHeader } from '@streambus/kafka';
 import { backoffMs } from '@streambus/runtime';
 import type { ShareRecord } from '../share/share-record.ts';
 import type { AddOptions, JobRetryOptions } from './queue.ts';
@@ -11,8 +11,15 @@ const retryHeaders = {
   maxMs: 'streambus.job.backoff.max.ms',
 } as const;
 
+/** The broker sets it on the jobs of a schedule. */
+const scheduleHeader = 'streambus.schedule';
+
 export const defaultAttempts = 5;
 const defaultBackoff = { initialMs: 1000, maxMs: 3_600_000 };
+
+interface WithHeaders {
+  readonly headers: readonly RecordHeader[];
+}
 
 type Header = readonly [name: string, value: string];
 
@@ -48,9 +55,16 @@ export function backoffOf(record: ShareRecord, options: JobRetryOptions): number
   return Math.ceil(backoffMs(record.deliveryCount, { minMs, maxMs }));
 }
 
+/** The name that the application has given to the schedule of a job. */
+export function scheduleOf(job: WithHeaders, queue: string): string | undefined {
+  const name = lastHeader(job, scheduleHeader);
+  return name?.startsWith(`${queue}/`) ? name.slice(queue.length + 1) : name;
+}
+
 /** Of a repeated header, the broker uses the last. */
-export function lastHeader({ headers }: ShareRecord, name: string): string | undefined {
-  return headers.findLast(({ key }) => key === name)?.value?.toString();
+export function lastHeader({ headers }: WithHeaders, name: string): string | undefined {
+  const value = headers.findLast(({ key }) => key === name)?.value;
+  return value ? Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString() : undefined;
 }
 
 /** Any producer can add a job, so a header that is not a number is ignored. */

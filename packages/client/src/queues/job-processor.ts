@@ -11,7 +11,7 @@ import type { Processor, ProcessorHost } from '../share/share-consumption.ts';
 import { type Topic, topic } from '../topics/topic.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
-import { backoffOf, lastHeader, maxAttemptsOf } from './job-headers.ts';
+import { backoffOf, lastHeader, maxAttemptsOf, scheduleOf } from './job-headers.ts';
 import type { Job, JobHandler, JobRetryOptions, QueueWorkOptions } from './queue.ts';
 
 export interface JobProcessorDependencies {
@@ -22,9 +22,6 @@ export interface JobProcessorDependencies {
   readonly options: QueueWorkOptions;
   readonly handler: JobHandler<unknown>;
 }
-
-/** The broker sets it on the jobs of a schedule. */
-const scheduleHeader = 'streambus.schedule';
 
 type MutableJob = { -readonly [Field in keyof Job]: Job[Field] };
 
@@ -65,7 +62,6 @@ export class JobProcessor implements Processor {
 
   #toJob(delivery: Delivery): MutableJob {
     const { queue, retry } = this.#dependencies;
-    const schedule = lastHeader(delivery, scheduleHeader);
     return {
       id:
         lastHeader(delivery, jobHeaders.id) ??
@@ -75,7 +71,7 @@ export class JobProcessor implements Processor {
       data: undefined,
       attempt: delivery.deliveryCount,
       maxAttempts: maxAttemptsOf(delivery, retry),
-      schedule: schedule?.startsWith(`${queue}/`) ? schedule.slice(queue.length + 1) : schedule,
+      schedule: scheduleOf(delivery, queue),
     };
   }
 

@@ -106,6 +106,8 @@ export interface QueuedJob<Data = unknown> {
   readonly addedAt: Date;
   /** When a delayed job is due. */
   readonly runAt: Date | undefined;
+  /** The name of the schedule that added the job, if one did. */
+  readonly schedule: string | undefined;
   /** The error of the last failed attempt. */
   readonly error: JobError | undefined;
 }

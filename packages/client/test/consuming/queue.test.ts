@@ -263,6 +263,7 @@ it('adds jobs on a schedule that several processes store at once', async () => {
     { name: 'nightly', ...nightly },
     { name: 'tick', everyMs: 1000 },
   ]);
+  await expect.poll(async () => (await collect(queue.jobs('waiting'))).map((job) => job.schedule)).toContain('tick');
   const tick = defer<Job>();
   queue.work((job) => job.schedule === 'tick' && tick.resolve(job));
   expect((await tick.promise).data).toBeUndefined();
