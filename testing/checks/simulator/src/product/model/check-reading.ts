@@ -112,7 +112,8 @@ export function checkReading(ledger: Ledger, topic: Topic, reading: Reading): vo
 }
 
 /**
- * Checks that no record is older than a committed tombstone of its key which compaction has removed.
+ * Checks that no record is older than a committed tombstone of its key which compaction has removed, unless the key
+ * has a later value.
  *
  * @param isDue - whether the reading must reflect a tombstone after its last record
  */
@@ -127,6 +128,8 @@ export function checkDeletedKeys(
     const tombstone = topic.records.get(`-${record.key}`);
     if (tombstone === undefined || seen.has(tombstone) || isTombstone(record)) continue;
     const { offset = -1 } = tombstone;
+    // Compaction also removes a tombstone in favor of a later value, which supersedes the record just as well.
+    if ([...seen].some((later) => later.key === record.key && (later.offset ?? -1) > offset)) continue;
     // A restore aborts the newest transactions.
     if (reading.hidden.some((one) => one.offset === offset)) continue;
     const since = promisedSince(tombstone);
