@@ -2,7 +2,7 @@ import { applyCommand, backupIdentitySetting, contentOf, leaderEpoch, stateFromC
 import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
 import { describe, expect, it } from 'vitest';
 import { encodeIdentity, readIdentity } from '../src/format/identity-object.ts';
-import { identityKey, parseSegmentKey, recentKey, segmentsPrefix } from '../src/format/keys.ts';
+import { identityKey, metadataKey, parseSegmentKey, recentKey, segmentsPrefix } from '../src/format/keys.ts';
 import { encodeRecentObject } from '../src/format/recent-object.ts';
 import { moveBackup, verifyBackup } from '../src/index.ts';
 import { recordedIdentity } from '../src/location/recorded-identity.ts';
@@ -294,6 +294,42 @@ describe('a move', () => {
         (await source.get(key)).bytes.map((byte) => byte ^ 1),
       );
     expect(await moveBackup({}, { source, target, clock: world.clock })).toMatchObject({ isMoved: true, problems: [] });
+  });
+
+  it.each([
+    ['deletes a damaged copy whose original the cleanup has removed since an interruption', 'metadata', true],
+    ['keeps a damaged copy of records that the old location has lost', 'segments', false],
+  ])('%s', async (_name, kind, isMoved) => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const [source, target] = [world.mounted, named('new')];
+    const [newest = ''] = await keysIn(source, 'c/metadata/');
+    await source.put(metadataKey('c', 1, 0), (await source.get(newest)).bytes);
+    await target.put(newest, (await source.get(newest)).bytes);
+    const key = (await keysIn(source, `c/${kind}/`)).at(isMoved ? -1 : 0) ?? '';
+    const { bytes } = await source.get(key);
+    await target.put(key, bytes.with(-5, (bytes.at(-5) ?? 0) ^ 1));
+    const stores = { source, target, clock: world.clock };
+    await source.remove([key]);
+    expect(await moveBackup({}, stores)).toMatchObject({ isMoved });
+    expect((await keysIn(target)).includes(key)).toBe(!isMoved);
+  });
+
+  it('writes no copy of an object that differs with each read', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const [source, target] = [world.mounted, named('new')];
+    const [key = ''] = await keysIn(source, segmentsPrefix('c'));
+    let reads = 0;
+    const flipping: ObjectStore = {
+      ...source,
+      async get(...call) {
+        const found = await source.get(...call);
+        return call[0] === key ? { ...found, bytes: found.bytes.with(15, ++reads) } : found;
+      },
+    };
+    await expect(moveBackup({}, { source: flipping, target, clock: world.clock })).rejects.toThrow('differs');
+    expect(await keysIn(target)).not.toContain(key);
   });
 
   it('takes along what a broker saves in the meantime, and stops it from saving to the old location', async () => {

@@ -53,15 +53,16 @@ export class ObjectCopier {
   }
 
   /**
-   * The copy is read back and compared with a second read of the source, so that a bit that flips in either direction
-   * is noticed.
+   * Nothing is written until two reads of the source agree, and the copy is read back, so that a bit that flips in
+   * either direction is noticed.
    */
   async #copy(key: string): Promise<void> {
     const { source, target, mayReplace, onProgress } = this.#options;
+    const original = await confirmedBytesOf(source, key);
+    // The cleanup has removed the object since it was listed.
+    if (original === undefined) return;
     for (let writes = 0; ; writes++) {
-      const [original, copy] = await Promise.all([bytesOf(source, key), bytesOf(target, key)]);
-      // The cleanup has removed the object since it was listed.
-      if (original === undefined) return;
+      const copy = await bytesOf(target, key);
       if (copy !== undefined && Buffer.compare(original, copy) === 0) {
         this.#copied.add(key);
         this.#sizeBytes += original.length;
@@ -77,6 +78,18 @@ export class ObjectCopier {
       await target.put(key, original);
     }
   }
+}
+
+async function confirmedBytesOf(store: ObjectStore, key: string): Promise<Uint8Array | undefined> {
+  let previous = await bytesOf(store, key);
+  for (let attempt = 0; previous !== undefined; attempt++) {
+    if (attempt === maxAttempts)
+      throw new BackupError('BACKUP_DAMAGED', `the object ${key} in ${store.location} differs with each read`);
+    const bytes = await bytesOf(store, key);
+    if (bytes !== undefined && Buffer.compare(previous, bytes) === 0) return bytes;
+    previous = bytes;
+  }
+  return undefined;
 }
 
 async function bytesOf(store: ObjectStore, key: string): Promise<Uint8Array | undefined> {

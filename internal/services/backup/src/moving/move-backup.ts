@@ -4,10 +4,10 @@ import { BackupError } from '../format/backup-error.ts';
 import { encodeIdentity, type LocationIdentity, readIdentity } from '../format/identity-object.ts';
 import { conditionsKey, identityKey, metadataPrefix } from '../format/keys.ts';
 import { newestObject } from '../format/listing.ts';
-import { verifyBackup } from '../inspection/verify-backup.ts';
 import { findLacking, isForeign } from '../location/adoption.ts';
 import { readContents } from '../restoring/backup-contents.ts';
 import { type MoveProgress, ObjectCopier } from './copy-objects.ts';
+import { verifyCopy } from './verify-copy.ts';
 
 export interface MoveOptions {
   /** Required if the source has backups of several clusters. */
@@ -63,7 +63,7 @@ export async function moveBackup(options: MoveOptions, dependencies: MoveDepende
   // The second pass shortens the time in which nothing is saved.
   await copier.copyNew();
   await copier.copyNew();
-  const problems = [...(await verifyBackup({ clusterId, isMoveTarget: true }, { store: target, clock })).problems];
+  const problems = [...(await verifyCopy({ clusterId, source, target, clock, mayReplace: !wasTargetInUse }))];
   const mark = (store: ObjectStore, identity: LocationIdentity) =>
     store.put(identityKey(clusterId), encodeIdentity(identity));
   // Makes the source writable again after an interrupted attempt, unless brokers may already be using the target.
