@@ -489,7 +489,7 @@ it('names a compacted partition while a full segment has replaced values whose s
   await backup.segment(0, [large], { fromOffset: 0, toOffset: 2 }, 7 * minute);
   await backup.recent(8 * minute, { 0: { endOffset: 3, completeMs: startMs + minute }, 1: {}, 2: {} });
   const untilMs = startMs + 7 * minute - 1;
-  const problem = `t-0 is compacted and its upload is unfinished, so keys that changed recently may be missing altogether; --until ${new Date(untilMs).toISOString()} restores their earlier values`;
+  const problem = `t-0 is compacted and its upload is unfinished, so keys that changed recently may be outdated or, if an earlier version uploaded them, missing; --until ${new Date(untilMs).toISOString()} restores their earlier values`;
   expect((await backup.verify()).problems).toEqual([problem]);
   expect((await backup.restore()).problems).toEqual([problem]);
   const earlier = await backup.restore({ untilMs });

@@ -90,8 +90,8 @@ export function findUnsaved(contents: BackupContents, partitions: readonly Saved
 }
 
 /**
- * Names the compacted partitions that were catching up. Their new segments replace older objects, but lack the values
- * that later records have superseded, and a full segment at the end means that those records may not be saved.
+ * Names the compacted partitions that were catching up, as a full segment at the end shows. Their tombstones may not be
+ * applied yet, and earlier versions replaced values before they had saved the successors.
  */
 export function describeUnfinishedUploads(
   contents: BackupContents,
@@ -109,6 +109,6 @@ export function describeUnfinishedUploads(
     if (first === undefined || last === undefined || completeMs === 0) return [];
     const isUnfinished = last.sizeBytes >= segmentBytes && last.name.savedMs > completeMs + heartbeatMs;
     if (!isUnfinished || !mayBeCompacted(contents, configs)) return [];
-    return `${topic}-${partition} is compacted and its upload is unfinished, so keys that changed recently may be missing altogether; --until ${isoTime(first.name.savedMs - 1)} restores their earlier values`;
+    return `${topic}-${partition} is compacted and its upload is unfinished, so keys that changed recently may be outdated or, if an earlier version uploaded them, missing; --until ${isoTime(first.name.savedMs - 1)} restores their earlier values`;
   });
 }

@@ -12,6 +12,11 @@ export interface Resave {
   readonly cleanOffset: number;
 }
 
+/** Mirrors and restores also leave offsets without records in logs that are not compacted. */
+export function mayBeCompacted(log: SavedLog): boolean {
+  return log.settings.compacted || log.compactedOffset > 0;
+}
+
 /** Describes an upload that begins now. */
 export function beginResave({ leaderEpoch, compactedOffset }: SavedLog): Resave {
   return { epoch: leaderEpoch, cleanOffset: compactedOffset };
@@ -24,8 +29,7 @@ export function beginResave({ leaderEpoch, compactedOffset }: SavedLog): Resave 
  * @param resave - the upload that has saved those records, if it is still running
  */
 export function mayLackTombstones(log: SavedLog, offset: number, resave?: Resave): boolean {
-  // Mirrors and restores also leave offsets without records in logs that are not compacted.
-  if (!log.settings.compacted && log.compactedOffset === 0) return false;
+  if (!mayBeCompacted(log)) return false;
   if (resave === undefined) return offset > log.logStartOffset && offset < log.tombstonesFromOffset;
   // Above its compacted offset, a replica can lack only tombstones that it never had, and so none that the upload needs.
   return Math.max(offset, resave.cleanOffset) < Math.min(log.tombstonesFromOffset, log.compactedOffset);

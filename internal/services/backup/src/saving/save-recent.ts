@@ -4,7 +4,7 @@ import { recentKey } from '../format/keys.ts';
 import { segmentBytes } from '../format/needed-segments.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { encodeRecentObject, type RecentIndex, type RecordsToSave } from '../format/recent-object.ts';
-import { mayLackTombstones } from './compacted-logs.ts';
+import { mayBeCompacted, mayLackTombstones } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type ConfirmedLeaders, type LedPartition } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
@@ -63,7 +63,7 @@ export async function saveRecent(
   const isForSegments = ({ partition }: Waiting): boolean => {
     const position = state.positionOf(partition);
     if (position === undefined || mayLackTombstones(partition.log, position.endOffset)) return true;
-    return bytesFrom(position.endOffset, partition.log) >= segmentBytes;
+    return state.isBehindSegments(partition) || bytesFrom(position.endOffset, partition.log) >= segmentBytes;
   };
   for (const one of all) {
     const { partition } = one;
@@ -86,9 +86,10 @@ export async function saveRecent(
   return { isComplete: !all.some(isWaiting), written };
 }
 
-/** Whether the log no longer continues the saved records, because of a new epoch or compaction. */
+/** Whether the position is no longer the place to continue, because of a new epoch, compaction or later segments. */
 function isOutdated(partition: LedPartition, state: SavedState): boolean {
   const position = state.positionOf(partition);
+  if (state.isBehindSegments(partition)) return true;
   return partition.log.leaderEpoch !== position?.epoch || mayLackTombstones(partition.log, position.endOffset);
 }
 
@@ -108,6 +109,8 @@ async function saveObject(
     const position = state.positionOf(partition);
     if (position === undefined) continue;
     const read = await readRecords(partition, position, untilOffset);
+    // A restore drops whatever earlier leaders saved after these records, which may be the only values of some keys.
+    if (read.toOffset < untilOffset && mayBeCompacted(partition.log)) await state.noteInheritedEnd(partition);
     // The log may have changed during the read. The next pass takes the partition again.
     if (isOutdated(partition, state)) continue;
     records.push({ partition: key, epoch: position.epoch, ...read });

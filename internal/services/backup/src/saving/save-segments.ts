@@ -1,4 +1,3 @@
-import { batchBaseOffset, encodeEmptyBatch } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { segmentKey } from '../format/keys.ts';
@@ -9,27 +8,20 @@ import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, type LedPartition, type SavedLog } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
+import { type ReadSegment, type ReadSegmentOptions, readSegment } from './segment-reader.ts';
 
 /** Other partitions get a segment after this time, so that their recent objects can be removed. */
 const segmentAgeMs = 24 * 3_600_000;
-const readBytes = 2 * 1024 * 1024;
 /** A compacted log is saved again when its segments exceed its size by this factor. */
 const compactedFactor = 2;
 const hourMs = 3_600_000;
-const maxOffsetSpan = 2 ** 31 - 1;
 
-export interface SaveSegmentDependencies {
+export interface SaveSegmentDependencies extends ReadSegmentOptions {
   readonly options: SavedStateOptions;
   readonly store: ObjectStore;
   readonly state: SavedState;
   readonly pace: RateLimiter;
   readonly clock: Clock;
-  readonly signal: AbortSignal;
-  /**
-   * Whether offsets without records are filled with empty batches, so that a corrupt base offset is not mistaken for a
-   * gap. Older versions misread such batches in a search by time.
-   */
-  readonly coversGaps: boolean;
   /** Called after each object. */
   readonly onSaved: (bytes: number) => void;
 }
@@ -65,7 +57,7 @@ export async function saveNextSegment(
     // Saving the log again takes several segments, and must not restart with each one.
     if (state.resaving.get(key)?.epoch !== known.epoch) state.resaving.delete(key);
     const running = state.resaving.get(key);
-    const isOvertaken = mayLackTombstones(log, known.endOffset);
+    const isOvertaken = mayLackTombstones(log, known.endOffset) || state.isBehindSegments(partition);
     // Recent objects may still have the tombstones, but another segment would replace those objects.
     const isOutdated = mayLackTombstones(log, known.segmentsEndOffset, running);
     const isRestart = isOutdated || isMostlyOld(known, log);
@@ -98,24 +90,22 @@ function maxAgeOf({ segmentsEndOffset }: SavedPosition, log: SavedLog): number {
   return log.compactedOffset > segmentsEndOffset && halfMs >= hourMs ? Math.min(halfMs, segmentAgeMs) : segmentAgeMs;
 }
 
-async function saveSegment(
-  { partition, position, untilOffset, nowMs, resave }: DueSegment,
-  dependencies: SaveSegmentDependencies,
-): Promise<void> {
-  const { options, store, state, pace, signal, coversGaps, onSaved } = dependencies;
-  const { log, topicId } = partition;
+async function saveSegment(due: DueSegment, dependencies: SaveSegmentDependencies): Promise<void> {
+  const { partition, position, untilOffset, nowMs, resave } = due;
+  const { state } = dependencies;
+  const { log } = partition;
   const key = keyOf(partition);
   const fromOffset = Math.max(position.segmentsEndOffset, log.logStartOffset);
   const before = state.positionOf(partition);
-  const { bytes, toOffset } = await readSegment(partition, fromOffset, untilOffset, dependencies);
+  const segment = await readSegment(log, fromOffset, untilOffset, dependencies);
+  const { bytes, toOffset, needsLaterRecords } = segment;
   // The records may be those of a later epoch than the name would declare.
   if (log.leaderEpoch !== position.epoch || mayLackTombstones(log, position.segmentsEndOffset, resave)) return;
   const end = await describeEnd(position, log, toOffset);
-  const savedMs = state.segmentTimeMs(nowMs, resave !== undefined);
-  const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch: position.epoch, savedMs };
-  await pace.take(bytes.length, signal);
-  await store.put(segmentKey(options.clusterId, { ...name, coversGaps }), bytes, { ifAbsent: true });
-  onSaved(bytes.length);
+  if (needsLaterRecords && !(await saveSuccessors(due, segment, dependencies))) return;
+  // A restore of an earlier time must not get this segment without the successors.
+  const savedMs = state.segmentTimeMs(nowMs, resave !== undefined || needsLaterRecords);
+  await putSegment(partition, segment, position.epoch, savedMs, dependencies);
   // The audit has found an earlier segment missing in the meantime.
   if (state.positionOf(partition)?.segmentsEndOffset !== before?.segmentsEndOffset) return;
   if (resave !== undefined && toOffset < untilOffset) state.resaving.set(key, resave);
@@ -129,47 +119,39 @@ async function saveSegment(
   }));
 }
 
-async function readSegment(
-  { log }: LedPartition,
-  fromOffset: number,
-  untilOffset: number,
-  { signal, coversGaps }: SaveSegmentDependencies,
-): Promise<{ readonly bytes: Uint8Array; readonly toOffset: number }> {
-  // Most segments are small: they have one day's records, or the few records that are about to leave the disks.
-  const expectedBytes = Math.ceil(bytesFrom(fromOffset, log));
-  let bytes = new Uint8Array(expectedBytes > readBytes ? segmentBytes + readBytes : expectedBytes);
-  let [length, offset] = [0, fromOffset];
-  while (offset < untilOffset && length < segmentBytes) {
-    signal.throwIfAborted();
-    const read = await log.read({
-      fromOffset: offset,
-      maxBytes: readBytes,
-      minOneBatch: true,
-    });
-    const { nextOffset } = read;
-    if (nextOffset <= offset) break;
-    // A read skips the empty batches at its start.
-    const firstOffset = read.chunks[0] === undefined ? nextOffset : batchBaseOffset(read.chunks[0]);
-    const chunks = [...(coversGaps ? emptyBatches(log, offset, firstOffset) : []), ...read.chunks];
-    const sizeBytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-    if (length + sizeBytes > bytes.length) {
-      // The estimate was too low, or a batch is larger than a read.
-      const larger = new Uint8Array(length + sizeBytes);
-      larger.set(bytes.subarray(0, length));
-      bytes = larger;
-    }
-    for (const chunk of chunks) {
-      bytes.set(chunk, length);
-      length += chunk.length;
-    }
-    offset = nextOffset;
-  }
-  return { bytes: bytes.subarray(0, length), toOffset: offset };
+/**
+ * A segment replaces the saved records at its offsets, but lacks the values that compaction has removed. Their keys
+ * would be lost unless the backup has their successors, so these are saved first, in segments that replace nothing.
+ * The position ignores those segments, which may lack tombstones; the regular ones replace them in turn.
+ *
+ * @returns whether the segment may be saved; otherwise more successors remain
+ */
+async function saveSuccessors(
+  { partition, position }: DueSegment,
+  { fromOffset }: ReadSegment,
+  dependencies: SaveSegmentDependencies,
+): Promise<boolean> {
+  const { state, clock } = dependencies;
+  const { log } = partition;
+  const savedOffset = await state.findSavedEnd(partition);
+  const untilOffset = log.latestOffset;
+  if (log.leaderEpoch !== position.epoch || untilOffset === undefined) return false;
+  if (savedOffset <= fromOffset || savedOffset >= untilOffset) return true;
+  const successors = await readSegment(log, savedOffset, untilOffset, dependencies);
+  if (log.leaderEpoch !== position.epoch) return false;
+  await putSegment(partition, successors, position.epoch, state.segmentTimeMs(clock.wallTimeMs(), true), dependencies);
+  return successors.toOffset >= untilOffset && !successors.needsLaterRecords;
 }
 
-function* emptyBatches(log: SavedLog, fromOffset: number, toOffset: number): Generator<Uint8Array> {
-  for (let firstOffset = fromOffset; firstOffset < toOffset; firstOffset += maxOffsetSpan) {
-    const lastOffset = Math.min(toOffset, firstOffset + maxOffsetSpan) - 1;
-    yield encodeEmptyBatch({ firstOffset, lastOffset, partitionLeaderEpoch: Math.max(0, log.epochOf(firstOffset)) });
-  }
+async function putSegment(
+  { topicId, log }: LedPartition,
+  { bytes, fromOffset, toOffset }: ReadSegment,
+  epoch: number,
+  savedMs: number,
+  { options, store, pace, signal, coversGaps, onSaved }: SaveSegmentDependencies,
+): Promise<void> {
+  const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch, savedMs, coversGaps };
+  await pace.take(bytes.length, signal);
+  await store.put(segmentKey(options.clusterId, name), bytes, { ifAbsent: true });
+  onSaved(bytes.length);
 }

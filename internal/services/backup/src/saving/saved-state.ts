@@ -1,8 +1,8 @@
 import type { ObjectStore } from '@streambus/object-store';
 import type { Clock } from '@streambus/runtime';
 import { type BackupError, isDamage } from '../format/backup-error.ts';
-import { recentPrefix, timeOf } from '../format/keys.ts';
-import { type OffsetRange, timedObjects } from '../format/listing.ts';
+import { partitionPrefix, recentPrefix, timeOf } from '../format/keys.ts';
+import { gapsIn, listSegments, type OffsetRange, timedObjects } from '../format/listing.ts';
 import {
   isBefore,
   type LogEnd,
@@ -62,6 +62,8 @@ export class SavedState {
   #lastSegmentMs = 0;
   readonly #damaged = new Map<string, BackupError>();
   readonly #replaced: ReplacedRecords[] = [];
+  /** The result of {@link findSavedEnd} that {@link noteInheritedEnd} got in a leader epoch. */
+  readonly #inheritedEnds = new Map<string, LogEnd>();
   /** The compacted partitions that are being saved again from their start. */
   readonly resaving: Map<string, Resave> = new Map();
 
@@ -251,6 +253,32 @@ export class SavedState {
     return this.#positions.get(keyOf(partition));
   }
 
+  /**
+   * The offset up to which a restore gets the log's records. Segments may go beyond the position: those with the
+   * successors of compacted records, and those whose position was never published.
+   */
+  async findSavedEnd(partition: LedPartition): Promise<number> {
+    const { topicId, log } = partition;
+    const segments = await listSegments(this.#store, partitionPrefix(this.#options.clusterId, topicId, log.partition));
+    const fromOffset = Math.max(this.positionOf(partition)?.endOffset ?? 0, log.logStartOffset);
+    const toOffset = Math.max(fromOffset, log.latestOffset ?? 0);
+    return gapsIn(segments, { fromOffset, toOffset })[0]?.fromOffset ?? toOffset;
+  }
+
+  /** Looks up, once per leader epoch, how far the segments of earlier leaders go. */
+  async noteInheritedEnd(partition: LedPartition): Promise<void> {
+    const [key, { leaderEpoch }] = [keyOf(partition), partition.log];
+    if (leaderEpoch <= 0 || this.#inheritedEnds.get(key)?.[0] === leaderEpoch) return;
+    this.#inheritedEnds.set(key, [leaderEpoch, await this.findSavedEnd(partition)]);
+  }
+
+  /** Whether {@link noteInheritedEnd} has found segments that the position has not reached yet. */
+  isBehindSegments(partition: LedPartition): boolean {
+    const [epoch, endOffset = 0] = this.#inheritedEnds.get(keyOf(partition)) ?? [];
+    const { leaderEpoch, logStartOffset } = partition.log;
+    return epoch === leaderEpoch && Math.max(this.positionOf(partition)?.endOffset ?? 0, logStartOffset) < endOffset;
+  }
+
   /** The offsets that segments cover for a partition, if this broker saves it in this leader epoch. */
   copiedRecords(key: string, leaderEpoch: number): CopiedRecords | undefined {
     const position = this.#positions.get(key);
@@ -305,6 +333,7 @@ export class SavedState {
       this.#compared.delete(key);
       this.#diverged.delete(key);
       this.#ownEpochs.delete(key);
+      this.#inheritedEnds.delete(key);
       this.resaving.delete(key);
     }
   }

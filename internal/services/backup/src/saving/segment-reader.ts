@@ -1,0 +1,83 @@
+import { batchBaseOffset, batchRecordCount, encodeEmptyBatch, nextBatch } from '@streambus/kafka';
+import { segmentBytes } from '../format/needed-segments.ts';
+import { mayBeCompacted } from './compacted-logs.ts';
+import { bytesFrom, type SavedLog } from './led-partition.ts';
+
+const readBytes = 2 * 1024 * 1024;
+const maxOffsetSpan = 2 ** 31 - 1;
+
+export interface ReadSegmentOptions {
+  readonly signal: AbortSignal;
+  /**
+   * Whether offsets without records are filled with empty batches, so that a corrupt base offset is not mistaken for a
+   * gap. Older versions misread such batches in a search by time.
+   */
+  readonly coversGaps: boolean;
+}
+
+/** The contents of a segment that is not saved yet. */
+export interface ReadSegment {
+  readonly bytes: Uint8Array;
+  readonly fromOffset: number;
+  /** Exclusive. */
+  readonly toOffset: number;
+  /** Whether compaction may have removed records from it in favor of records from `toOffset` on. */
+  readonly needsLaterRecords: boolean;
+}
+
+/** Reads until an offset, or until the segment is full. After a gap that compaction has left, it may read further. */
+export async function readSegment(
+  log: SavedLog,
+  fromOffset: number,
+  untilOffset: number,
+  { signal, coversGaps }: ReadSegmentOptions,
+): Promise<ReadSegment> {
+  // Most segments are small: they have one day's records, or the few records that are about to leave the disks.
+  const expectedBytes = Math.ceil(bytesFrom(fromOffset, log));
+  let bytes = new Uint8Array(expectedBytes > readBytes ? segmentBytes + readBytes : expectedBytes);
+  let [length, offset, successorsEndOffset] = [0, fromOffset, 0];
+  while (offset < Math.max(untilOffset, successorsEndOffset) && length < segmentBytes) {
+    signal.throwIfAborted();
+    const read = await log.read({
+      fromOffset: offset,
+      maxBytes: readBytes,
+      minOneBatch: true,
+    });
+    const { nextOffset } = read;
+    if (nextOffset <= offset) break;
+    // A read skips the empty batches at its start.
+    const firstOffset = read.chunks[0] === undefined ? nextOffset : batchBaseOffset(read.chunks[0]);
+    const chunks = [...(coversGaps ? emptyBatches(log, offset, firstOffset) : []), ...read.chunks];
+    const sizeBytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+    if (length + sizeBytes > bytes.length) {
+      // The estimate was too low, or a batch is larger than a read.
+      const larger = new Uint8Array(length + sizeBytes);
+      larger.set(bytes.subarray(0, length));
+      bytes = larger;
+    }
+    for (const chunk of chunks) {
+      bytes.set(chunk, length);
+      length += chunk.length;
+    }
+    // `compactedOffset` is no bound for the successors: it omits a running compaction, and those of other replicas.
+    const added = bytes.subarray(length - sizeBytes, length);
+    if (mayBeCompacted(log) && countRecords(added) < nextOffset - Math.min(offset, firstOffset))
+      successorsEndOffset = log.latestOffset ?? log.logEndOffset;
+    offset = nextOffset;
+  }
+  const needsLaterRecords = offset < successorsEndOffset;
+  return { bytes: bytes.subarray(0, length), fromOffset, toOffset: offset, needsLaterRecords };
+}
+
+function countRecords(batches: Uint8Array): number {
+  let count = 0;
+  for (let at = 0; at < batches.length; at = nextBatch(batches, at)) count += batchRecordCount(batches, at);
+  return count;
+}
+
+function* emptyBatches(log: SavedLog, fromOffset: number, toOffset: number): Generator<Uint8Array> {
+  for (let firstOffset = fromOffset; firstOffset < toOffset; firstOffset += maxOffsetSpan) {
+    const lastOffset = Math.min(toOffset, firstOffset + maxOffsetSpan) - 1;
+    yield encodeEmptyBatch({ firstOffset, lastOffset, partitionLeaderEpoch: Math.max(0, log.epochOf(firstOffset)) });
+  }
+}
