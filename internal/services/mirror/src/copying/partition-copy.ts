@@ -4,8 +4,9 @@ import { MetadataError } from '@streambus/metadata';
 import { type CopyResult, type Partition, PartitionError } from '@streambus/replication';
 import { type BackoffBounds, backoffMs, type Clock, type Logger, type Random } from '@streambus/runtime';
 import type { FetchedPartition } from '../source/source-cluster.ts';
+import { DivergenceCheck, divergedProblem } from './divergence-check.ts';
 import { Inflow } from './inflow.ts';
-import { isOtherBatch, isSameBatch, type LastBatch, readLastBatch, receivedEpochs } from './last-batch.ts';
+import { receivedEpochs } from './last-batch.ts';
 import { type NotesStore, PartitionNotes } from './partition-notes.ts';
 import { planAppend } from './plan-append.ts';
 import { TombstoneCheck } from './tombstone-check.ts';
@@ -31,9 +32,6 @@ const outageErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_ID,
 ]);
 
-/** Begins the problem of a partition whose offsets refer to other records in the source cluster. */
-export const divergedProblem = 'the source cluster has lost records';
-
 /** The next step after a response. */
 export type NextStep = 'fetch' | 'find ends' | 'find leader';
 
@@ -46,17 +44,8 @@ export class PartitionCopy {
   readonly sourceTopicId: string;
   /** The fetch offset, if it is beyond the log end because the source cluster has deleted the records before it. */
   #startOffset = -1;
-  /** Compared with the source cluster before anything is appended. */
-  #lastBatch: LastBatch | undefined;
   #isOpen = false;
   #hasOpenFailed = false;
-  /**
-   * - `interrupted`: the source partition has not responded since an outage.
-   * - `diverged`: it has lost copied records. Only the same last batch disproves that.
-   */
-  #doubt: 'interrupted' | 'diverged' | undefined;
-  /** The leader epoch of the last copied batch in the source cluster; -1 if unknown. */
-  #sourceEpoch = -1;
   /** The source's log start offset, to which this log must be trimmed; -1 if that is done. */
   #trimTo = -1;
   /** The last stable offset of the source, up to which records can be fetched. */
@@ -68,6 +57,7 @@ export class PartitionCopy {
   #endedBefore = 0;
   #isWritingNotes = false;
   readonly #notes: PartitionNotes;
+  readonly #divergence: DivergenceCheck;
   readonly #tombstones: TombstoneCheck;
   #completeMs: number;
   #pendingBytes = 0;
@@ -86,6 +76,7 @@ export class PartitionCopy {
     this.sourceTopicId = sourceTopicId;
     this.#parts = parts;
     this.#notes = new PartitionNotes(parts.store, partition);
+    this.#divergence = new DivergenceCheck(partition);
     this.#tombstones = new TombstoneCheck(partition, parts.clock);
     this.#tombstones.advance(this.#notes.createdMs, 0);
     this.#completeMs = parts.clock.monotonicMs();
@@ -97,40 +88,37 @@ export class PartitionCopy {
     this.#isOpen = false;
     this.#hasOpenFailed = false;
     try {
-      this.#lastBatch = await readLastBatch(this.partition);
+      await this.#divergence.loadLastBatch();
     } catch (thrown) {
       if (!(thrown instanceof PartitionError)) throw thrown;
       this.#hasOpenFailed = true;
       this.fail(`the last copied batch cannot be compared with the source cluster: ${thrown.message}`);
       return;
     }
-    if (this.#lastBatch !== undefined)
-      this.#tombstones.advance(this.#lastBatch.timestampMs, this.#lastBatch.offset + 1);
+    const { lastBatch } = this.#divergence;
+    if (lastBatch !== undefined) this.#tombstones.advance(lastBatch.timestampMs, lastBatch.offset + 1);
     this.#isOpen = true;
   }
 
-  /**
-   * Compares the last batch again. Leader epochs do not reveal every loss: a source that is restored from a disk
-   * snapshot repeats them, and so does a recreated topic.
-   */
+  /** Compares the last batch again, since the source partition may come back with another log. */
   noteOutage(): void {
-    if (this.#doubt === 'diverged') return;
-    this.#doubt = 'interrupted';
-    if (this.#isOpen && this.#lastBatch === undefined) void this.#open();
+    if (this.#divergence.isDiverged) return;
+    this.#divergence.noteOutage();
+    if (this.#isOpen && this.#divergence.lastBatch === undefined) void this.#open();
   }
 
   /** Whether {@link sourceEndOffset} is from before an outage of the source partition. */
   get isInterrupted(): boolean {
-    return this.#doubt === 'interrupted';
+    return this.#divergence.isInterrupted;
   }
 
   get fetchOffset(): number {
-    return this.#lastBatch?.offset ?? Math.max(this.#startOffset, this.partition.logEndOffset);
+    return this.#divergence.lastBatch?.offset ?? Math.max(this.#startOffset, this.partition.logEndOffset);
   }
 
   /** The leader epoch of the record before {@link fetchOffset}, so that the source cluster can detect divergence. */
   get lastFetchedEpoch(): number {
-    return this.fetchOffset === this.partition.logEndOffset ? this.#sourceEpoch : -1;
+    return this.fetchOffset === this.partition.logEndOffset ? this.#divergence.sourceEpoch : -1;
   }
 
   /** The high watermark of the source, -1 before the first response. */
@@ -194,7 +182,7 @@ export class PartitionCopy {
       this.#noteError(errorCode);
       return 'find leader';
     }
-    if (divergingEpoch.endOffset >= 0 || this.#differs(records)) {
+    if (divergingEpoch.endOffset >= 0 || this.#divergence.differs(records)) {
       this.#failAsOther(divergingEpoch.endOffset);
       return 'fetch';
     }
@@ -226,16 +214,12 @@ export class PartitionCopy {
 
   /** @returns whether the copy can continue; otherwise another fetch is needed first */
   #clearDoubt(records: Uint8Array | null): boolean {
-    if (this.#lastBatch !== undefined && this.#sourceEpoch >= 0 && records !== null && records.length > 0) {
-      // The next fetch lets the source check the epoch too, which needs no batch that compaction may have removed.
-      this.#lastBatch = undefined;
-      return false;
-    }
-    if (this.#doubt === 'diverged' && this.#notes.isDiverged) {
+    if (this.#divergence.startEpochCheck(records)) return false;
+    if (this.#divergence.isDiverged && this.#notes.isDiverged) {
       void this.#writeNotes(() => this.#notes.setDiverged(false));
       return false;
     }
-    this.#doubt = undefined;
+    this.#divergence.noteAgreement();
     return true;
   }
 
@@ -246,14 +230,6 @@ export class PartitionCopy {
     );
     this.fail(message);
     if (outageErrors.has(errorCode)) this.noteOutage();
-  }
-
-  #differs(records: Uint8Array | null): boolean {
-    const last = this.#lastBatch;
-    if (last === undefined || records === null) return this.#doubt === 'diverged';
-    if (this.#doubt !== 'diverged') return isOtherBatch(last, records);
-    // The high watermark of a new leader can lag, and a batch before the last one proves nothing.
-    return last.offset + 1 < this.partition.logEndOffset || !isSameBatch(last, records);
   }
 
   /** Whether no leader has found out yet where the copy begins. */
@@ -286,10 +262,9 @@ export class PartitionCopy {
     const epochs = receivedEpochs(appendable);
     if (!this.#handleCopyResult(partition.copies.append(appendable, highWatermark >= 0 ? highWatermark : undefined)))
       return false;
-    this.#lastBatch = undefined;
     const { logEndOffset } = partition;
     this.inflow.noteCopied(logEndOffset - fromOffset, this.copiedBytes - copiedBytes);
-    this.#sourceEpoch = epochs.findLast(({ endOffset }) => endOffset <= logEndOffset)?.epoch ?? -1;
+    this.#divergence.noteAppended(epochs.findLast(({ endOffset }) => endOffset <= logEndOffset)?.epoch ?? -1);
     return true;
   }
 
@@ -355,15 +330,13 @@ export class PartitionCopy {
   /** Handles an out-of-range fetch offset, given that the source log spans `start` to `end`. */
   limit({ start, end }: { readonly start: number; readonly end: number }): void {
     const { logEndOffset } = this.partition;
-    // The source cluster may not know the epoch, and may have deleted the last copied batch.
-    this.#sourceEpoch = -1;
-    if (logEndOffset > end || this.#doubt === 'diverged') {
+    if (logEndOffset > end || this.#divergence.isDiverged) {
       this.#failAsOther(logEndOffset > end ? end : -1);
       return;
     }
     // It may have lost the end of the copy, and received other records since the fetch.
-    if (this.#lastBatch === undefined && logEndOffset > start) void this.#open();
-    if (this.#lastBatch !== undefined && this.#lastBatch.offset < start) this.#lastBatch = undefined;
+    if (this.#divergence.lastBatch === undefined && logEndOffset > start) void this.#open();
+    this.#divergence.noteSourceStart(start);
     if (logEndOffset >= start) return;
     // A new copy begins where the source does. Any other has missed records, which must be noted before it continues.
     if (!this.#isNew && (this.#notes.gap?.toOffset ?? 0) < start) {
@@ -392,21 +365,15 @@ export class PartitionCopy {
 
   /** @param endOffset - an upper bound of the offset at which the logs diverge; -1 if unknown */
   #failAsOther(endOffset: number): void {
-    // The source cluster will reach the end of the copy with other records, and perhaps in the same epoch.
-    this.#sourceEpoch = -1;
-    this.#doubt = 'diverged';
+    const problem = this.#divergence.noteDiverged(endOffset);
     if (!this.#notes.isDiverged) void this.#writeNotes(() => this.#notes.setDiverged(true));
     void this.#open();
-    const { topic, logEndOffset } = this.partition;
-    const from = endOffset >= 0 ? `from offset ${endOffset} on` : `before offset ${logEndOffset}`;
-    this.fail(
-      `${divergedProblem} ${from} that were copied; stop the mirror of ${topic} to keep them, or delete ${topic} here to copy it again`,
-    );
+    this.fail(problem);
   }
 
   /** Records a problem and backs off. A divergence stays in the text, because it keeps group offsets from being copied. */
   fail(problem: string): void {
-    const isKept = this.#doubt === 'diverged' && !problem.startsWith(divergedProblem);
+    const isKept = this.#divergence.isDiverged && !problem.startsWith(divergedProblem);
     if (!isKept) this.#problem = problem;
     this.#failures++;
     this.#retryAtMs = this.#parts.clock.monotonicMs() + backoffMs(this.#failures, retryBounds, this.#parts.random);

@@ -1,7 +1,7 @@
 import { protocolError } from '@streambus/client/parts';
 import { isBeforeTruncation } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
-import { divergedProblem } from '../copying/partition-copy.ts';
+import { divergedProblem } from '../copying/divergence-check.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
 import type { DescribedPartition, MirrorDependencies, MirrorReport, OffsetToCommit } from '../ports/dependencies.ts';
