@@ -134,6 +134,16 @@ it('names the topics that a stop cannot verify in JSON', async () => {
   });
 });
 
+it('reports no truncation for new topics, and passes on a refusal', async () => {
+  const create = ['mirror', 'create', 'fresh', '--from', source.bootstrap, '--topics', 'fresh', '--truncate'];
+  const { stdout } = await run(target, ...create, '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ name: 'fresh', truncated: '' });
+  expect(await run(target, ...create)).toMatchObject({
+    stderr: expect.stringContaining('cannot create the mirror fresh: there is a mirror fresh already'),
+    code: 1,
+  });
+});
+
 it('says what a failback truncates', async () => {
   await using there = connect(source.bootstrap);
   await there.admin.createTopic('returned', { partitions: 2 });

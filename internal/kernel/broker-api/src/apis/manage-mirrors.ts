@@ -29,7 +29,7 @@ export type MirrorAction = (typeof mirrorActions)[number];
 export const manageMirrors = {
   key: 1027,
   name: 'ManageMirrors',
-  versions: '0-1',
+  versions: '0-2',
   flexible: 'none',
   request: {
     /** The index in {@link mirrorActions}. */
@@ -106,6 +106,8 @@ export const manageMirrors = {
         isCatchingUp: { type: 'boolean', versions: '1+', default: false },
       },
     },
+    /** Describes the records that a `create` with the setting `truncate` removes; empty if there are none. */
+    truncated: { type: 'string', versions: '2+', default: '' },
   },
 } as const;
 

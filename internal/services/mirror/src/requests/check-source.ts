@@ -57,6 +57,13 @@ export async function requireSettings(
   throw new Refusal('INVALID_REQUEST', `topics cannot be copied without their settings: ${reasons}`);
 }
 
+/** The topics that a new mirror fails back. */
+export interface Failback {
+  readonly returning: readonly ReturningTopic[];
+  /** Describes the records that they lose; empty if there are none. */
+  readonly uncopied: string;
+}
+
 /**
  * Finds the topics of this cluster that fail back, that is, start following the source cluster.
  *
@@ -67,7 +74,7 @@ export async function requireReturning(
   definition: MirrorDefinition,
   source: SourceCluster,
   mayTruncate: boolean,
-): Promise<readonly ReturningTopic[]> {
+): Promise<Failback> {
   const { state } = dependencies.store;
   const isWanted = createTopicFilter(definition.topics);
   const present = [...source.topics.keys()].filter((topic) => isWanted(topic) && state.topics.has(topic));
@@ -76,12 +83,12 @@ export async function requireReturning(
     const reasons = Array.from(problems, ([name, problem]) => `${name} ${problem}`);
     throw inTheWay(reasons);
   }
-  if (returning.length === 0) return returning;
+  if (returning.length === 0) return { returning, uncopied: '' };
   const older = findOlderBroker(state);
   if (older !== undefined)
     throw new Refusal('INVALID_REQUEST', `broker ${older} must be upgraded before topics can fail back`);
-  if (mayTruncate) return returning;
   const uncopied = await describeUncopied(dependencies, returning);
+  if (mayTruncate) return { returning, uncopied };
   const names = nameSome(returning.map(({ topic }) => topic.name));
   const loss = uncopied === '' ? '; nothing would be removed now' : `, and to remove ${uncopied}`;
   const message = `the source cluster has copied topics from this one: ${names}. Add --truncate to let them follow it${loss}`;

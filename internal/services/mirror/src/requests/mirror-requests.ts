@@ -35,6 +35,10 @@ export class MirrorRequests {
 
   async answer(request: MirrorRequest, version: number): Promise<MirrorResponse> {
     try {
+      if (mirrorActions[request.action] === 'create') {
+        const truncated = await this.#create(request.name, readMirrorSettings(request.settings));
+        return { errorCode: errorCode('NONE'), mirrors: [await this.#describe(this.#find(request.name))], truncated };
+      }
       return { errorCode: errorCode('NONE'), mirrors: [...(await this.#execute(request, version))] };
     } catch (thrown) {
       if (thrown instanceof Refusal) return refused(thrown.error, thrown.message);
@@ -48,9 +52,6 @@ export class MirrorRequests {
     switch (mirrorActions[request.action]) {
       case 'list':
         return this.#list(name, readMirrorSettings(request.settings).get(checkRemoteOption) !== 'false');
-      case 'create':
-        await this.#create(name, readMirrorSettings(request.settings));
-        return [await this.#describe(this.#find(name))];
       case 'alter':
         await this.#alter(this.#find(name), readMirrorSettings(request.settings));
         return this.#listChanged(name);
@@ -100,7 +101,8 @@ export class MirrorRequests {
     return describeMirror(mirror, topicsOf(mirror.name), await reports.ask('report', mirror.name));
   }
 
-  async #create(name: string, given: ReadonlyMap<string, string>): Promise<void> {
+  /** @returns a description of the records that a failback truncates; empty if there are none */
+  async #create(name: string, given: ReadonlyMap<string, string>): Promise<string> {
     const { store } = this.#dependencies;
     const mayTruncate = given.get(truncateOption) === 'true';
     const settings = new Map([...given].filter(([key]) => key !== truncateOption));
@@ -111,7 +113,7 @@ export class MirrorRequests {
     if (store.state.resourceConfigs.mirror.has(name))
       throw new Refusal('INVALID_REQUEST', `there is a mirror ${name} already`);
     const definition = readDefinition(name, settings);
-    const returning = await withSource(this.#dependencies, definition, async (source) => {
+    const { returning, uncopied } = await withSource(this.#dependencies, definition, async (source) => {
       await requireSettings(definition, source);
       return requireReturning(this.#dependencies, definition, source, mayTruncate);
     });
@@ -121,7 +123,7 @@ export class MirrorRequests {
       ...returnCommands(name, returning),
     ]);
     const problems = [refusal, ...others].flatMap((one) => (one === undefined ? [] : [one.message]));
-    if (problems.length === 0) return;
+    if (problems.length === 0) return uncopied;
     const advice = refusal === undefined ? `; stop the mirror ${name}, and create it again` : '';
     throw new Refusal('INVALID_REQUEST', `${problems.slice(0, 5).join('; ')}${advice}`);
   }

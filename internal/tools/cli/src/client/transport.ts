@@ -102,7 +102,7 @@ async function retry<Response extends object>(attempt: () => Promise<Response>):
 }
 
 /** @throws CliError if the whole request was refused */
-function refuseError(what: string, user: string | undefined, api: Api, request: object, response: object): void {
+export function refuseError(what: string, user: string | undefined, api: Api, request: object, response: object): void {
   const { errorCode = 0, errorMessage } = response as { errorCode?: number; errorMessage?: string | null };
   if (errorCode === 0) return;
   const name = errorNameOf(errorCode);

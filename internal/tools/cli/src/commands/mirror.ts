@@ -7,7 +7,7 @@ import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
-import { createTransport } from '../client/transport.ts';
+import { createTransport, refuseError } from '../client/transport.ts';
 import { listOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
@@ -29,6 +29,7 @@ Examples:
 const requestTimeoutMs = 300_000;
 const shownMissing = 30;
 const shownTopics = 5;
+const notCounted = 'an unknown number of records, which the broker has not reported';
 const notCompared = 'the broker has an earlier version that does not compare the clusters';
 
 interface SourceOptions extends CommonOptions {
@@ -83,37 +84,40 @@ function defineCreate(command: Command, context: CliContext): void {
   addCommonOptions(command);
   command.action(async (name: string, options: CreateOptions) => {
     const settings = writeMirrorSettings(await readSettings(context, options)).filter(({ value }) => value !== '');
-    const { mirror, truncated } = await create(options, context, { ...nothingBut(name), settings });
+    const request = { ...nothingBut(name), settings };
+    const what = `cannot create the mirror ${name}`;
     const created = `created mirror ${name}; "streambus mirror status" shows its progress\n`;
+    if (options.truncate !== true) {
+      const [mirror] = await call(options, context, 'create', what, request);
+      printResult(context, options, mirror, created);
+      return;
+    }
+    const { mirrors, truncated } = await createTruncating(options, context, what, request);
     const removed = truncated === '' ? 'found no records to truncate\n' : `truncating ${truncated}\n`;
-    if (options.truncate === true) printResult(context, options, { ...mirror, truncated }, created + removed);
-    else printResult(context, options, mirror, created);
+    printResult(context, options, { ...mirrors[0], truncated }, created + removed);
   });
 }
 
-/**
- * Tries without `truncate` first. If topics have to fail back, the broker then changes nothing, and its refusal says
- * what they would lose.
- *
- * @returns `truncated`: the description of that loss; empty if there is none
- */
-async function create(options: CreateOptions, context: CliContext, request: Request) {
-  const what = `cannot create the mirror ${request.name}`;
-  let refusal: string;
+async function createTruncating(
+  options: CommonOptions,
+  context: CliContext,
+  what: string,
+  given: Request,
+): Promise<Pick<ResponseOf<typeof manageMirrors>, 'mirrors' | 'truncated'>> {
+  const request = { ...given, settings: [...given.settings, { key: 'truncate', value: 'true' }] };
+  const connection = { ...(await readConnection(options, context)), requestTimeout: requestTimeoutMs };
+  const transport = createTransport(connection, what, { returnsErrorsOf: manageMirrors });
+  const sent = { ...request, action: mirrorActions.indexOf('create') };
+  let response: ResponseOf<typeof manageMirrors>;
   try {
-    return { mirror: (await call(options, context, 'create', what, request))[0], truncated: '' };
+    response = await transport.call('any', manageMirrors, sent, { version: 2 });
   } catch (thrown) {
-    if (options.truncate !== true || !(thrown instanceof CliError) || !thrown.message.includes('--truncate'))
-      throw thrown;
-    refusal = thrown.message;
+    if (!(thrown instanceof CliError)) throw thrown;
+    // A broker of an earlier version closes the connection. If the response was lost instead, the mirror exists.
+    return { mirrors: await call(options, context, 'create', what, request), truncated: notCounted };
   }
-  const truncated = refusal.endsWith('nothing would be removed now')
-    ? ''
-    : (/, and to remove (.+)$/.exec(refusal)?.[1] ?? 'an unknown number of records');
-  const settings = [...request.settings, { key: 'truncate', value: 'true' }];
-  // After a lost response, the failback may have begun.
-  const failure = truncated === '' ? what : `${what}, which was to truncate ${truncated}`;
-  return { mirror: (await call(options, context, 'create', failure, { ...request, settings }))[0], truncated };
+  refuseError(what, transport.user, manageMirrors, sent, response);
+  return response;
 }
 
 function defineAlter(command: Command, context: CliContext): void {

@@ -27,7 +27,9 @@ export class MirrorStatus {
     if (this.#last !== undefined && timeMs - this.#last.timeMs < maxAgeMs) return this.#last.mirrors;
     const settings = [{ key: checkRemoteOption, value: 'false' }];
     const request = { action: mirrorActions.indexOf('list'), name: '', settings, topics: [] };
-    const { errorCode, errorMessage, mirrors } = await cluster.call('any', manageMirrors, request, { timeoutMs });
+    // Brokers do not advertise this API, and earlier ones lack version 2.
+    const limits = { timeoutMs, maxVersion: 1 };
+    const { errorCode, errorMessage, mirrors } = await cluster.call('any', manageMirrors, request, limits);
     requireSuccess(errorCode, 'the mirrors', 'Describe', errorMessage);
     this.#last = { timeMs, mirrors: mirrors.map(summarize) };
     return this.#last.mirrors;
