@@ -12,7 +12,7 @@ import {
   type PartitionSettings,
   type ReplicaMemory,
 } from '@streambus/replication';
-import { type Disk, silentLogger } from '@streambus/runtime';
+import { type Disk, type Logger, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, type ManualClock } from '@streambus/runtime/testing';
 import { testSettings } from './settings.ts';
 
@@ -32,6 +32,7 @@ export interface OpenReplicaOptions {
   readonly settings?: PartitionSettings;
   readonly observer?: PartitionDependencies['observer'];
   readonly memory?: ReplicaMemory;
+  readonly logger?: Logger;
 }
 
 /** Makes the room for some replicas. */
@@ -48,7 +49,13 @@ export function createReplicas(): Replicas {
     replicate,
     async open(
       brokerId,
-      { disk = createMemoryDisk({ directories: ['/data'] }), settings = testSettings(), observer, memory } = {},
+      {
+        disk = createMemoryDisk({ directories: ['/data'] }),
+        settings = testSettings(),
+        observer,
+        memory,
+        logger = silentLogger,
+      } = {},
     ) {
       const { partition } = await clock.until(
         openPartition(
@@ -66,7 +73,7 @@ export function createReplicas(): Replicas {
             disk,
             resources: createLogResources({ disk }),
             clock,
-            logger: silentLogger,
+            logger,
             compression: createCompression(),
             ...(observer && { observer }),
             brokers: { find: (id) => ({ brokerEpoch: 10 + id, incarnation: `${id}`, isActive: true }) },

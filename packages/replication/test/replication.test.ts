@@ -1,7 +1,7 @@
 import { encodeRecordBatch } from '@streambus/kafka';
 import type { IsrProposal, LostRecords, Partition } from '@streambus/replication';
 import { delay } from '@streambus/runtime';
-import { createMemoryDisk } from '@streambus/runtime/testing';
+import { createMemoryDisk, createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import {
   createReplicas,
@@ -237,6 +237,26 @@ describe('after a change of leader', () => {
     await catchUp(behind, ahead, 2);
     expect(lost).toEqual([{ endOffset: 0, highWatermark: 2 }]);
     expect(await valuesIn(clock, ahead)).toEqual(['c']);
+  });
+
+  it.each([
+    ['at the cut of a failback is no error', 1, 0],
+    ['below that cut is an error', 2, 1],
+  ])('a truncation %s', async (_name, offset, errors) => {
+    const { clock, open, catchUp } = createReplicas();
+    const logger = createRecordingLogger();
+    const [leader, follower] = [await open(1, { logger }), await open(2, { logger })];
+    leader.becomeLeader(registration());
+    follower.becomeFollower({ leaderEpoch: leader.leaderEpoch, leader: 1 });
+    for (const value of ['a', 'b', 'c']) send(leader, [value]);
+    await clock.settle();
+    await catchUp(leader, follower, 2);
+    leader.becomeLeader(registration({ leaderEpoch: 5, partitionEpoch: 5, cut: { offset: 1, beforeEpoch: 5 } }));
+    await clock.until(leader.whenRoleTaken());
+    follower.becomeFollower({ leaderEpoch: 5, leader: 1, cut: { offset, beforeEpoch: 5 } });
+    await catchUp(leader, follower, 2);
+    expect(await valuesIn(clock, follower)).toEqual(['a']);
+    expect(logger.lines.filter(({ level }) => level === 'error')).toHaveLength(errors);
   });
 });
 

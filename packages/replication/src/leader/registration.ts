@@ -48,6 +48,8 @@ export interface Following {
    * truncation is allowed.
    */
   readonly uncleanEpoch?: number;
+  /** The cut that the leader makes. A truncation to it is intended. */
+  readonly cut?: LogCut | undefined;
 }
 
 /** A broker in the metadata. */

@@ -48,7 +48,8 @@ export interface ReplicaRoleEvents {
   onIsrProposal(proposal: IsrProposal): void;
   onAwaitingEligible(brokerIds: readonly number[]): void;
   onFollowersForgotten(brokerIds: readonly number[]): void;
-  onTruncatedBelowHighWatermark(lost: LostRecords): void;
+  /** @param isIntended - whether only records after a `LogCut` were removed */
+  onTruncatedBelowHighWatermark(lost: LostRecords, isIntended: boolean): void;
 }
 
 /**
@@ -398,7 +399,11 @@ export class ReplicaRoleDriver {
     if (highWatermark < startOffset) this.#highWatermark = startOffset;
     if (highWatermark <= endOffset) return;
     this.#highWatermark = endOffset;
-    this.#parts.events.onTruncatedBelowHighWatermark({ endOffset, highWatermark });
+    const role = this.#role;
+    const cut =
+      role.kind === 'follower' ? role.following.cut : role.kind === 'awaiting' ? role.registration.cut : undefined;
+    const isIntended = cut !== undefined && endOffset >= cut.offset;
+    this.#parts.events.onTruncatedBelowHighWatermark({ endOffset, highWatermark }, isIntended);
   }
 
   /** Replicated records may be truncated only if an unclean election may have lost them. */

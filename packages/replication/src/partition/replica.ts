@@ -122,7 +122,7 @@ export class Replica implements Partition {
         onIsrProposal: (proposal) => this.#onIsrProposal(proposal),
         onAwaitingEligible: (brokerIds) => dependencies.observer?.onAwaitingEligible?.(this, brokerIds),
         onFollowersForgotten: (brokerIds) => dependencies.observer?.onFollowersForgotten?.(this, brokerIds),
-        onTruncatedBelowHighWatermark: (lost) => this.#onLost(lost),
+        onTruncatedBelowHighWatermark: (lost, isIntended) => this.#onLost(lost, isIntended),
       },
     });
     this.#remote = new RemoteLog({
@@ -559,8 +559,9 @@ export class Replica implements Partition {
     else observer.onIsrProposal(this, proposal);
   }
 
-  #onLost(lost: LostRecords): void {
-    this.#logger.error({ ...lost }, 'replicated records were truncated because the leader does not have them');
+  #onLost(lost: LostRecords, isIntended: boolean): void {
+    if (!isIntended)
+      this.#logger.error({ ...lost }, 'replicated records were truncated because the leader does not have them');
     this.#dependencies.observer?.onTruncatedBelowHighWatermark?.(this, lost);
   }
 

@@ -32,6 +32,7 @@ export type ReplicaRole =
       readonly mayBeOutdated: boolean;
       /** {@link Following.uncleanEpoch}. */
       readonly uncleanEpoch?: number;
+      readonly cut?: PartitionRegistration['cut'];
     };
 
 /** The records that a topic must remove before it mirrors another cluster again. */
@@ -64,6 +65,7 @@ export function roleOf(topic: Topic, index: number, state: MetadataState, nodeId
       isBeingAdded,
       mayBeOutdated,
       ...unclean,
+      ...cutOf(topic, index),
     };
   }
   // Below metadata level 1, eligible replicas are listed only while no record can be acknowledged.
