@@ -1,6 +1,7 @@
 import { type Clock, defer } from '@streambus/runtime';
 import { callHandler } from '../closing/current-work.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { awaitEach } from '../handlers/invoke-handler.ts';
 import { warn } from '../handlers/warn.ts';
 import { callSafely, messageOf } from '../options/callbacks.ts';
 import { CallbackTimeouts } from '../reading/callback-timeouts.ts';
@@ -108,10 +109,11 @@ export class Rebalancing {
 
   #callHook(name: string, hook: () => unknown): Promise<void> {
     const { link, onHookError } = this.#dependencies;
+    const call = (): Promise<unknown> => callHandler(link, () => awaitEach(hook()));
     this.#lastHook = this.#lastHook
       .then(async () => {
-        if (this.#isExpired) void callSafely(name, () => callHandler(link, hook));
-        else await this.#timeouts.limit('the hook', this.#timeoutMs, callHandler(link, hook));
+        if (this.#isExpired) void callSafely(name, call);
+        else await this.#timeouts.limit('the hook', this.#timeoutMs, call());
       })
       .catch((thrown: unknown) => {
         warn(new Error(`${name} failed: ${messageOf(thrown)}`, { cause: thrown }));

@@ -46,12 +46,21 @@ export function callSafely<T>(name: string, callback: () => T): T | undefined {
   const warn = (thrown: unknown): void => warnOnce(`${name} threw: ${messageOf(thrown)}`);
   try {
     const result = callback();
-    if (isThenable(result)) result.then(undefined, warn);
+    if (isThenable(result))
+      Promise.resolve(result)
+        .then((value) => catchEach(value, warn))
+        .catch(warn);
+    else catchEach(result, warn);
     return result;
   } catch (thrown) {
     warn(thrown);
     return undefined;
   }
+}
+
+/** A callback may return `items.map(async …)`, whose rejections would otherwise end the process. */
+function catchEach(result: unknown, onRejected: (thrown: unknown) => void): void {
+  if (Array.isArray(result)) for (const each of result) if (isThenable(each)) each.then(undefined, onRejected);
 }
 
 /** Wraps the application's logger, so that it never throws. */

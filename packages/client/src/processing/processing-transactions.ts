@@ -4,6 +4,7 @@ import { closedError } from '../cluster/connections.ts';
 import { GroupConsumer } from '../groups/group-consumer.ts';
 import { acceptGroupOptions, type GroupReadOptions } from '../groups/group-options.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
+import { awaitEach } from '../handlers/invoke-handler.ts';
 import { onAbort } from '../options/on-abort.ts';
 import type { ReceivedRecord, RecordOf } from '../reading/received-record.ts';
 import type { AnyCodec } from '../topics/codec.ts';
@@ -68,7 +69,9 @@ export class ProcessingTransactions {
     options?: TransactionOptions,
   ): Promise<T> {
     checkHandler('transaction', work);
-    return await this.transact(id, (transaction, inputs) => work(this.#extend(id, transaction, inputs)), options);
+    const complete = async (transaction: Transaction, inputs: TransactionInputs): Promise<T> =>
+      (await awaitEach(work(this.#extend(id, transaction, inputs)))) as T;
+    return await this.transact(id, complete, options);
   }
 
   /** Runs a transaction, and afterwards finishes or rewinds the records that it has taken. */
@@ -112,7 +115,7 @@ export class ProcessingTransactions {
         // An earlier call may have created the consumer, with another signal.
         const stopListening = options.signal && onAbort(options.signal, () => void consumer.close());
         return await started
-          .then(() => inputs.process(transaction, consumer, ({ record }) => handler(record)))
+          .then(() => inputs.process(transaction, consumer, ({ record }) => awaitEach(handler(record))))
           .finally(stopListening);
       } catch (thrown) {
         inputs.fail(thrown);

@@ -223,3 +223,48 @@ it('passes on an error that is thrown into a delegating generator, and commits n
   await expect(records.throw(new Error('503'))).rejects.toThrow('503');
   expect((await real.committed(group, name))[0] ?? 0).toBe(0);
 });
+
+it('commits no offset if the handler of process returns a rejected promise in an array', async () => {
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  await cluster.send(name, { value: 'coffee' });
+  const processing = cluster.transaction(unique('id'), (transaction) =>
+    transaction.process(name, { group }, () => [Promise.reject(new Error('503'))]),
+  );
+  await expect(processing).rejects.toThrow('503');
+  expect(await real.committed(group, name)).toEqual({});
+});
+
+it('commits a transaction only after the promises that its function returns in an array', async () => {
+  const [name, cluster] = [await real.topic(), real.connect()];
+  await cluster.transaction(unique('id'), async (transaction) =>
+    ['coffee'].map(async (value) => {
+      await transaction.send(name, { value });
+      await transaction.send(name, { value: 'receipt' });
+    }),
+  );
+  await expect.poll(() => real.values(name)).toEqual(['coffee', 'receipt']);
+});
+
+it('waits for the promises that hooks return in an array', async () => {
+  const [name, cluster] = [await real.topic(), real.connect()];
+  await cluster.send(name, { value: 'coffee' });
+  const events: string[] = [];
+  const hook = (event: string) => (partitions: readonly unknown[]) =>
+    partitions.map(async () => {
+      for (let count = 0; count < 20; count++) await cluster.admin.topics();
+      events.push(event);
+    });
+  const options = { group: unique('g'), onAssigned: hook('loaded'), onRevoked: hook('saved') };
+  const consumer = cluster.run(name, options, () => events.push('handled'));
+  await expect.poll(() => events).toContain('handled');
+  await consumer.close();
+  expect(events).toEqual(['loaded', 'handled', 'saved']);
+});
+
+it('turns a rejected promise that onError returns in an array into a warning', async () => {
+  const [name, cluster, warnings] = [await real.topic(), real.connect(), collectWarnings()];
+  await cluster.send(name, { value: 'coffee' });
+  const onError = async () => [Promise.reject(new Error('the log is full'))];
+  cluster.runBatches(name, { group: unique('g'), onError }, () => Promise.reject(new NonRetryableError('invalid')));
+  await expect.poll(() => warnings).toContain('onError threw: the log is full');
+});
