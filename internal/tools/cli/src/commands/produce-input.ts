@@ -47,7 +47,7 @@ export async function readRecords(
 ): Promise<void> {
   if (stop.aborted) return;
   const { name } = input;
-  const { read, end } = createRecordReader(options, options.encode);
+  const { read, end } = createRecordReader(options, options.encode, (text) => warn?.(`${place()} ${text}`));
   const joiner = joinerFor(name, options);
   const keepsBytes = options.binary === true;
   const source = name === '' ? 'stdin' : `the file ${name}`;
@@ -146,7 +146,11 @@ interface RecordReader {
 }
 
 /** @throws CliError for options that cannot be combined */
-export function createRecordReader(options: RecordOptions, encode: EncodeRecord = (record) => record): RecordReader {
+export function createRecordReader(
+  options: RecordOptions,
+  encode: EncodeRecord = (record) => record,
+  warn?: (text: string) => void,
+): RecordReader {
   const { fromJson, csv, key, keyField, keySeparator, partition } = options;
   requireOne([
     fromJson && '--from-json',
@@ -160,7 +164,7 @@ export function createRecordReader(options: RecordOptions, encode: EncodeRecord 
     keyField && '--key-field',
   ]);
   if (options.null !== undefined && (fromJson || csv)) requireOne([fromJson ? '--from-json' : '--csv', '--null']);
-  const csvReader = csv === true ? createCsvReader() : undefined;
+  const csvReader = csv === true ? createCsvReader(warn) : undefined;
   const text = csvReader?.read ?? (fromJson === true ? readJsonLine : createTextReader(toNotation(options)));
   const keyed = keyField === undefined ? text : withKeyField(text, keyField);
   const common = (options.header ?? []).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);

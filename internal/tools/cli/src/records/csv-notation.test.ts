@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createCsvReader } from './csv-notation.ts';
 
-function readAll(text: string): readonly unknown[] {
-  const { read, end } = createCsvReader();
+function readAll(text: string, warn?: (text: string) => void): readonly unknown[] {
+  const { read, end } = createCsvReader(warn);
   const records = text.split('\n').map((line) => read(Buffer.from(line)));
   end();
   return records.flatMap((record) => (record === undefined ? [] : JSON.parse(String(record.value))));
@@ -38,9 +38,27 @@ it.each([
   ['Amount (EUR, net, VAT)\tid\n1\t7', 'fits the separator "\\t"'],
   ['Name, first|id\nLee, Ann|1', 'fits the separator "|"'],
   ['id,kind (a|b|c)\n1,a', 'put the line sep=, or sep=| above'],
+  ['Sales\nid;name\n1;a', 'a table with the separator ";" below a title'],
+  ['Sales, Q1\nname;price\ntea;2,5', 'a table with the separator ";" below a title'],
+  ['Sales\n\nname\tday\ntea\t2026-03-14', 'put the line sep=, above "Sales"'],
+  ['Sales\nExported by Ann\nid;name\n1;a', 'below a title'],
+  ['Sales; Q1\nid,name\n1,a', 'a table with the separator "," below a title'],
   ['id,note\n1,a\nid,note\n2,b', 'repeats the header'],
   ['id\n1\n\ufeffid\n2', 'begins another file'],
 ])('refuses %j', (text, message) => expect(() => readAll(text)).toThrow(message));
+
+it.each([
+  ['tags\na|b\nc|d', 1],
+  ['sizes\n1;2\n3;4', 1],
+  ['sep=,\ntags\na|b\nc|1', 0],
+  ['tags\na|b\nc|d|1', 0],
+  ['id,tags,note\nx,a|b|c\ny,d|1|f', 0],
+  ['name\nAnn\n7', 0],
+])('reads the lists in the cells of %j, with %i warnings of a title', (text, count) => {
+  const warnings: string[] = [];
+  expect(readAll(text, (warning) => warnings.push(warning))).toHaveLength(2);
+  expect(warnings).toHaveLength(count);
+});
 
 it('names the row of a stray quote in a large file', () => {
   const text = `id,note\n7,"open\n${'8,an ordinary row with an empty "" cell\n'.repeat(100_000)}`;

@@ -6,6 +6,9 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 /** Export-Csv of Windows PowerShell writes the type of its objects above the header. */
 const typeLine = /^#TYPE [\w.`]+(?:[#+][^,;\t|]*)?$/;
 
+/** How far below the first line a table is looked for, in case that line is a title. */
+const maxLeadingRows = 10;
+
 const notUtf8 = 'is not UTF-8 text; save the file as "CSV UTF-8", or convert it with iconv';
 const mixedLineEnds = 'mixes the line ends CR and LF; save the file with one of them';
 const asFiles = 'name several files as arguments instead of concatenating them';
@@ -31,13 +34,14 @@ export interface CsvReader {
 /**
  * Makes a JSON object of each row, with the fields of the header. Every value is text, so that `0012` and long ids stay as they are. Spreadsheets separate
  * columns by commas, semicolons, tabs or bars; the header shows which.
+ * @param warn is told of a row that may be misread, in the words of the errors
  */
-export function createCsvReader(): CsvReader {
+export function createCsvReader(warn?: (text: string) => void): CsvReader {
   /** The lines of a row that has not ended, because a quote is open. */
   const pending: string[] = [];
   let declared: string | undefined;
   let header: Header | undefined;
-  let isFirstRow = true;
+  const leadingRows: string[] = [];
   /** @returns whether the text is a line above the header that describes the file */
   const readPreamble = (text: string): boolean => {
     if (header !== undefined || declared !== undefined) return false;
@@ -51,8 +55,13 @@ export function createCsvReader(): CsvReader {
     if (header === undefined) rejectOtherText(text);
     else if (text.startsWith('\ufeff')) throw new Error(`begins another file; ${asFiles}`);
     else if (hasSeveralRows(header, text)) throw new Error(mixedLineEnds);
-    else if (isFirstRow && declared === undefined) rejectOtherSeparator(header, text);
+    else if (leadingRows.length === 0 && declared === undefined) rejectOtherSeparator(header, text);
     return splitRow(text, header?.separator ?? declared ?? separatorOf(text), header?.isPadded === true);
+  };
+  const checkLeadingRow = (known: Header, text: string): void => {
+    if (declared !== undefined || leadingRows.length === maxLeadingRows) return;
+    leadingRows.push(text);
+    checkForTitle(known, leadingRows, warn);
   };
   return {
     read(line) {
@@ -81,7 +90,7 @@ export function createCsvReader(): CsvReader {
         header = readHeader(text, declared ?? separatorOf(text), fields);
         return undefined;
       }
-      isFirstRow = false;
+      checkLeadingRow(header, text);
       if (text === header.text && fields.length > 1) throw new Error(`repeats the header; ${asFiles}`);
       return { key: null, headers: [], value: Buffer.from(JSON.stringify(toObject(header.names, fields))) };
     },
@@ -142,6 +151,28 @@ function rejectOtherSeparator({ text, separator }: Header, firstRow: string): vo
   if (rival === undefined) return;
   const choices = `sep=${rival} or sep=${separator}`.replace('\t', '<TAB>');
   throw new Error(`also fits the separator ${JSON.stringify(rival)}; put the line ${choices} above the header`);
+}
+
+/**
+ * A title hides the separator of the table below it, whose rows then end up in the first column. A single column of lists such as `a|b` looks the same,
+ * so only a row of names above a row with a number is refused.
+ */
+function checkForTitle(header: Header, rows: readonly string[], warn: ((text: string) => void) | undefined): void {
+  const [first, second] = rows.slice(-2);
+  if (first === undefined || second === undefined) return;
+  const separator = separatorOf(first);
+  const columns = countColumns(first, separator);
+  if (separator === header.separator || columns === 1 || countColumns(second, separator) !== columns) return;
+  // Only the first two rows of a table are checked.
+  if (rows.slice(0, -2).some((row) => countColumns(row, separator) === columns)) return;
+  if (countColumns(first, header.separator) > 1) return;
+  const cellsOf = (row: string): readonly string[] => row.replaceAll('"', '').split(separator);
+  const hasNames = cellsOf(first).every((cell) => /^ *\p{L}/u.test(cell));
+  const hasNumber = cellsOf(second).some((cell) => /^ *-?\d[\d.,:/ -]*$/.test(cell));
+  const declaration = `sep=${header.separator}`.replace('\t', '<TAB>');
+  const text = `looks like a row of a table with the separator ${JSON.stringify(separator)} below a title; remove the title, or put the line ${declaration} above ${JSON.stringify(header.text.slice(0, 40))} if that is the header`;
+  if (hasNames && hasNumber) throw new Error(text);
+  warn?.(text);
 }
 
 /** The separator that the header has most often outside of quotes. */

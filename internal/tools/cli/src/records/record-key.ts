@@ -22,7 +22,7 @@ function keyOf(value: Buffer | null, field: string): Pick<RecordContent, 'key' |
     throw new Error(`is not JSON with the key field ${field} (${toError(thrown).message})`);
   }
   if (typeof parsed !== 'object' || parsed === null || !Object.hasOwn(parsed, field)) {
-    throw new Error(`has no field ${field} for the key`);
+    throw new Error(`has no field ${field} for the key${explainMissing(parsed, field)}`);
   }
   const key = (parsed as Readonly<Record<string, unknown>>)[field];
   if (key === null) return { key };
@@ -32,6 +32,12 @@ function keyOf(value: Buffer | null, field: string): Pick<RecordContent, 'key' |
     throw new Error(`is not UTF-8 text in its key field ${field}; convert the input with iconv`);
   if (!text.isWellFormed()) throw new Error(`has a lone surrogate in its key field ${field}`);
   return { key: Buffer.from(text), isKeyString: typeof key === 'string' };
+}
+
+function explainMissing(parsed: unknown, field: string): string {
+  if (Array.isArray(parsed)) return ", because it is an array; jq -c '.[]' writes each element on its own line";
+  const similar = Object.keys(parsed ?? {}).find((name) => name.toLowerCase() === field.toLowerCase());
+  return similar === undefined ? '' : `; did you mean ${similar}?`;
 }
 
 /** A number that a double may round stays as it is written, so that different keys do not become the same. */
