@@ -13,6 +13,7 @@ import { linkFile } from './link.ts';
 import { findOptions, interpretOptions } from './options.ts';
 import { parseProto } from './parse.ts';
 import { checkLiteRules, checkRules } from './rules.ts';
+import { recoverTags } from './stored-tags.ts';
 import { Symbols } from './symbols.ts';
 
 export interface CompiledFile {
@@ -69,10 +70,11 @@ export function formatSource(source: string): string {
   return isValid ? formatProto(proto) : source;
 }
 
-/** Encodes a descriptor, without the options of a stored schema that could not be interpreted. */
+/** Encodes a descriptor, without the options of a stored schema that could not be interpreted, except for tags. */
 export function serialize(proto: FileDescriptorProto): Uint8Array {
   const { clone, toBinary, FileDescriptorProtoSchema } = library();
   const copy = clone(FileDescriptorProtoSchema, proto);
+  for (const { options } of findOptions(copy)) recoverTags(options);
   removeUninterpreted(copy);
   return toBinary(FileDescriptorProtoSchema, copy);
 }
@@ -126,7 +128,7 @@ class Compiler {
 
   compile(
     source: string,
-    needsMeta: boolean = this.#isLenient && /\(\.?confluent\./.test(source),
+    needsMeta: boolean = this.#isLenient && /\([\s.]*confluent\s*\./.test(source),
   ): Pick<CompiledFile, 'proto' | 'file' | 'registry'> {
     const report = this.#isLenient ? ignore : refuseSchema;
     const proto = parseProto(source, report);

@@ -47,8 +47,10 @@ export function parseOptionList(tokens: Tokens, target: { options?: Options | un
   tokens.skipIfMalformed(']', () => {
     const list: UninterpretedOption[] = [];
     tokens.expect('[');
-    do list.push(parseOption(tokens));
-    while (tokens.takeIf(','));
+    do {
+      if (list.length > 0 && tokens.next === ']') tokens.report('the name of an option is expected, not ]');
+      else list.push(parseOption(tokens));
+    } while (tokens.takeIf(','));
     tokens.expect(']');
     addOptions(target, schema, list);
   });

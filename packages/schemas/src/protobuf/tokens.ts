@@ -97,6 +97,10 @@ export class Tokens {
   /** Reads the value of an option, and returns its text without comments. */
   value(): string {
     if (this.next === '{') return this.#rest('}');
+    if (this.next === '[') {
+      this.report('a value is expected, not [');
+      return this.#rest(']');
+    }
     const taken = [this.take()];
     const [first = ''] = taken;
     if (first === '-') taken.push(this.take());

@@ -1,4 +1,5 @@
 import { create, createFileRegistry, fromBinary, toBinary } from '@bufbuild/protobuf';
+import { BinaryReader } from '@bufbuild/protobuf/wire';
 import { FileDescriptorProtoSchema, file_google_protobuf_descriptor } from '@bufbuild/protobuf/wkt';
 import { describe, expect, it } from 'vitest';
 import { ProtobufSchema } from '../../src/index.ts';
@@ -161,4 +162,40 @@ describe('imports', () => {
       new ProtobufSchema('syntax = "proto3"; import "2999.proto"; message M { M2999 m = 1; }', references).typeName,
     ).toBe('M');
   });
+});
+
+describe("tags in a stored file with options that only Confluent's parser accepts", () => {
+  const meta = '(confluent.field_meta)';
+
+  it.each([
+    `${meta} = { doc: "tags" }, ${meta} = { tags: ["A", "B"] }`,
+    `${meta} = { tags: "A" }, ${meta} = { tags: "B" }`,
+    `${meta}.tags = ["A", "B"]`,
+    `${meta} = { tags: ["A", "B",] }`,
+    `${meta} = { tags: [A, B] }`,
+    `${meta} = { params: [{ key: "scale", value: 2 }], tags: ["A", "B"] }`,
+    `${meta} = { tags: ["A", "B"], unknown: { tags: "C" } }`,
+    `${meta} = { doc: "\\d", tags: ["A", "B"] }`,
+    `${meta}.tags = "A", ${meta}.tags = "B", ${meta}.unknown = "C"`,
+    `${meta} = { tags: ["A", "B"] },`,
+    `${meta} = { tags: ["A", "B"] }, (other) = [1, 2]`,
+    '( confluent.field_meta ) = { tags: ["A", "B"] }',
+    'confluent.field_meta = { tags: ["A", "B"] }',
+  ])('are in its descriptor: %s', (options) => {
+    const text = `syntax = "proto3"; message M { string n = 1 [${options}]; }`;
+    for (const form of [text, stored(text).text, stored(text).normalized])
+      expect(tagsOf(stored(form))).toEqual(new Set(['A', 'B']));
+  });
+
+  function tagsOf(schema: ProtobufSchema): Set<string> {
+    const parts = descriptorOf(schema).messageType[0]?.field[0]?.options?.$unknown ?? [];
+    const tags = new Set<string>();
+    for (const { data } of parts.filter(({ no }) => no === 1088)) {
+      for (const reader = new BinaryReader(new BinaryReader(data).bytes()); reader.pos < reader.len; ) {
+        const [[number], value] = [reader.tag(), reader.string()];
+        if (number === 3) tags.add(value);
+      }
+    }
+    return tags;
+  }
 });
