@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
+import { latestMetadataLevel } from '@streambus/metadata';
 import { nodeClock } from '@streambus/runtime/node';
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createMemorySchemaLog } from '../src/index.ts';
 import { RegistryState } from '../src/state/state.ts';
-import { startTestRegistry } from './test-registry.ts';
+import { startTestRegistry, type TestRegistry } from './test-registry.ts';
 
 const guid = '0f8fad5b-d9cb-469f-a165-70867728950e';
 const rule = (name: string) => ({ name, kind: 'TRANSFORM', mode: 'WRITE', type: 'CEL' });
@@ -132,4 +133,64 @@ it('assigns no id or version beyond 32 bits', async () => {
   await send('POST', '/subjects/a/versions', { schema: '"int"', id: 2 ** 31 - 1 });
   const { body } = await send('POST', '/subjects/b/versions', { schema: '"long"' });
   expect(body).toMatchObject({ error_code: 42205, message: expect.stringContaining('2147483647') });
+});
+
+describe("the property confluent:version, which Java's deserializers take for the number of a version", () => {
+  const metadataOf = (version: number) => ({ properties: { owner: 'shop', 'confluent:version': `${version}` } });
+  const versions = ['"int"', '"long"', '"int"'].map((schema, index) => ({
+    schema,
+    id: index + 11,
+    version: index + 1,
+    metadata: metadataOf(index + 1),
+  }));
+
+  async function mirror(): Promise<TestRegistry> {
+    const records = versions.map((value) => ({
+      key: Buffer.from(JSON.stringify({ keytype: 'SCHEMA', subject: 'a', version: value.version, magic: 1 })),
+      value: Buffer.from(JSON.stringify(value)),
+    }));
+    return await startTestRegistry({ log: createMemorySchemaLog(nodeClock, records) });
+  }
+
+  async function copy(metadataLevel = latestMetadataLevel): Promise<TestRegistry> {
+    const test = await startTestRegistry({ metadataLevel: () => metadataLevel });
+    await test.send('PUT', '/mode/a', { mode: 'IMPORT' });
+    for (const version of [...versions, ...versions])
+      expect(await test.send('POST', '/subjects/a/versions', version)).toMatchObject({ status: 200 });
+    await test.send('DELETE', '/mode/a');
+    return test;
+  }
+
+  describe.each([
+    ['mirrored', mirror],
+    ['imported', () => copy()],
+  ])('of %s versions', (_, start) => {
+    it('selects its version', async () => {
+      const { send } = await start();
+      for (const { schema, metadata, version } of versions) {
+        expect((await send('POST', '/subjects/a?deleted=true', { schema, metadata })).body).toMatchObject({ version });
+        const path = `/subjects/a/metadata?key=confluent:version&value=${version}`;
+        expect((await send('GET', path)).body).toMatchObject({ version });
+      }
+    });
+
+    it('does not make a registration a new version', async () => {
+      const { send } = await start();
+      const { body } = await send('POST', '/subjects/a/versions', { schema: '"long"', metadata: metadataOf(2) });
+      expect(body).toMatchObject({ id: 12, version: 2 });
+    });
+
+    it('reaches neither later versions nor other subjects', async () => {
+      const { send } = await start();
+      await send('POST', '/subjects/a/versions', { schema: '"double"' });
+      await send('POST', '/subjects/b/versions', { schema: '"long"', metadata: metadataOf(2) });
+      for (const path of ['/subjects/a/versions/4', '/subjects/b/versions/1'])
+        expect((await send('GET', path)).body).toHaveProperty('metadata', { properties: { owner: 'shop' } });
+    });
+  });
+
+  it('is not imported while older brokers would pass it on to later versions', async () => {
+    const { send } = await copy(13);
+    expect((await send('GET', '/schemas/ids/11')).body).toHaveProperty('metadata', { properties: { owner: 'shop' } });
+  });
 });

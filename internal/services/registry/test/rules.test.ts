@@ -248,3 +248,17 @@ it('returns the type and the references with a schema that inherits rules, becau
   const sent = { schemaType: 'JSON', schema: '{"$ref": "id.json"}', references };
   expect((await send('POST', '/subjects/orders/versions', sent)).body).toMatchObject({ ...sent, ruleSet });
 });
+
+it("finds a record's own version when a later one only adds rules, so that consumers migrate the record", async () => {
+  const { send } = await startTestRegistry();
+  const first = { schema: '"int"' };
+  const second = { ...first, metadata: { properties: { unit: 'cent' } } };
+  const third = { ...second, ruleSet: { migrationRules: [{ name: 'toCents', mode: 'UPGRADE', type: 'JSONATA' }] } };
+  const lookUp = async (sent: object, query = '') => (await send('POST', `/subjects/prices${query}`, sent)).body;
+  for (const sent of [first, second, third]) await send('POST', '/subjects/prices/versions', sent);
+  for (const [index, sent] of [first, second, third].entries())
+    expect(await lookUp(sent)).toMatchObject({ version: index + 1 });
+  await send('DELETE', '/subjects/prices/versions/1');
+  expect(await lookUp(first, '?deleted=true')).toMatchObject({ version: 1 });
+  expect(await lookUp(first)).toMatchObject({ version: 3 });
+});

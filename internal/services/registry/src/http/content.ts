@@ -1,6 +1,7 @@
 import type { SchemaType } from '@streambus/schemas';
 import { isObject } from '../base/json.ts';
 import { refuse } from '../base/registry-error.ts';
+import { versionProperty } from '../state/extras.ts';
 import type { Metadata, Rule, RuleSet, SchemaContent, VersionReference } from '../state/model.ts';
 import { ruleKinds } from '../state/model.ts';
 import { Body, readText } from './body.ts';
@@ -45,7 +46,7 @@ export function readMetadata(body: Body | undefined): Metadata | undefined {
   const tags = readMap(body, 'tags', (value, key) => readTexts(value, `the tags of ${key}`));
   const all = readMap(body, 'properties', (value, key) => readText(value, `the property ${key}`));
   // Registries add this property to their responses, and clients send it back.
-  const { 'confluent:version': _version, ...properties } = all;
+  const { [versionProperty]: _version, ...properties } = all;
   const sensitive = body.list('sensitive', (item) => readText(item, 'sensitive')) ?? [];
   const metadata = {
     ...(Object.keys(tags).length === 0 ? {} : { tags }),
@@ -53,6 +54,12 @@ export function readMetadata(body: Body | undefined): Metadata | undefined {
     ...(sensitive.length === 0 ? {} : { sensitive: [...new Set(sensitive)] }),
   };
   return Object.keys(metadata).length === 0 ? undefined : metadata;
+}
+
+/** The property that {@link readMetadata} leaves out. */
+export function readVersionProperty(body: Body): string | undefined {
+  const value = body.object('metadata')?.object('properties')?.value(versionProperty);
+  return value === undefined ? undefined : readText(value, `the property ${versionProperty}`);
 }
 
 function readTexts(value: unknown, name: string): readonly string[] {

@@ -1,3 +1,4 @@
+import { withoutVersionProperty } from '../state/extras.ts';
 import type { Config, Metadata, RuleSet, SchemaContent } from '../state/model.ts';
 import { ruleKinds } from '../state/model.ts';
 
@@ -8,7 +9,7 @@ import { ruleKinds } from '../state/model.ts';
 export function addExtras(content: SchemaContent, latest: SchemaContent | undefined, config: Config): SchemaContent {
   const metadata = mergeMetadata([
     config.defaultMetadata,
-    content.metadata ?? latest?.metadata,
+    content.metadata ?? withoutVersionProperty(latest?.metadata),
     config.overrideMetadata,
   ]);
   const ruleSet = mergeRules([config.defaultRuleSet, content.ruleSet ?? latest?.ruleSet, config.overrideRuleSet]);

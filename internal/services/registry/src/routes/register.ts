@@ -2,11 +2,13 @@ import { KeyedQueues } from '../base/keyed-queues.ts';
 import { escapeInTurns } from '../base/long-text.ts';
 import { refuse } from '../base/registry-error.ts';
 import type { Body } from '../http/body.ts';
+import { readVersionProperty } from '../http/content.ts';
 import type { Route, RouteRequest } from '../http/router.ts';
 import type { Commit } from '../log/log-reader.ts';
 import type { RegistryCaller } from '../ports/request.ts';
 import { maxSchemaRecordBytes, type SchemaRecord } from '../ports/schema-log.ts';
 import { checkFaultless, extrasOf, type GivenSchema, normalize, type Scope } from '../schemas/catalog.ts';
+import { versionProperty } from '../state/extras.ts';
 import { findByGuid, guidOf } from '../state/guid.ts';
 import type { SchemaContent, StoredSchema, Version } from '../state/model.ts';
 import { reservationRecord, schemaRecord } from '../state/records.ts';
@@ -30,6 +32,8 @@ interface Registration {
   readonly version: number | undefined;
   /** Used only in mode IMPORT. */
   readonly guid: string | undefined;
+  /** The value of {@link versionProperty}, which `given` lacks. Used only in lookups and in mode IMPORT. */
+  readonly statedVersion: string | undefined;
 }
 
 /** A version, with what is not enforced if it is new. */
@@ -43,6 +47,8 @@ const maxAttempts = 20;
 const maxNumber = 0x7fffffff;
 /** The first metadata level at which all brokers parse the features that `findLevel14Feature` looks for. */
 const allSchemasFromLevel = 14;
+/** Below this level, a broker may pass {@link versionProperty} on to later versions. */
+const versionPropertyFromLevel = 14;
 
 /** Registers schemas, and finds registered ones by their content. */
 class Registrations {
@@ -75,6 +81,7 @@ class Registrations {
       id: readNumber(body, 'id'),
       version: readNumber(body, 'version'),
       guid: body.text('guid')?.toLowerCase(),
+      statedVersion: readVersionProperty(body),
     };
   }
 
@@ -225,14 +232,25 @@ class Registrations {
     };
   }
 
-  async #planImport({ subject, given, guid }: Registration, id: number): Promise<() => StoredSchema | undefined> {
+  async #planImport(registration: Registration, id: number): Promise<() => StoredSchema | undefined> {
+    const { subject, given, guid } = registration;
     const scope = scopeOf(this.#services, subject);
     const context = scope.state.context(scope.context);
     const known = context.get(id)?.schema;
     if (known !== undefined && !(await this.#services.catalog.isExactly(scope, given, known)))
       refuse('NOT_PERMITTED', `another schema has the id ${id}`);
-    const schema = known ?? { ...given.content, id, guid: await this.#importGuid(scope, given, guid) };
+    const schema = known ?? {
+      ...this.#importedContent(registration),
+      id,
+      guid: await this.#importGuid(scope, given, guid),
+    };
     return () => (context.get(id)?.schema === known ? schema : undefined);
+  }
+
+  #importedContent({ given: { content }, statedVersion }: Registration): SchemaContent {
+    if (statedVersion === undefined || this.#services.metadataLevel() < versionPropertyFromLevel) return content;
+    const properties = { ...content.metadata?.properties, [versionProperty]: statedVersion };
+    return { ...content, metadata: { ...content.metadata, properties } };
   }
 
   /** Records may name their schema by the GUID that it had in the source registry. */
@@ -266,6 +284,18 @@ class Registrations {
       refuse('INVALID_SCHEMA', `the next version of subject "${subject}" is ${next}, and the request wants ${version}`);
     return version;
   }
+}
+
+/**
+ * Prefers a version with exactly the metadata and rules that were sent. Deserializers look up the schema of a record to
+ * learn its version, and would skip the migration rules of a later one with the same text.
+ */
+function selectVersion(found: readonly Version[], { given, statedVersion }: Registration): Version | undefined {
+  const extras = extrasOf(given.content);
+  const exact = found.filter(({ schema }) => extrasOf(schema) === extras);
+  const stated = exact.filter(({ schema }) => schema.metadata?.properties?.[versionProperty] === statedVersion);
+  const best = [stated, exact].find(({ length }) => length > 0) ?? found;
+  return best.find(({ isDeleted }) => !isDeleted) ?? best[0];
 }
 
 function checkNumbers({ subject, version, schema }: Omit<Version, 'timestampMs'>): void {
@@ -329,8 +359,10 @@ export function registerRoutes(services: Services): readonly Route[] {
         const { query } = request;
         const subject = targetSubject(services, request);
         findSubject(services, subject, query.flag('deleted'));
-        const found = await registrations.lookUp(await registrations.read(request, false));
-        const version = found.find(({ isDeleted }) => !isDeleted) ?? (query.flag('deleted') ? found[0] : undefined);
+        const registration = await registrations.read(request, false);
+        const found = await registrations.lookUp(registration);
+        const visible = query.flag('deleted') ? found : found.filter(({ isDeleted }) => !isDeleted);
+        const version = selectVersion(visible, registration);
         if (version === undefined) refuse('SCHEMA_NOT_FOUND', `subject "${subject}" does not have this schema`);
         return json(await describeVersion(services.catalog, scopeOf(services, subject), version, request));
       },

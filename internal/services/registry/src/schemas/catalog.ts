@@ -1,7 +1,7 @@
 import { type CompatibilityLevel, SchemaError, type SchemaReference, type VersionProblem } from '@streambus/schemas';
 import { RegistryError, refuse } from '../base/registry-error.ts';
 import type { Context } from '../state/context.ts';
-import { metadataIdentity, rulesIdentity } from '../state/extras.ts';
+import { metadataIdentity, rulesIdentity, versionProperty } from '../state/extras.ts';
 import type { Metadata, RuleSet, SchemaContent, StoredSchema, Version, VersionReference } from '../state/model.ts';
 import type { RegistryState } from '../state/state.ts';
 import { contextOf, subjectInContext } from '../state/subject-name.ts';
@@ -144,9 +144,10 @@ export class Catalog {
     return [];
   }
 
-  /** The schema of a context with exactly this content. */
+  /** The schema of a context with exactly this content, unless its metadata ties it to a version number. */
   async findSchema(scope: Scope, given: GivenSchema): Promise<StoredSchema | undefined> {
     for (const { schema } of (await this.#indexed(scope)).similar(given.wordSum)) {
+      if (schema.metadata?.properties?.[versionProperty] !== undefined) continue;
       if (await this.isExactly(scope, given, schema)) return schema;
     }
     return undefined;

@@ -13,14 +13,28 @@ export function withRuleDefaults(ruleSet: RuleSet): RuleSet {
 
 /** Equal for rule sets that differ only in defaults, empty values and the order of tags. */
 export function rulesIdentity(ruleSet: RuleSet | undefined): string {
-  return stableText(ruleSet === undefined ? null : mapRules(ruleSet, canonicalRule));
+  return stableText(mapRules(ruleSet ?? {}, canonicalRule));
 }
 
-/** Equal for metadata that differs only in the order of its sets. */
-export function metadataIdentity(metadata: Metadata | undefined): string {
-  if (metadata === undefined) return stableText(null);
+/**
+ * Confluent's registry writes the number of a version into this property. Java's deserializers select migration rules
+ * by it, so no other version may get it.
+ */
+export const versionProperty = 'confluent:version';
+
+/** @returns undefined if nothing else is left */
+export function withoutVersionProperty(metadata: Metadata | undefined): Metadata | undefined {
+  if (metadata?.properties?.[versionProperty] === undefined) return metadata;
+  const { [versionProperty]: _version, ...properties } = metadata.properties;
+  const parts = Object.entries({ ...metadata, properties }).filter(([, part]) => part !== null && !isEmpty(part));
+  return parts.length === 0 ? undefined : Object.fromEntries(parts);
+}
+
+/** Equal for metadata that differs only in the order of its sets and in {@link versionProperty}. */
+export function metadataIdentity(stored: Metadata | undefined): string {
+  const metadata = withoutVersionProperty(stored) ?? {};
   const tags = Object.entries(metadata.tags ?? {}).map(([path, names]) => [path, sortSet(names)]);
-  return stableText({ ...metadata, tags: Object.fromEntries(tags), sensitive: sortSet(metadata.sensitive) });
+  return stableText([Object.fromEntries(tags), metadata.properties ?? {}, sortSet(metadata.sensitive ?? [])]);
 }
 
 function mapRules(ruleSet: RuleSet, map: (rule: Rule) => object): RuleSet {

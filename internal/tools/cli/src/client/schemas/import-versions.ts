@@ -55,7 +55,7 @@ async function findDifference(
   other: RegisteredVersion,
 ): Promise<string | undefined> {
   if (other.id !== version.id) return `the id ${other.id}`;
-  if (other.schema !== version.schema && !(await hasSchema(target, version))) return 'another schema';
+  if (other.schema !== version.schema && !(await hasSchema(target, version, other))) return 'another schema';
   const [wanted, found] = [partsOf(version), partsOf(other)];
   const part = (['references', 'rules', 'tags'] as const).find((name) => !isDeepStrictEqual(wanted[name], found[name]));
   return part && `other ${part}`;
@@ -77,10 +77,15 @@ function partsOf(version: RegisteredVersion): Readonly<Record<'references' | 'ru
 }
 
 /** Whether a registry has a schema with its id, perhaps written in another way. */
-async function hasSchema(target: RegistryClient, version: RegisteredVersion): Promise<boolean> {
+async function hasSchema(
+  target: RegistryClient,
+  version: RegisteredVersion,
+  other: RegisteredVersion,
+): Promise<boolean> {
   const { subject, id, schema, schemaType, references } = version;
   try {
-    const body = { schema, schemaType, references };
+    // Several versions may have this schema, and differ only in their metadata and rules.
+    const body = { schema, schemaType, references, metadata: other.metadata, ruleSet: other.ruleSet };
     return (await target.ask<{ readonly id: number }>('POST', `${subjectPath(subject)}?deleted=true`, body)).id === id;
   } catch (thrown) {
     if (thrown instanceof RefusedRequest) return false;
