@@ -1,4 +1,4 @@
-import type { ConfigValues } from '@streambus/metadata';
+import { type ConfigValues, isQueue } from '@streambus/metadata';
 import { neededSegments, type StoredSegment, segmentBytes } from '../format/needed-segments.ts';
 import { partitionKey, type SavedPosition } from '../format/positions.ts';
 import type { BackupContents, RecentObject } from './backup-contents.ts';
@@ -31,7 +31,8 @@ export function savedPartitions({ metadata, positions, segments }: BackupContent
       const key = partitionKey(topicId, partition);
       const [position, own = []] = [positions.get(key), segments.get(key)];
       const inBackup = position?.startOffset ?? inMetadata ?? own[0]?.name.fromOffset ?? 0;
-      const startOffset = Math.max(inBackup, inMetadata ?? 0);
+      // The start of a queue in the metadata may be past jobs whose copies are not saved yet.
+      const startOffset = isQueue(configs) ? inBackup : Math.max(inBackup, inMetadata ?? 0);
       return {
         key,
         topic,

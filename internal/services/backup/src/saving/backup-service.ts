@@ -1,5 +1,5 @@
 import { transactionsTopicName } from '@streambus/kafka';
-import { type MetadataState, metadataLevel, safeguardsFromLevel } from '@streambus/metadata';
+import { isQueue, type MetadataState, metadataLevel, safeguardsFromLevel } from '@streambus/metadata';
 import { type ObjectStore, requireConditions } from '@streambus/object-store';
 import { defer, delay, reportIfProgrammingError, SerialQueue, toError } from '@streambus/runtime';
 import { cleanBackup } from '../cleaning/clean-backup.ts';
@@ -405,9 +405,12 @@ export class BackupService {
   }
 
   #allLed(): readonly LedPartition[] {
-    const { topicNamesById } = this.#dependencies.metadata();
+    const { topics, topicNamesById } = this.#dependencies.metadata();
     const { led } = this.#dependencies;
-    return Array.from(led()).filter(({ topicId, log }) => topicNamesById.has(topicId) && log.leaderEpoch >= 0);
+    return Array.from(led()).flatMap(({ topicId, log }) => {
+      const topic = topics.get(topicNamesById.get(topicId) ?? '');
+      return topic === undefined || log.leaderEpoch < 0 ? [] : { topicId, log, isQueue: isQueue(topic.configs) };
+    });
   }
 
   /** The partitions that can be saved. A new leader knows what is acknowledged only once its log is replicated. */

@@ -24,6 +24,24 @@ export type SavedLog = Pick<
 export interface LedPartition {
   readonly topicId: string;
   readonly log: SavedLog;
+  /** Default false. */
+  readonly isQueue?: boolean;
+}
+
+/** The offsets of a log's acknowledged records at one moment. */
+export interface SeenOffsets {
+  readonly startOffset: number;
+  /** Exclusive. */
+  readonly untilOffset: number;
+}
+
+/**
+ * The offset below which the backup may drop records. A job queue copies old jobs to the end of its log before
+ * retention removes them, so its start counts only once everything that the log had at that moment is saved.
+ */
+export function droppableOffset({ log, isQueue }: LedPartition, seen: SeenOffsets, savedOffset: number): number {
+  if (isQueue !== true) return log.earliestOffset;
+  return savedOffset >= seen.untilOffset ? seen.startOffset : 0;
 }
 
 /** Leaderships confirmed by the controller. A partitioned broker may wrongly believe that it still leads. */

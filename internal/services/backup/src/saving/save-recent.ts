@@ -6,7 +6,13 @@ import type { SavedPosition } from '../format/positions.ts';
 import { encodeRecentObject, type RecentIndex, type RecordsToSave } from '../format/recent-object.ts';
 import { mayBeCompacted, mayLackTombstones } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
-import { bytesFrom, type ConfirmedLeaders, type LedPartition } from './led-partition.ts';
+import {
+  bytesFrom,
+  type ConfirmedLeaders,
+  droppableOffset,
+  type LedPartition,
+  type SeenOffsets,
+} from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
 
@@ -41,10 +47,9 @@ export interface SaveRecentDependencies {
   readonly onSaved: (bytes: number) => void;
 }
 
-interface Waiting {
+/** A partition with its offsets when the pass began. */
+interface Waiting extends SeenOffsets {
   readonly partition: LedPartition;
-  /** The records that were acknowledged when the pass began. */
-  readonly untilOffset: number;
 }
 
 /**
@@ -57,7 +62,13 @@ export async function saveRecent(
 ): Promise<RecentOutcome> {
   const { state, leaders, heartbeat, signal } = dependencies;
   const { atMs: savedMs, isLeader } = leaders;
-  const all = led.map((partition): Waiting => ({ partition, untilOffset: partition.log.latestOffset ?? 0 }));
+  const all = led.map(
+    (partition): Waiting => ({
+      partition,
+      startOffset: partition.log.earliestOffset,
+      untilOffset: partition.log.latestOffset ?? 0,
+    }),
+  );
   const isWaiting = ({ partition, untilOffset }: Waiting): boolean =>
     (state.positionOf(partition)?.endOffset ?? 0) < untilOffset;
   const isForSegments = ({ partition }: Waiting): boolean => {
@@ -102,7 +113,8 @@ async function saveObject(
   const records: RecordsToSave[] = [];
   const changes = new Map<string, SavedPosition>();
   let [tried, sizeBytes] = [0, 0];
-  for (const { partition, untilOffset } of waiting) {
+  for (const one of waiting) {
+    const { partition, untilOffset } = one;
     if (sizeBytes >= objectBytes) break;
     tried++;
     const key = keyOf(partition);
@@ -117,7 +129,7 @@ async function saveObject(
     sizeBytes += read.chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     changes.set(key, {
       ...position,
-      startOffset: Math.max(position.startOffset, partition.log.earliestOffset),
+      startOffset: Math.max(position.startOffset, droppableOffset(partition, one, read.toOffset)),
       ...(await describeEnd(position, partition.log, read.toOffset)),
       completeMs: read.toOffset >= untilOffset && isLeader(partition) ? savedMs : position.completeMs,
     });

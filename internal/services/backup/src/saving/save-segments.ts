@@ -5,7 +5,7 @@ import { segmentBytes } from '../format/needed-segments.ts';
 import type { SavedPosition } from '../format/positions.ts';
 import { beginResave, mayLackTombstones, type Resave } from './compacted-logs.ts';
 import { describeEnd } from './epoch-mark.ts';
-import { bytesFrom, type LedPartition, type SavedLog } from './led-partition.ts';
+import { bytesFrom, droppableOffset, type LedPartition, type SavedLog, type SeenOffsets } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
 import { type ReadSegment, type ReadSegmentOptions, readSegment } from './segment-reader.ts';
@@ -26,11 +26,9 @@ export interface SaveSegmentDependencies extends ReadSegmentOptions {
   readonly onSaved: (bytes: number) => void;
 }
 
-interface DueSegment {
+interface DueSegment extends SeenOffsets {
   readonly partition: LedPartition;
   readonly position: SavedPosition;
-  /** The records that are acknowledged now. */
-  readonly untilOffset: number;
   readonly nowMs: number;
   /** Set while the log is being saved again from its start. */
   readonly resave: Resave | undefined;
@@ -71,7 +69,8 @@ export async function saveNextSegment(
     const isOld = Math.abs(nowMs - known.segmentsMs) > maxAgeOf(known, log);
     if (isLarge || isAwaited || isOld || isOvertaken || running !== undefined) {
       const isFromStart = position.segmentsEndOffset <= log.logStartOffset && (isRestart || log.settings.compacted);
-      due ??= { partition, position, untilOffset, nowMs, resave: isFromStart ? beginResave(log) : running };
+      const seen = { startOffset: log.earliestOffset, untilOffset };
+      due ??= { partition, position, ...seen, nowMs, resave: isFromStart ? beginResave(log) : running };
     }
   }
   if (due === undefined) return false;
@@ -111,7 +110,7 @@ async function saveSegment(due: DueSegment, dependencies: SaveSegmentDependencie
   if (resave !== undefined && toOffset < untilOffset) state.resaving.set(key, resave);
   else state.resaving.delete(key);
   state.update(key, position.epoch, (latest) => ({
-    startOffset: Math.max(latest.startOffset, log.earliestOffset),
+    startOffset: Math.max(latest.startOffset, droppableOffset(partition, due, toOffset)),
     ...(toOffset > latest.endOffset && end),
     segmentsEndOffset: toOffset,
     segmentsBytes: position.segmentsBytes + bytes.length,

@@ -16,7 +16,7 @@ import { readRecentIndex } from '../format/recent-object.ts';
 import type { Resave } from './compacted-logs.ts';
 import { continuePosition } from './continue-position.ts';
 import { hasOtherHistory } from './epoch-mark.ts';
-import type { ConfirmedLeaders, LedPartition } from './led-partition.ts';
+import { type ConfirmedLeaders, droppableOffset, type LedPartition } from './led-partition.ts';
 
 export interface SavedStateOptions {
   readonly clusterId: string;
@@ -207,9 +207,15 @@ export class SavedState {
   }
 
   #continueFrom(partition: LedPartition, next: SavedPosition): void {
-    const toOffset = this.positionOf(partition)?.endOffset ?? 0;
+    const { startOffset: savedStart = 0, endOffset: toOffset = 0 } = this.positionOf(partition) ?? {};
     if (next.endOffset < toOffset) this.#replaced.push({ partition, fromOffset: next.endOffset, toOffset });
-    const startOffset = Math.max(next.startOffset, partition.log.earliestOffset);
+    const { earliestOffset, latestOffset, logEndOffset } = partition.log;
+    const seen = { startOffset: earliestOffset, untilOffset: latestOffset ?? logEndOffset };
+    // A position that is not complete at any time promises no records, so it need not keep any.
+    const startOffset =
+      next.completeMs === 0
+        ? Math.max(next.startOffset, earliestOffset)
+        : Math.max(savedStart, droppableOffset(partition, seen, next.endOffset));
     this.#positions.set(keyOf(partition), { ...next, startOffset });
   }
 
