@@ -225,3 +225,21 @@ describe('a branch of a union that cannot read all values of the writer', () => 
     expect(reader.decode(writer.encode({ value }), { writer })).toEqual({ value });
   });
 });
+
+it('does not read a record as a namesake from another namespace if the union has its own type', () => {
+  const event = (namespace: string, ...fields: object[]): object => ({
+    type: 'record',
+    name: 'Event',
+    namespace,
+    fields,
+  });
+  const status = (...symbols: string[]): object => ({
+    name: 'status',
+    type: { type: 'enum', name: 'Status', symbols },
+  });
+  const refund = event('refund', { name: 'cents', type: 'int', default: 0 });
+  const reader = field([refund, event('order', status('OPEN'))]);
+  const writer = field([refund, event('order', status('OPEN', 'LOST'))]);
+  const value = { 'order.Event': { status: 'OPEN' } };
+  expect(reader.decode(writer.encode({ value }), { writer })).toEqual({ value });
+});
