@@ -112,6 +112,31 @@ it('ids and references are resolved in the context of the subject', async () => 
   expect(await codecOf(':.eu:payments').decode(bytes, place)).toEqual(value);
 });
 
+it('an alias into another context is followed for the ids that its target has', async () => {
+  const add = async (subject: string, id: number, fields: string): Promise<void> => {
+    const schema = `syntax = "proto3"; message Sum { ${fields} }`;
+    await request('PUT', `/mode/${subject}`, { mode: 'IMPORT' });
+    await request('POST', `/subjects/${subject}/versions`, { id, schemaType: 'PROTOBUF', schema });
+  };
+  await add('other', 9001, 'int32 fee = 1; int32 net = 2;');
+  await add('sums', 9002, 'int32 net = 3; int32 fee = 4;');
+  await add(':.there:sums', 9001, 'int32 net = 1; int32 fee = 2;');
+  await add(':.there:other', 9002, 'int32 fee = 3; int32 net = 4;');
+  const value = { net: 100, fee: 1 };
+  const earlier = await codecOf('sums').encode(value, place);
+  await request('PUT', '/config/sums', { alias: ':.there:sums' });
+  const codec = codecOf('sums');
+  expect(await codec.decode(await codec.encode(value, place), place)).toEqual(value);
+  expect(await codec.decode(earlier, place)).toEqual(value);
+});
+
+it('Protobuf records can be read without a subject for their topic', async () => {
+  const schema = 'syntax = "proto3"; message Named { int32 count = 1; }';
+  await request('POST', '/subjects/Named/versions', { schemaType: 'PROTOBUF', schema });
+  const bytes = await codecOf('Named').encode({ count: 1 }, place);
+  expect(await codecOf('missing').decode(bytes, place)).toEqual({ count: 1 });
+});
+
 it('records of a soft-deleted subject can be read, but not written', async () => {
   await register('retired', { name: 'item', type: 'string' });
   const bytes = await codecOf('retired').encode({ item: 'tea' }, place);

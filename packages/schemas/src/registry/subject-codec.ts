@@ -5,13 +5,7 @@ import { refuseData } from '../base/schema-error.ts';
 import { readFrame, type SchemaId } from '../records/frame.ts';
 import { encodeFramed, openFrame, toDatum } from '../records/framed-record.ts';
 import { assertNoWriteTransforms } from '../records/write-rules.ts';
-import {
-  type AskRegistry,
-  contextPrefixOf,
-  createResponseError,
-  isSchemaResponse,
-  readRegistered,
-} from './registered-schemas.ts';
+import { contextPrefixOf, createResponseError, isSchemaResponse, readRegistered } from './registered-schemas.ts';
 
 export interface SubjectOptions {
   /**
@@ -47,6 +41,9 @@ export interface SubjectCodec<Value> {
 
 type Registered = Awaited<ReturnType<typeof readRegistered>>;
 
+/** Sends a GET request. @param isExpected - checks the response; by default it must be a schema */
+type Ask = (path: string, isExpected?: (body: unknown, path: string) => boolean) => Promise<unknown>;
+
 /**
  * Creates a codec for keys or values from a subject's schema, which is fetched once, for the first record.
  *
@@ -57,15 +54,16 @@ type Registered = Awaited<ReturnType<typeof readRegistered>>;
 export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCodec<Value> {
   const ask = createRegistryRequest(options);
   const context = contextPrefixOf(options.subject ?? '');
-  const known = new Map<string, Promise<Registered>>();
-  const cached = (key: string, load: () => Promise<Registered>): Promise<Registered> => {
-    const reading = known.get(key) ?? load();
+  const known = new Map<string, Promise<unknown>>();
+  const cached = <T>(key: string, load: () => Promise<T>): Promise<T> => {
+    const reading = (known.get(key) as Promise<T> | undefined) ?? load();
     known.set(key, reading);
     // Do not cache failures, because the registry may recover.
     reading.catch(() => known.delete(key));
     return reading;
   };
-  const read = (path: string): Promise<Registered> => cached(path, () => readRegistered(ask, path, context));
+  const read = (path: string, within = context): Promise<Registered> =>
+    cached(path, () => readRegistered(ask, path, within));
   const latestPath = ({ topic, part }: RecordPlace): string =>
     `/subjects/${encodeURIComponent(options.subject ?? `${topic}-${part}`)}/versions/latest`;
   // Records outlive a soft delete of their subject.
@@ -78,8 +76,18 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     );
   // Each context has its own ids.
   const idQuery = context === '' ? '' : `?subject=${encodeURIComponent(options.subject ?? '')}`;
-  const written = async (id: SchemaId): Promise<Schema> =>
-    (await read(typeof id === 'number' ? `/schemas/ids/${id}${idQuery}` : `/schemas/guids/${id}`)).schema;
+  const written = async (id: SchemaId, place: RecordPlace): Promise<Schema> => {
+    if (typeof id !== 'number') return (await read(`/schemas/guids/${id}`)).schema;
+    const path = latestPath(place);
+    const target = await cached(`target ${path}`, () => findTarget(ask, path));
+    // An alias can lead into another context. Records from before the alias have the ids of its own context.
+    if (target !== undefined && contextPrefixOf(target) !== context) {
+      const query = `?subject=${encodeURIComponent(target)}`;
+      if (await cached(`has ${id}${query}`, () => hasId(ask, target, id)))
+        return (await read(`/schemas/ids/${id}${query}`, contextPrefixOf(target))).schema;
+    }
+    return (await read(`/schemas/ids/${id}${idQuery}`)).schema;
+  };
   return {
     async encode(value, place) {
       const { id, schema, ruleSet } = await read(latestPath(place));
@@ -89,7 +97,7 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     async decode(bytes, place) {
       const frame = bytes === null ? undefined : readFrame(bytes);
       if (frame === undefined) throw new TypeError('it does not begin with the id of a schema');
-      const writer = await written(frame.id);
+      const writer = await written(frame.id, place);
       if (!(writer instanceof AvroSchema)) {
         const record = openFrame(writer, frame);
         const { message = record.typeName } = options;
@@ -100,6 +108,24 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
       const { schema: reader } = await readReader(latestPath(place));
       return reader.decode(toDatum(writer, frame.content), { writer }) as Value;
     },
+  };
+}
+
+/** The subject that responds to a request for the latest version. Undefined if it is missing or cannot be read. */
+async function findTarget(ask: Ask, latestPath: string): Promise<string | undefined> {
+  const latest = await ask(`${latestPath}?deleted=true`).catch(ignoreStatus(403, 404, 422));
+  return (latest as { readonly subject?: string } | undefined)?.subject;
+}
+
+async function hasId(ask: Ask, subject: string, id: number): Promise<boolean> {
+  const path = `/schemas/ids/${id}/subjects?subject=${encodeURIComponent(subject)}&deleted=true`;
+  const subjects = await ask(path, Array.isArray).catch(ignoreStatus(404));
+  return Array.isArray(subjects) && subjects.includes(subject);
+}
+
+function ignoreStatus(...statuses: readonly number[]): (error: { readonly status?: number }) => void {
+  return (error) => {
+    if (!statuses.includes(error.status ?? 0)) throw error;
   };
 }
 
@@ -133,9 +159,9 @@ function toFailure(url: string, { ok, status }: Response, body: unknown): Error 
   return Object.assign(new Error(`${url}: ${message}`), { status, retriable: status >= 500 || status === 429 });
 }
 
-function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: SubjectOptions): AskRegistry {
+function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: SubjectOptions): Ask {
   const addresses = [registry ?? []].flat().map(splitCredentials);
-  return async (path) => {
+  return async (path, isExpected = isSchemaResponse) => {
     const failures: unknown[] = [];
     for (const { address, authorization } of addresses) {
       const request = new AbortController();
@@ -148,7 +174,7 @@ function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: S
           signal: request.signal,
         });
         const body = parseBody(await response.text());
-        if (response.ok && isSchemaResponse(body, path)) return body;
+        if (response.ok && isExpected(body, path)) return body;
         failures.push(toFailure(`${address}${path}`, response, body));
         // All addresses serve the same schemas, so another one would return the same client error.
         if (body !== undefined && !response.ok && response.status < 500) break;

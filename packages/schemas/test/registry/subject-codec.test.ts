@@ -61,7 +61,7 @@ it.each(['{}', 'null', '[]', '{"id":1,"schema":5}', '<html>'])(
     const broken = await listen((_, response) => response.end(body));
     const record = Uint8Array.of(0, 0, 0, 0, 1, 0, 8, 5);
     await expect(fromSubject({ registry: broken }).decode(record, place)).rejects.toMatchObject({
-      message: `${broken}/schemas/ids/1: the response is not a schema`,
+      message: `${broken}/subjects/orders-value/versions/latest?deleted=true: the response is not a schema`,
       retriable: true,
     });
     expect(await fromSubject({ registry: [broken, await startRegistry()] }).decode(record, place)).toEqual({
