@@ -155,6 +155,33 @@ describe('streambus schemas import', () => {
     expect(await ask(next, 'GET', `/schemas/guids/${guid}`)).toMatchObject({ schema: record('Frozen') });
   });
 
+  it.each([
+    ['that exists', ':.moved:', true],
+    ['that does not exist', ':.lost:', false],
+  ])('copies the versions that an alias for a subject %s hides', async (_, context, hasTarget) => {
+    const [before, after] = [`${context}before`, `${context}after`];
+    for (const schema of ['"int"', '"long"']) await ask(old, 'POST', `/subjects/${before}/versions`, { schema });
+    await ask(old, 'DELETE', `/subjects/${before}/versions/1`);
+    if (hasTarget) await ask(old, 'POST', `/subjects/${after}/versions`, { schema: '"double"' });
+    await ask(old, 'PUT', `/config/${before}`, { alias: 'after' });
+    expect(await run('--subject', context)).toMatchObject({ code: 0 });
+    expect(await ask(next, 'GET', `/schemas/ids/1?subject=${context}`)).toMatchObject({ schema: '"int"' });
+    expect(await ask(next, 'GET', `/subjects/${before}/versions`)).toEqual([2]);
+    await ask(next, 'PUT', `/config/${before}`, { alias: 'after' });
+    expect(await run('--subject', context)).toMatchObject({ code: 0, stdout: expect.stringMatching(/^0 versions/) });
+  });
+
+  it('does not import through an alias, which would replace versions of its target', async () => {
+    await ask(old, 'POST', '/subjects/:.shared:a/versions', { schema: '"int"' });
+    await ask(old, 'POST', '/subjects/:.shared:b/versions', { schema: '"long"' });
+    await ask(next, 'PUT', '/config/:.shared:a', { alias: 'b' });
+    expect(await run('--subject', ':.shared:')).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/version 1 of :.shared:a failed: .* has an alias/),
+    });
+    expect(await ask(next, 'GET', '/subjects?subjectPrefix=:.shared:')).toEqual([]);
+  });
+
   it('explains addresses that are no registry', async () => {
     expect(await run('--from', 'old-registry:8081')).toMatchObject({
       code: 2,

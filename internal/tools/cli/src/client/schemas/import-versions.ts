@@ -1,6 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Clock, mapLimited } from '@streambus/runtime';
-import { type RegisteredVersion, referencesOf, subjectPath } from './registered-versions.ts';
+import {
+  hasAlias,
+  type RegisteredVersion,
+  readHiddenVersions,
+  referencesOf,
+  subjectPath,
+} from './registered-versions.ts';
 import { RefusedRequest, type RegistryClient } from './registry-client.ts';
 
 const maxConcurrent = 16;
@@ -26,8 +32,11 @@ export async function compareVersions(
   clock: Clock,
   versions: readonly RegisteredVersion[],
 ): Promise<ImportResult> {
-  const known = await mapLimited(clock, versions, maxConcurrent, ({ subject, version }) =>
-    target.find<RegisteredVersion>(`${subjectPath(subject)}/versions/${version}?deleted=true`),
+  const hidden = await findHidden(target, clock, versions);
+  const known = await mapLimited(clock, versions, maxConcurrent, async ({ subject, version }) =>
+    hidden.has(subject)
+      ? hidden.get(subject)?.find((one) => one.version === version)
+      : await target.find<RegisteredVersion>(`${subjectPath(subject)}/versions/${version}?deleted=true`),
   );
   const unfinished = await findUnfinished(target, clock, versions);
   const result = {
@@ -37,7 +46,13 @@ export async function compareVersions(
   };
   for (const [index, version] of versions.entries()) {
     const other = known[index];
-    if (other === undefined || (other.id === version.id && unfinished.has(version.subject))) {
+    const isNeeded = other === undefined || (other.id === version.id && unfinished.has(version.subject));
+    // Registrations and lookups would reach the alias's target.
+    if (hidden.has(version.subject) && (isNeeded || other.schema !== version.schema)) {
+      result.failed.push({ ...version, reason: `${target.url} has an alias with this name; remove it for the import` });
+      continue;
+    }
+    if (isNeeded) {
       result.imported.push(version);
       continue;
     }
@@ -91,6 +106,19 @@ async function hasSchema(
     if (thrown instanceof RefusedRequest) return false;
     throw thrown;
   }
+}
+
+/** The subjects that are aliases in a registry, each with its own versions. */
+async function findHidden(
+  target: RegistryClient,
+  clock: Clock,
+  versions: readonly RegisteredVersion[],
+): Promise<ReadonlyMap<string, readonly RegisteredVersion[]>> {
+  const hidden = new Map<string, readonly RegisteredVersion[]>();
+  await mapLimited(clock, [...new Set(versions.map(({ subject }) => subject))], maxConcurrent, async (subject) => {
+    if (await hasAlias(target, subject)) hidden.set(subject, await readHiddenVersions(target, subject));
+  });
+  return hidden;
 }
 
 /** The subjects that an interrupted import has left in mode IMPORT. Their versions are imported again. */
@@ -175,6 +203,7 @@ async function copySettings(source: RegistryClient, target: RegistryClient, subj
 export async function copyConfig(source: RegistryClient, target: RegistryClient, path: string): Promise<void> {
   const config = await source.find<Settings>(path);
   if (config === undefined) return;
-  const { compatibilityLevel: compatibility, ...others } = config;
+  // An alias would keep a repeated import from reaching the subject.
+  const { compatibilityLevel: compatibility, alias: _alias, ...others } = config;
   await target.ask('PUT', path, { compatibility, ...others });
 }

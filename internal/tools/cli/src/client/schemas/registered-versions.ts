@@ -63,7 +63,26 @@ async function readSubject(client: RegistryClient, subject: string): Promise<rea
     // It may have been removed meanwhile.
     if (found !== undefined) versions.push({ ...found, isDeleted: !visible.has(version) });
   }
-  return versions;
+  const mayBeAlias = versions.length === 0 || versions.some((version) => version.subject !== subject);
+  return mayBeAlias && (await hasAlias(client, subject)) ? readHiddenVersions(client, subject) : versions;
+}
+
+/** Whether the requests for a subject's versions are redirected to another subject. */
+export async function hasAlias(client: RegistryClient, subject: string): Promise<boolean> {
+  const config = await client.find<{ readonly alias?: string | null }>(`/config/${encodeURIComponent(subject)}`);
+  return (config?.alias || subject) !== subject;
+}
+
+/** Reads the versions that a subject had before it became an alias. Records may still have their ids. */
+export async function readHiddenVersions(client: RegistryClient, subject: string): Promise<RegisteredVersion[]> {
+  const list = async (query: string): Promise<RegisteredVersion[]> => {
+    const path = `/schemas?subjectPrefix=${encodeURIComponent(subject)}${query}`;
+    const listed = await client.list<RegisteredVersion>(path, (one) => placeOf(one.subject, one.version));
+    return listed.filter((one) => one.subject === subject);
+  };
+  const all = await list('&deleted=true');
+  const visible = new Set((await list('')).map(({ version }) => version));
+  return all.map((one) => ({ ...one, isDeleted: !visible.has(one.version) }));
 }
 
 const placeOf = (subject: string, version: number): string => `${subject}|${version}`;
