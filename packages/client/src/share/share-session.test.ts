@@ -1,4 +1,10 @@
-import { apis, createCompression, encodeRecordBatch, type ShareAcknowledgeResponse } from '@streambus/kafka';
+import {
+  apis,
+  createCompression,
+  encodeRecordBatch,
+  errorCodes,
+  type ShareAcknowledgeResponse,
+} from '@streambus/kafka';
 import { type Clock, defer } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
@@ -34,7 +40,7 @@ function openSession(clock: Clock, connection: object, maxAttempts?: number): re
       onFailure() {},
     },
   });
-  session.assign(new Set([{ topicId, topic: 'orders', partition: 0 }]));
+  session.assign(new Set([0, 1].map((partition) => ({ topicId, topic: 'orders', partition }))));
   return deliveries;
 }
 
@@ -95,4 +101,41 @@ it.each([
   late.resolve({ ...healthy, acquisitionLockTimeoutMs: 1000, responses: [{ topicId, partitions: [fetched] }] });
   await clock.advance(0);
   expect(deliveries).toHaveLength(started);
+});
+
+const oneRecord = {
+  partitionIndex: 0,
+  errorCode: 0,
+  records: encodeRecordBatch([{ value: '1' }]),
+  acquiredRecords: [{ firstOffset: 0, lastOffset: 0, deliveryCount: 1 }],
+};
+
+function responseWith(partitions: readonly object[]): object {
+  return { ...healthy, acquisitionLockTimeoutMs: 1000, responses: [{ topicId, partitions }] };
+}
+
+it('passes on no record whose connection has closed while the response was decoded', async () => {
+  const clock = createManualClock();
+  const [response, closed] = [defer<object>(), defer<void>()];
+  const connection = { isClosed: false, closed: closed.promise, call: () => response.promise };
+  const deliveries = openSession(clock, connection);
+  await clock.advance(0);
+  response.resolve(responseWith([oneRecord]));
+  connection.isClosed = true;
+  closed.resolve();
+  await clock.advance(0);
+  expect(deliveries).toEqual([]);
+});
+
+it.each([
+  { records: 'with', others: [oneRecord], fetches: 2 },
+  { records: 'without', others: [], fetches: 1 },
+])('backs off after the error of a partition only if no other has records: $records', async ({ others, fetches }) => {
+  const clock = createManualClock();
+  const failed = { partitionIndex: 1, errorCode: errorCodes.OFFSET_NOT_AVAILABLE, acquiredRecords: [] };
+  let calls = 0;
+  const call = (): object => (++calls === 1 ? responseWith([...others, failed]) : new Promise(() => {}));
+  openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
+  await clock.advance(1);
+  expect(calls).toBe(fetches);
 });

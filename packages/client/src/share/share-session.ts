@@ -51,6 +51,12 @@ const recordLimitMode = 1;
 
 type PartitionResponse = ShareFetchResponse['responses'][number]['partitions'][number];
 
+interface FetchResult {
+  /** Whether all partitions could be read. */
+  readonly isHealthy: boolean;
+  readonly hasRecords: boolean;
+}
+
 /**
  * The share session on a connection to one broker: fetches records of the partitions that it leads, and acknowledges
  * them.
@@ -253,11 +259,11 @@ export class ShareSession implements Acknowledger {
     try {
       const sentAtMs = clock.monotonicMs();
       const response = await this.#exchange(demand);
-      const isHealthy = await this.#handleFetchResponse(response, sentAtMs);
-      if (isHealthy) {
-        this.#backoff.reset();
-        taker.onFetched(this.#fetched);
-      } else await delay(clock, this.#backoff.next(), this.#stop.signal).catch(() => {});
+      const { isHealthy, hasRecords } = await this.#handleFetchResponse(response, sentAtMs);
+      if (isHealthy) taker.onFetched(this.#fetched);
+      // A partition that fails must not throttle the others.
+      if (isHealthy || hasRecords) this.#backoff.reset();
+      else await delay(clock, this.#backoff.next(), this.#stop.signal).catch(() => {});
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#fail(thrown);
@@ -314,8 +320,7 @@ export class ShareSession implements Acknowledger {
     });
   }
 
-  /** @returns whether all partitions could be read */
-  async #handleFetchResponse(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
+  async #handleFetchResponse(response: ShareFetchResponse, sentAtMs: number): Promise<FetchResult> {
     this.#held.lockMs = response.acquisitionLockTimeoutMs;
     const { attemptLimit, maxReleaseDelayMs } = response;
     // A broker that counts only failed attempts charges nothing for a prefetched record.
@@ -335,6 +340,8 @@ export class ShareSession implements Acknowledger {
         await this.#read(from, each, sentAtMs, deliveries);
       }
     }
+    // If the connection has closed while a codec was loaded, the locks are gone, and no acknowledgement would get a result.
+    if (this.#options.connection.isClosed) return { isHealthy, hasRecords: false };
     this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
     this.#prefetch.onFetched(deliveries, this.#fetched.size);
     const added = deliveries.filter((delivery) => {
@@ -349,7 +356,7 @@ export class ShareSession implements Acknowledger {
     const isStale = this.#isQueue && added[0] !== undefined && !this.#held.isLocked(added[0]);
     if (isStale) for (const delivery of added) delivery.handBack();
     else this.#options.taker.onDeliveries(added);
-    return isHealthy;
+    return { isHealthy, hasRecords: added.length > 0 };
   }
 
   #find(topicId: string, partition: number): SharedPartition | undefined {
