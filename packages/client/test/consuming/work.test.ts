@@ -355,3 +355,19 @@ it.each([
     expect(errors).toMatchObject([{ code: 'CLIENT_ABORTED', message: expect.stringContaining('crashed') }]);
   },
 );
+
+it('fixes the start of a by_duration group in a partition without a recent record', async () => {
+  const [name, group, cluster] = [await real.topic(2), unique('g'), real.connect()];
+  await cluster.admin.configure({ group }, { 'share.auto.offset.reset': 'by_duration:PT1H' });
+  const timestamp = Date.now() - 2 * 3_600_000;
+  await cluster.send(name, { value: 'before', partition: 0, timestamp });
+  const values: string[] = [];
+  const work = () => cluster.work(name, { group }, ({ value }) => void values.push(String(value)));
+  const first = work();
+  await first.ready;
+  await first.close();
+  // These stand for records that have aged beyond the duration while no worker ran.
+  for (const partition of [0, 1]) await cluster.send(name, { value: 'after', partition, timestamp });
+  work();
+  await expect.poll(() => values).toEqual(['after', 'after']);
+});
