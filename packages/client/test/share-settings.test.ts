@@ -54,7 +54,7 @@ it.each([reset, isolation])('does not fetch from a leader until it has %s', asyn
   settings.leader = { ...wanted };
   delete settings.leader[name];
   expect(await fetchesWithin(30_000)).toBe(false);
-  expect(worker.status().lastError?.message).toContain(name);
+  expect(worker.status().lastError).toMatchObject({ message: expect.stringContaining(name) });
   settings.leader = wanted;
   expect(await fetchesWithin(10_000)).toBe(true);
   await close();
