@@ -1,6 +1,7 @@
-import { delay } from '@streambus/runtime';
+import { delay, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
+import { edges } from '../fetching/core/partition-fetch.ts';
 import type { GroupConsumer } from '../groups/group-consumer.ts';
 import type { GroupWork } from '../groups/group-work.ts';
 import type { HeldPartition } from '../groups/held-partition.ts';
@@ -50,6 +51,8 @@ export class TransactionalWorker {
   readonly #dependencies: TransactionalWorkerDependencies;
   /** By {@link GroupWork.id}. */
   readonly #retries = new WeakMap<HeldPartition, Map<string, Retry>>();
+  /** The partitions that wait for the retry of the record at `offset`. */
+  readonly #backoffs = new Map<HeldPartition, { readonly offset: number; readonly timer: Timer }>();
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
   /** The record that the current transaction is processing, or on which it failed. */
@@ -69,7 +72,11 @@ export class TransactionalWorker {
     dependencies.consumer.onChange = () => {
       const held = this.#current?.work.held;
       if (held?.isAbandoned) this.#current?.attempt.abort(abandonedError(held));
+      for (const [waiting, { offset }] of this.#backoffs) if (maySkip(waiting, offset)) this.#endBackoff(waiting);
     };
+    dependencies.consumer.signal.addEventListener('abort', () => {
+      for (const { timer } of this.#backoffs.values()) timer.cancel();
+    });
   }
 
   /** Resolves when the consumer takes no more records. @throws ClientError when it cannot continue */
@@ -185,22 +192,26 @@ export class TransactionalWorker {
       return;
     }
     if (thrown instanceof RetryAfter) {
-      this.#postpone(held, thrown.delayMs);
+      this.#postpone(held, record.offset, thrown.delayMs);
       return;
     }
     this.#report(thrown, record);
     retry.failures++;
     if (retry.final === undefined && isFinalFailure(options, thrown, retry.failures)) retry.final = { cause: thrown };
-    else this.#postpone(held, retryBackoffMs(options, retry.failures));
+    else this.#postpone(held, record.offset, retryBackoffMs(options, retry.failures));
   }
 
-  #postpone(held: HeldPartition, delayMs: number): void {
+  #postpone(held: HeldPartition, offset: number, delayMs: number): void {
     const { link, consumer } = this.#dependencies;
+    if (consumer.isOver || maySkip(held, offset)) return;
     consumer.partitions.throttle(held, true);
-    delay(link.ports.clock, delayMs, consumer.signal).then(
-      () => consumer.partitions.throttle(held, false),
-      () => {},
-    );
+    this.#backoffs.set(held, { offset, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
+  }
+
+  #endBackoff(held: HeldPartition): void {
+    this.#backoffs.get(held)?.timer.cancel();
+    this.#backoffs.delete(held);
+    this.#dependencies.consumer.partitions.throttle(held, false);
   }
 
   #report(thrown: unknown, record?: DecodedRecord): void {
@@ -210,6 +221,15 @@ export class TransactionalWorker {
     record?.markReported();
     callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
   }
+}
+
+/**
+ * Whether a seek may lead past a failed record. The abort has replaced the target of a seek that preceded the record by
+ * its offset, so a timestamp belongs to a later one.
+ */
+function maySkip({ sought }: HeldPartition, offset: number): boolean {
+  if (sought === undefined) return false;
+  return 'offset' in sought ? sought.offset > offset : sought.timestamp !== edges.beginning;
 }
 
 /** Whatever a handler throws is retried, unless another process has taken over the transactional id. */

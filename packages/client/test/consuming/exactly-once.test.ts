@@ -146,3 +146,23 @@ it('lets the event loop run during a loop of process with an aborted signal', as
   });
   expect(hasYielded).toBe(true);
 });
+
+it.each([
+  { moment: 'in onError', target: 1, expected: ['1', '2'] },
+  { moment: 'during the backoff', target: 1, expected: ['1', '2'] },
+  { moment: 'during the backoff', target: new Date(2000), expected: ['2'] },
+])('ends the backoff of a record that a seek to $target skips $moment', async ({ moment, target, expected }) => {
+  const [name, results, cluster] = [await real.topic(), await real.topic(), real.connect()];
+  await cluster.sendAll(
+    name,
+    [0, 1, 2].map((index) => ({ value: `${index}`, timestamp: index * 1000 })),
+  );
+  const seek = (): void => consumer.seek({ topic: name, partition: 0 }, target);
+  const onError = (): void => (moment === 'in onError' ? seek() : queueMicrotask(seek));
+  const options = { group: unique('g'), retryDelayMs: 300_000, onError };
+  const consumer = cluster.runInTransactions(unique('id'), name, options, async ({ value, offset }, transaction) => {
+    if (offset === 0) throw new Error('invalid');
+    await transaction.send(results, { value });
+  });
+  await expect.poll(() => real.values(results)).toEqual(expected);
+});
