@@ -1,6 +1,6 @@
 import { parseSchema } from '@streambus/schemas';
 import { expect, it } from 'vitest';
-import { createRowConverter } from './convert-rows.ts';
+import { createKeyConverter, createRowConverter } from './convert-rows.ts';
 
 const fields = { zip: 'string', count: 'long', price: ['null', 'double'], paid: 'boolean' };
 const properties = {
@@ -120,4 +120,34 @@ it.each([
 it('names a column that differs from a required field only in case', () => {
   const schema = parseSchema('AVRO', '{"type":"record","name":"R","fields":[{"name":"id","type":"int"}]}');
   expect(() => createRowConverter({})('{"ID":"1"}', schema)).toThrow('rename the column "ID" to "id"');
+});
+
+const digest = { type: 'fixed', name: 'Digest', size: 2 };
+const avroWith = (type: unknown) =>
+  parseSchema('AVRO', JSON.stringify({ type: 'record', name: 'R', fields: [{ name: 'data', type }] }));
+
+it.each([
+  ['bytes', avroWith('bytes')],
+  ['optional bytes', avroWith(['null', 'bytes'])],
+  ['fixed', avroWith(digest)],
+  ['optional fixed', avroWith(['null', digest])],
+  ['Protobuf bytes', parseSchema('PROTOBUF', 'syntax = "proto3"; message R { bytes data = 1; }')],
+])('says how to produce a field of %s', (_, schema) => {
+  for (const data of ['aGk=', '6869'])
+    expect(() => createRowConverter({})(JSON.stringify({ data }), schema)).toThrow(/^data: .*JSON Lines.*base64/);
+});
+
+it('says how to produce a key of bytes', () => {
+  expect(() => createKeyConverter()('aGk=', parseSchema('AVRO', '"bytes"'))).toThrow(/^key: .*JSON Lines.*base64/);
+});
+
+it('does not mention bytes for a cell that needs none', () => {
+  const encode = (type: unknown, data: string) => {
+    const schema = avroWith(type);
+    return schema.decode(schema.encode(createRowConverter({})(JSON.stringify({ data }), schema)));
+  };
+  expect(encode(['null', 'bytes'], '')).toEqual({ data: null });
+  expect(encode(['int', 'bytes'], '7')).toEqual({ data: 7 });
+  expect(() => encode(['null', 'int'], 'x')).toThrow('fits none of null, int');
+  expect(() => encode({ type: 'bytes', logicalType: 'decimal', precision: 5 }, 'x')).toThrow('is not a decimal');
 });

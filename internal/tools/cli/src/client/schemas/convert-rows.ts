@@ -103,7 +103,10 @@ function createConverter(): (cells: readonly [string, string][], format: RowForm
         // The message begins with the path of the value.
         const left = [...choices].find(([name]) => thrown.message.startsWith(`${name}: `))?.[1] ?? [];
         if (left.length === 0) explainCase(choices.keys(), thrown.message);
-        if (left.length < 2) return row;
+        if (left.length < 2) {
+          explainBytes(format, row, thrown.message);
+          return row;
+        }
         left.shift();
       }
     }
@@ -158,12 +161,30 @@ function explainCase(columns: Iterable<string>, problem: string): void {
   }
 }
 
+/** Exports write bytes as hex, base64 or text, and a cell does not say which. The encoder would ask for a `Uint8Array`. */
+function explainBytes(format: RowFormat, row: Row, problem: string): void {
+  const column = Object.keys(row).find((name) => problem.startsWith(`${name}: `));
+  if (column === undefined) return;
+  const isNoBranch = (text = ''): boolean => text.startsWith(`${column}: `) && / fits none of [\w., ]+$/.test(text);
+  const takesBytes =
+    / is not a Uint8Array(?: of \d+ bytes, which \S+ needs)?$/.test(problem) ||
+    (isNoBranch(problem) && !isNoBranch(problemOf(format, { ...row, [column]: new Uint8Array() })));
+  if (!takesBytes) return;
+  throw new Error(
+    `${column}: the field takes bytes, which are not read from a cell or a string; use JSON Lines, and write them as {"base64":"…"}`,
+  );
+}
+
 function matches(format: RowFormat, row: Row): boolean {
+  return problemOf(format, row) === undefined;
+}
+
+function problemOf(format: RowFormat, row: Row): string | undefined {
   try {
     format.check(row);
-    return true;
+    return undefined;
   } catch (thrown) {
-    if (thrown instanceof SchemaError) return false;
+    if (thrown instanceof SchemaError) return thrown.message;
     throw thrown;
   }
 }
