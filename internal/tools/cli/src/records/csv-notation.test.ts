@@ -27,7 +27,8 @@ it.each([
 
 it.each([
   ['id,id\n1,2', 'has the column "id" twice'],
-  ['id\n1,2', 'has "2" in column 2, which has no name in the header'],
+  ['id\n1,2', 'has "2" in column 2, which has no name in the header; remove any title'],
+  ['"","name"\n"1","Ann"', 'has "1" in column 1, which has no name in the header; name or remove the column'],
   ['id\n"1" 2', 'has text after a quoted field: " 2"'],
   ['id\n"1\n2', 'ends within quotes'],
   ['i\0d\0\n\x001\0', 'is not UTF-8 text'],

@@ -223,8 +223,13 @@ function toObject(names: readonly string[], fields: readonly string[]): Readonly
   // Spreadsheets add empty columns at the end, and leave empty fields out.
   const extra = fields.findIndex((field, index) => field !== '' && (names[index] ?? '') === '');
   if (extra >= 0) {
+    // R and pandas write row labels in a first column without a name.
+    const advice =
+      extra < names.length
+        ? 'name or remove the column, or remove any title above the header'
+        : 'remove any title above the header, and quote fields that contain the separator';
     throw new Error(
-      `has ${JSON.stringify(fields[extra])} in column ${extra + 1}, which has no name in the header; remove any title above the header, and quote fields that contain the separator`,
+      `has ${JSON.stringify(fields[extra])} in column ${extra + 1}, which has no name in the header; ${advice}`,
     );
   }
   return Object.fromEntries(names.flatMap((name, index) => (name === '' ? [] : [[name, fields[index] ?? '']])));
