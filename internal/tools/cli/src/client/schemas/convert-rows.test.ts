@@ -31,6 +31,9 @@ it.each([
     schema.decode(schema.encode(convert(JSON.stringify(row), schema, separator))) as { price?: unknown };
   const row = { zip: '01067', count: '9007199254740993', price: '1.5', paid: 'TRUE' };
   expect(read(row)).toEqual({ zip: '01067', count: 9007199254740993n, price: 1.5, paid: true });
+  expect(read({ ...row, zip: 't', paid: 't' })).toMatchObject({ zip: 't', paid: true });
+  expect(read({ ...row, paid: 'f' })).toEqual(read({ ...row, paid: 'false' }));
+  expect(() => read({ ...row, count: 't' })).toThrow(/^count: "t"/);
   expect(read({ ...row, price: '' }).price ?? null).toBe(null);
   expect(() => read({ ...row, price: '1,5' })).toThrow(/^price: "1,5"/);
   expect(read({ ...row, price: '1.234' }).price).toBe(1.234);

@@ -192,6 +192,8 @@ function problemOf(format: RowFormat, row: Row): string | undefined {
 /** What a cell can mean, in the order in which to try it. Undefined omits the field. */
 function choicesOf(text: string, prefersConversion: boolean): unknown[] {
   if (text === '') return ['', null, undefined];
+  // PostgreSQL exports booleans as one letter. An error shows the last choice, which should be the letter.
+  if (text === 't' || text === 'f') return [text, text === 't', text];
   const values = convert(text.trim());
   // The order must not matter for the result, as it would for `007`.
   return prefersConversion && String(values[0]) === text ? [...values, text] : [text, ...values];
