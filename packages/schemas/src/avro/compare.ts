@@ -45,11 +45,18 @@ export function namesMatch(reader: NamedType, writer: NamedType): boolean {
   return simpleName(reader.name) === simpleName(writer.name) || reader.aliases.includes(writer.name);
 }
 
-/** Indexes the branches by name, because a union may have thousands of records. Unnamed types have the key ''. */
+const exactKey = (kind: NamedType['kind'], fullName: string): string => `${kind} ${fullName}`;
+
+/**
+ * Indexes the branches by simple name and by {@link exactKey}, because a union may have thousands of records. Unnamed
+ * types have the key ''.
+ */
 function branchesByName({ branches }: UnionType): ReadonlyMap<string, readonly AvroType[]> {
   const byName = new Map<string, AvroType[]>();
   for (const branch of branches) {
-    const names = isNamed(branch) ? [branch.name, ...branch.aliases].map(simpleName) : [''];
+    const names = isNamed(branch)
+      ? [branch.name, ...branch.aliases].flatMap((name) => [simpleName(name), exactKey(branch.kind, name)])
+      : [''];
     for (const name of new Set(names)) {
       const known = byName.get(name);
       if (known === undefined) byName.set(name, [branch]);
@@ -101,14 +108,18 @@ export class Comparison {
     return !isNamed(reader) || this.#readNamed(reader, writer as NamedType, path, depth);
   }
 
-  /** Returns the branches that might read the writer's type. For a named type, they must match by name or alias. */
+  /**
+   * Returns the branches that might read the writer's type. For a named type, they must match by name or alias.
+   * A namesake from another namespace counts only if no branch has the full name, because readers prefer that branch.
+   */
   candidates(union: UnionType, writer: AvroType): readonly AvroType[] {
     let branches = this.#branches.get(union);
     if (branches === undefined) {
       branches = branchesByName(union);
       this.#branches.set(union, branches);
     }
-    return branches.get(isNamed(writer) ? simpleName(writer.name) : '') ?? [];
+    if (!isNamed(writer)) return branches.get('') ?? [];
+    return branches.get(exactKey(writer.kind, writer.name)) ?? branches.get(simpleName(writer.name)) ?? [];
   }
 
   #readAsUnion(reader: UnionType, writer: AvroType, path: string, depth: number): boolean {

@@ -76,11 +76,7 @@ class DecoderFactory {
     const partial = candidates.filter(
       (branch) => sameKind(branch) && (!isNamed(branch) || (isNamed(writer) && namesMatch(branch, writer))),
     );
-    // A namesake in another namespace is another type, so only an alias can take the place of the writer's own name.
-    const isMeant = (branch: AvroType): boolean =>
-      isNamed(branch) && (sameName(branch) || branch.aliases.includes(typeName(writer)));
-    const choices = [readable.filter(isMeant), partial.filter(isMeant), readable];
-    const usable = choices.find(({ length }) => length > 0) ?? partial;
+    const usable = readable.length > 0 ? readable : partial;
     return usable.find(sameName) ?? usable.find(sameKind) ?? usable[0];
   }
 

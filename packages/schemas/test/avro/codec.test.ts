@@ -243,3 +243,14 @@ it('does not read a record as a namesake from another namespace if the union has
   const value = { 'order.Event': { status: 'OPEN' } };
   expect(reader.decode(writer.encode({ value }), { writer })).toEqual({ value });
 });
+
+it.each([
+  ['its name', { name: 'v1.Event' }],
+  ['an alias', { name: 'Renamed', aliases: ['v1.Event'] }],
+])('reports a branch that has the type by %s and cannot read it, even if a namesake could', (_, naming) => {
+  const namesake = { type: 'record', name: 'v2.Event', fields: [] };
+  const writer = field([namesake, { type: 'record', name: 'v1.Event', fields: [] }]);
+  const reader = field([namesake, { type: 'record', ...naming, fields: [{ name: 'note', type: 'string' }] }]);
+  expect(() => reader.decode(writer.encode({ value: { 'v1.Event': {} } }), { writer })).toThrow(/no default/);
+  expect(reader.findReadProblems(writer)).toMatchObject([{ code: 'READER_FIELD_MISSING_DEFAULT_VALUE' }]);
+});

@@ -84,7 +84,7 @@ describe('Avro schemas', () => {
     });
     const order = (types: object) => new AvroSchema(JSON.stringify(record('Order', types)));
     const [v1, v2] = [record('v1.Address', { zip: 'int' }), record('v2.Address', { zip: 'string' })];
-    const writer = order({ shipping: v1, billing: 'v1.Address' });
+    const writer = order({ shipping: record('v0.Address', { zip: 'int' }), billing: 'v0.Address' });
     const reader = order({ shipping: [v2, v1], billing: 'v2.Address' });
     expect(reader.findReadProblems(writer)).toMatchObject([{ code: 'TYPE_MISMATCH', path: 'billing' }]);
   });
