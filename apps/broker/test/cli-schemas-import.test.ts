@@ -1,7 +1,11 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { type CliContext, runProgram } from '@streambus/cli';
 import { useBroker } from '@streambus-testing/broker';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 
 describe('streambus schemas import', () => {
   const old = useBroker();
@@ -180,6 +184,50 @@ describe('streambus schemas import', () => {
       stdout: expect.stringMatching(/version 1 of :.shared:a failed: .* has an alias/),
     });
     expect(await ask(next, 'GET', '/subjects?subjectPrefix=:.shared:')).toEqual([]);
+  });
+
+  it.each([
+    ['a refused deletion', ':.refused:', 'DELETE', 403],
+    ['a lost connection', ':.reset:', 'POST', undefined],
+    ['a timeout of a registration that succeeded', ':.late:', 'POST', 500],
+  ])('deletes the soft-deleted versions when it is repeated after %s', async (_, context, failing, status) => {
+    const path = `/subjects/${context}orders/versions`;
+    for (const schema of ['"int"', '"long"']) await ask(old, 'POST', path, { schema });
+    await ask(old, 'DELETE', `${path}/2`);
+    const proxy = createServer(async (request, response) => {
+      const { method = '', url = '' } = request;
+      const body = await text(request);
+      const fails = method === failing && url.startsWith('/subjects/');
+      if (!fails || method === 'POST') {
+        const headers = { 'content-type': 'application/json' };
+        const sent = await fetch(`${next.broker.registryUrl}${url}`, { method, headers, body: body || null });
+        const received = await sent.text();
+        if (!fails) return response.writeHead(sent.status).end(received);
+      }
+      return status === undefined ? response.destroy() : response.writeHead(status).end('{}');
+    });
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => proxy[Symbol.asyncDispose]());
+    const to = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+    expect(await run('--subject', context, '--to', to)).toMatchObject({ code: 1 });
+    expect(await run('--subject', context)).toMatchObject({ code: 0 });
+    expect(await ask(next, 'GET', path)).toEqual([1]);
+    expect(await ask(next, 'GET', `/mode/${context}orders`)).toMatchObject({ error_code: 40409 });
+  });
+
+  it('reports a soft-deleted version that is still referenced, and deletes the others', async () => {
+    await ask(old, 'POST', '/subjects/:.used:a/versions', { schema: '"int"' });
+    await ask(old, 'POST', '/subjects/:.used:b/versions', { schema: record('Place') });
+    for (const name of ['a', 'b']) await ask(old, 'DELETE', `/subjects/:.used:${name}`);
+    const references = [{ name: 'Place', subject: 'b', version: 1 }];
+    const schema = record('Order', { name: 'to', type: 'Place' });
+    await ask(old, 'POST', '/subjects/:.used:c/versions', { schema, references });
+    expect(await run('--subject', ':.used:')).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/version 1 of :.used:b failed: .*not soft-deleted/),
+    });
+    expect(await ask(next, 'GET', '/subjects?subjectPrefix=:.used:')).toEqual([':.used:b', ':.used:c']);
+    expect(await ask(next, 'GET', '/mode/:.used:b')).toMatchObject({ error_code: 40409 });
   });
 
   it('explains addresses that are no registry', async () => {

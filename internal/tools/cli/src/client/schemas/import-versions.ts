@@ -136,6 +136,7 @@ async function findUnfinished(
 
 /**
  * Registers versions with their ids. Their subjects are in mode IMPORT meanwhile, and then get their original settings.
+ * A subject stays in that mode if one of its soft-deleted versions may be live, so that a repeated import deletes it.
  *
  * @param versions - referenced versions come first
  */
@@ -148,10 +149,23 @@ export async function importVersions(
   const subjects = [...new Set(versions.map(({ subject }) => subject))];
   const imported: RegisteredVersion[] = [];
   const failed: ImportResult['failed'][number][] = [];
+  // An earlier attempt may have registered them.
+  const mayBeLive = new Set(versions.filter(({ isDeleted }) => isDeleted));
+  const fail = (version: RegisteredVersion, reason: string, { code }: RefusedRequest): void => {
+    if (isFinalRefusal(code)) mayBeLive.delete(version);
+    const advice = mayBeLive.has(version) ? '; the subject stays in mode IMPORT until the import is repeated' : '';
+    failed.push({ ...version, reason: reason + advice });
+  };
   const add = async (version: RegisteredVersion): Promise<void> => {
-    const reason = await register(target, version);
-    if (reason === undefined) imported.push(version);
-    else failed.push({ ...version, reason });
+    const refusal = await refusalOf(register(target, version));
+    if (refusal === undefined) imported.push(version);
+    else fail(version, refusal.message, refusal);
+  };
+  const softDelete = async (version: RegisteredVersion): Promise<void> => {
+    const path = `${subjectPath(version.subject)}/versions/${version.version}`;
+    const refusal = await refusalOf(target.ask('DELETE', path));
+    if (refusal === undefined) mayBeLive.delete(version);
+    else fail(version, `it was imported but not soft-deleted: ${refusal.message}`, refusal);
   };
   const begun: string[] = [];
   try {
@@ -168,23 +182,30 @@ export async function importVersions(
     );
     for (const version of versions.filter(hasReferences)) await add(version);
     // In reverse order, because a deleted version may reference another deleted version.
-    for (const { subject, version, isDeleted } of imported.toReversed())
-      if (isDeleted) await target.ask('DELETE', `${subjectPath(subject)}/versions/${version}`);
+    for (const version of imported.toReversed()) if (version.isDeleted) await softDelete(version);
   } finally {
-    await mapLimited(clock, begun, maxConcurrent, (subject) => copySettings(source, target, subject));
+    const unfinished = new Set([...mayBeLive].map(({ subject }) => subject));
+    const finished = begun.filter((subject) => !unfinished.has(subject));
+    await mapLimited(clock, finished, maxConcurrent, (subject) => copySettings(source, target, subject));
   }
   return { imported, failed };
 }
 
-/** @returns the reason if the registry refuses the schema */
-async function register(target: RegistryClient, given: RegisteredVersion): Promise<string | undefined> {
+function register(target: RegistryClient, given: RegisteredVersion): Promise<unknown> {
   const { subject, version, id, guid, schema, schemaType, references, metadata, ruleSet } = given;
+  const body = { schema, schemaType, references, metadata, ruleSet, id, guid, version };
+  return target.ask('POST', `${subjectPath(subject)}/versions`, body);
+}
+
+/** Whether a repeated import would be refused too, as for an invalid schema or the deletion of a referenced version. */
+const isFinalRefusal = (code: number): boolean => /^(400|409|413|422)/.test(String(code));
+
+async function refusalOf(request: Promise<unknown>): Promise<RefusedRequest | undefined> {
   try {
-    const body = { schema, schemaType, references, metadata, ruleSet, id, guid, version };
-    await target.ask('POST', `${subjectPath(subject)}/versions`, body);
+    await request;
     return undefined;
   } catch (thrown) {
-    if (thrown instanceof RefusedRequest) return thrown.message;
+    if (thrown instanceof RefusedRequest) return thrown;
     throw thrown;
   }
 }
