@@ -31,6 +31,10 @@ it('names both causes of another topic id before it advises deleting the copy', 
   );
 });
 
+it('does not claim that a topic was deleted when the source may be hiding it', () => {
+  expect(identityProblem({ name: 'orders', id: 'a' }, undefined)).toMatch(/no longer exists.*or.*Describe permission/);
+});
+
 it('copies settings that fit, and changes only what differs beside the marks of the mirror', () => {
   const settings = new Map([
     ['retention.ms', '5'],

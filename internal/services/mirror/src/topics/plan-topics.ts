@@ -47,7 +47,9 @@ export function identityProblem(
   { name, id }: { readonly name: string; readonly id: string },
   source: SourceTopic | undefined,
 ): string | undefined {
-  if (source === undefined) return `${name} no longer exists in the source cluster; the copy keeps its records`;
+  // A source leaves topics that the user may not describe out of its list.
+  if (source === undefined)
+    return `${name} no longer exists in the source cluster, or the mirror's user has no Describe permission on it; the copy keeps its records`;
   if (id === '' || source.id === '' || id === source.id) return undefined;
   return `${name} was deleted and created again in the source cluster, or the mirror now reads another cluster; save the records that you need, and delete it here to copy the new one`;
 }
