@@ -334,6 +334,8 @@ it('restores a damaged backup only as a failure, unless the loss is accepted', a
   expect(stdout).toContain(
     `start it: streambus start --data-dir '${dir}' --node-id 0 --set message.max.bytes=900000 --set log.segment.bytes=16777216\n`,
   );
+  expect(stdout).toContain('backed up only if you start its brokers with backup.location');
+  expect(stdout).not.toContain('metadata level');
   const restored = await start({ storage: { dir }, config: { nodeId: 0 } });
   try {
     expect((await restored.admin.config({ topic: 'punctual' })).get('retention.ms')?.value).toBe('-1');

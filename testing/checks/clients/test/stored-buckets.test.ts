@@ -27,7 +27,10 @@ it.each(listStoredBuckets())('the bucket of $name has all that its cluster had',
   await unpackBucket(bucket, folder.path);
   const dataDir = `${folder.path}/restored`;
   const from = ['restore', '--from', `file:${folder.path}/bucket`, '--data-dir', dataDir];
-  expect(await runProgram(process.execPath, [binary, ...from])).toMatchObject({ code: 0 });
+  const { code, stdout } = await runProgram(process.execPath, [binary, ...from]);
+  expect(code).toBe(0);
+  // The bucket of the first version has a lower metadata level than this one supports.
+  if (bucket.name === 'version-1') expect(String(stdout)).toContain('add --upgrade-auto-finalize false');
   expect(await contentsOf(dataDir, settingsFor(dataDir))).toEqual(bucket.contents);
 });
 

@@ -1,5 +1,6 @@
 import { encodeMetadataStatePieces } from '@streambus/codec';
 import { encodeRecordBatch, isInternalTopic, schemasTopicName, skipSchemaIdsRecord } from '@streambus/kafka';
+import { metadataLevel } from '@streambus/metadata';
 import { foundCluster } from '@streambus/raft-node';
 import type { Random } from '@streambus/runtime';
 import { abortMarkers } from './abort-markers.ts';
@@ -41,6 +42,8 @@ export interface RestoreReport extends Losses {
   readonly completeMs: number;
   /** All transactions up to this wall time are restored completely. Later ones are absent. */
   readonly transactionsMs: number;
+  /** The restored cluster has this level until its first broker raises it. */
+  readonly metadataLevel: number;
   readonly topics: number;
   readonly partitions: number;
   /** The number of replicas that each topic had, without internal ones. */
@@ -128,6 +131,7 @@ export async function restoreCluster(
     savedMs,
     completeMs,
     transactionsMs,
+    metadataLevel: metadataLevel(state),
     topics: metadata.topics.size,
     partitions: partitions.length,
     replicas: Object.fromEntries(replicas.filter(([name]) => !isInternalTopic(name))),

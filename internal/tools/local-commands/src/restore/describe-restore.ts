@@ -1,4 +1,5 @@
 import type { RestoreReport } from '@streambus/backup';
+import { latestMetadataLevel } from '@streambus/metadata';
 import { countedPartitions } from '@streambus/runtime';
 import { makeBrokerConfig } from '@streambus/settings';
 import type { Copy } from './copy-from-backup.ts';
@@ -28,6 +29,12 @@ export function describeRestore(report: RestoreReport, dataDir: string, nodeId: 
       `partitions have one replica now; when other brokers have joined: streambus cluster reassign --replicas ${most}`,
     );
   }
+  if (report.metadataLevel < latestMetadataLevel) {
+    lines.push(
+      `the first start raises the metadata level from ${report.metadataLevel} to ${latestMetadataLevel}, which prevents a rollback; to hold it, add --upgrade-auto-finalize false`,
+    );
+  }
+  lines.push('the restored cluster is backed up only if you start its brokers with backup.location');
   const command = ['streambus', 'start', '--data-dir', dataDir];
   if (nodeId !== defaultNodeId) command.push('--node-id', String(nodeId));
   const byDefault = `offsets.retention.minutes=${makeBrokerConfig({}).offsetsRetentionMinutes}`;
