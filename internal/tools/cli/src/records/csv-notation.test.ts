@@ -45,6 +45,8 @@ it.each([
   ['Sales\nExported by Ann\nid;name\n1;a', 'below a title'],
   ['Sales; Q1\nid,name\n1,a', 'a table with the separator "," below a title'],
   ['id,note\n1,a\nid,note\n2,b', 'repeats the header'],
+  ['id,note\n1,a\n"id","note"\n"2","b"', 'repeats the header'],
+  ['id,note\n1,a\nnote,id\nb,2', 'repeats the header'],
   ['id\n1\n\ufeffid\n2', 'begins another file'],
 ])('refuses %j', (text, message) => expect(() => readAll(text)).toThrow(message));
 

@@ -91,7 +91,7 @@ export function createCsvReader(warn?: (text: string) => void): CsvReader {
         return undefined;
       }
       checkLeadingRow(header, text);
-      if (text === header.text && fields.length > 1) throw new Error(`repeats the header; ${asFiles}`);
+      if (repeatsHeader(header, fields)) throw new Error(`repeats the header; ${asFiles}`);
       return { key: null, headers: [], value: Buffer.from(JSON.stringify(toObject(header.names, fields))) };
     },
     separator: () => header?.separator,
@@ -217,6 +217,13 @@ function readHeader(text: string, separator: string, fields: readonly string[]):
   if (twice !== undefined) throw new Error(`is the header, and has the column ${JSON.stringify(twice)} twice`);
   if (names.every((name) => name === '')) throw new Error('is the header, and names no column');
   return { text, separator, isPadded: withoutQuoted(text).includes(`${separator} `), names };
+}
+
+/** Files from different programs differ in their quotes and in the order of their columns. */
+function repeatsHeader({ names }: Header, fields: readonly string[]): boolean {
+  if (fields.length < 2 || fields.length !== names.length || !names.includes(fields[0]?.trim() ?? '')) return false;
+  const cells = fields.map((field) => field.trim()).sort();
+  return names.toSorted().every((name, index) => name === cells[index]);
 }
 
 function toObject(names: readonly string[], fields: readonly string[]): Readonly<Record<string, string>> {
