@@ -154,3 +154,18 @@ it('does not mention bytes for a cell that needs none', () => {
   expect(() => encode(['null', 'int'], 'x')).toThrow('fits none of null, int');
   expect(() => encode({ type: 'bytes', logicalType: 'decimal', precision: 5 }, 'x')).toThrow('is not a decimal');
 });
+
+it('converts the cells of Protobuf wrapper types', () => {
+  const schema = parseSchema(
+    'PROTOBUF',
+    `syntax = "proto3"; import "google/protobuf/wrappers.proto";
+    message R { google.protobuf.Int32Value count = 1; google.protobuf.BoolValue paid = 2; google.protobuf.StringValue zip = 3; }`,
+  );
+  const convert = createRowConverter({});
+  const read = (row: object) => schema.decode(schema.encode(convert(JSON.stringify(row), schema)));
+  const expected = (row: object) => schema.decode(schema.encode(row));
+  expect(read({ count: '2', paid: 'f', zip: '01067' })).toEqual(expected({ count: 2, paid: false, zip: '01067' }));
+  expect(read({ count: '', paid: '' })).toEqual(expected({}));
+  expect(() => read({ count: '1.000' })).toThrow('count: "1.000" is ambiguous');
+  expect(() => read({ count: 'two' })).toThrow('"two" is not an integer');
+});

@@ -100,8 +100,10 @@ function createConverter(): (cells: readonly [string, string][], format: RowForm
         return row;
       } catch (thrown) {
         if (!(thrown instanceof SchemaError)) throw thrown;
-        // The message begins with the path of the value.
-        const left = [...choices].find(([name]) => thrown.message.startsWith(`${name}: `))?.[1] ?? [];
+        // The message begins with the path of the value, which a Protobuf wrapper such as Int64Value has in a field.
+        const choicesAt = (suffix: string): unknown[] | undefined =>
+          [...choices].find(([name]) => thrown.message.startsWith(`${name}${suffix}: `))?.[1];
+        const left = choicesAt('') ?? choicesAt('.value') ?? [];
         if (left.length === 0) explainCase(choices.keys(), thrown.message);
         if (left.length < 2) {
           explainBytes(format, row, thrown.message);
