@@ -6,7 +6,7 @@ import { createTopic, useBroker, useCluster } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
 import { callApi, waiting } from './console-client.ts';
 
-const { overview, access } = apiRoutes;
+const { overview, access, groups } = apiRoutes;
 const adminListen = { host: '127.0.0.1', port: 0 };
 
 describe('the overview of a broker with ACLs', () => {
@@ -80,6 +80,45 @@ describe('the overview of a broker with ACLs', () => {
     await revoke(ruleFor('topic', 'orders'));
     const { throughput } = await callApi(broker, overview.history, { headers });
     expect([throughput.largest, new Set(throughput.total)]).toEqual([[], new Set([null, 0])]);
+  });
+});
+
+describe('the overview of a group that has no committed offset in a partition', () => {
+  const test = useBroker({ config: { adminListen } });
+
+  it('counts the retained records of that partition as lag', async () => {
+    const { broker, client } = test;
+    await createTopic(client, 'orders', 3);
+    await using cluster = connect(broker.bootstrap);
+    await cluster.send('orders', { partition: 0, value: 'read' });
+    await cluster.sendAll(
+      'orders',
+      Array.from({ length: 100_003 }, () => ({ partition: 1, value: '' })),
+    );
+    const deleted = [{ name: 'orders', partitions: [{ partitionIndex: 1, offset: 2 }] }];
+    await client.call(apis.deleteRecords, 1, { topics: deleted, timeoutMs: 10_000 });
+    await client.call(apis.findCoordinator, 2, { key: 'billing' });
+    await vi.waitFor(async () => {
+      const { topics } = await client.call(apis.offsetCommit, 7, {
+        groupId: 'billing',
+        generationIdOrMemberEpoch: -1,
+        memberId: '',
+        topics: [{ name: 'orders', partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }] }],
+      });
+      expect(topics[0]?.partitions[0]?.errorCode).toBe(0);
+    }, waiting);
+
+    expect(await callApi(broker, overview.describe)).toMatchObject({
+      status: 'warning',
+      problems: [{ summary: 'A lag of more than 100,000 records in group billing' }],
+    });
+    const lag = 100_001;
+    expect(await callApi(broker, groups.list)).toMatchObject({ groups: [{ lag }] });
+    expect(await callApi(broker, groups.describe, { names: { group: 'billing' } })).toMatchObject({
+      lag,
+      uncommittedPartitions: 1,
+      topics: [{ topic: 'orders', partitions: 2, lag }],
+    });
   });
 });
 

@@ -1,4 +1,5 @@
 import { describeLags } from '@streambus/broker-api';
+import type { TopicPartition } from '@streambus/metadata';
 import { createTurns } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
@@ -9,7 +10,13 @@ type Services = Pick<
   'authorizer' | 'clock' | 'coordinator' | 'replicaPositions' | 'shareStates' | 'store'
 >;
 
-/** Returns the lags of the groups whose progress this broker keeps. */
+/** Without an offset, the group has not committed one in the partition. */
+type Position = Pick<ReadPosition, 'group' | 'topic' | 'partition'> & { readonly offset?: number };
+
+/**
+ * Returns the lags of the groups whose progress this broker keeps. In a partition without a committed offset, all records
+ * on the leader's disk count.
+ */
 export function describeLagsHandler(services: Services): Handler<typeof describeLags> {
   return {
     api: describeLags,
@@ -19,23 +26,54 @@ export function describeLagsHandler(services: Services): Handler<typeof describe
         { topics: topics && new Set(topics), groups: groups && new Set(groups) },
         context,
       );
-      const read = new Map(
-        positions.map(({ topic: name, partition }) => [`${name}-${partition}`, { name, partition }] as const),
-      );
-      const ends = await services.replicaPositions.highWatermarks(read.values());
+      const uncommitted = await findUncommitted(services, positions);
+      const all: readonly Position[] = [...positions, ...uncommitted];
+      const [ends, starts] = await Promise.all([
+        services.replicaPositions.highWatermarks(partitionsOf(all)),
+        services.replicaPositions.logStartOffsets(partitionsOf(uncommitted)),
+      ]);
       const lags = new Map<string, { group: string; topic: string; lag: number }>();
       const turns = createTurns(services.clock);
-      for (const { group, topic, partition, offset } of positions) {
+      for (const { group, topic, partition, offset } of all) {
         if (turns.isOver()) await turns.next();
         const key = `${topic}/${group}`;
         const sum = lags.get(key) ?? { group, topic, lag: 0 };
         const end = ends.get(`${topic}-${partition}`);
-        sum.lag = end === undefined || sum.lag < 0 ? -1 : sum.lag + Math.max(0, end - offset);
+        const from = offset ?? starts.get(`${topic}-${partition}`);
+        sum.lag = end === undefined || from === undefined || sum.lag < 0 ? -1 : sum.lag + Math.max(0, end - from);
         lags.set(key, sum);
       }
       return { lags: [...lags.values()] };
     },
   };
+}
+
+function partitionsOf(positions: readonly Position[]): Iterable<TopicPartition> {
+  return new Map(positions.map(({ topic: name, partition }) => [`${name}-${partition}`, { name, partition }])).values();
+}
+
+/** Returns the other partitions of the topics in which consumer groups have committed offsets. */
+async function findUncommitted(
+  { clock, store }: Services,
+  positions: readonly ReadPosition[],
+): Promise<readonly Position[]> {
+  const turns = createTurns(clock);
+  const read = new Map<string, { readonly group: string; readonly topic: string; readonly committed: Set<number> }>();
+  for (const { group, topic, partition, isShared } of positions) {
+    if (turns.isOver()) await turns.next();
+    if (isShared) continue;
+    const key = `${topic}/${group}`;
+    const entry = read.get(key) ?? { group, topic, committed: new Set() };
+    entry.committed.add(partition);
+    read.set(key, entry);
+  }
+  const found: Position[] = [];
+  for (const { group, topic, committed } of read.values()) {
+    if (turns.isOver()) await turns.next();
+    for (const partition of store.state.topics.get(topic)?.partitions.keys() ?? [])
+      if (!committed.has(partition)) found.push({ group, topic, partition });
+  }
+  return found;
 }
 
 /** Null selects all. */

@@ -7,6 +7,8 @@ export interface ReadPosition {
   readonly partition: number;
   /** The number of records below the high watermark that are read, counted from offset 0. */
   readonly offset: number;
+  /** The positions of a share group are spread over the leaders of its partitions. */
+  readonly isShared: boolean;
 }
 
 /** Returns the positions of all groups whose progress this broker keeps. Some may be of deleted topics. */
@@ -16,11 +18,11 @@ export function* readPositions({
   store,
 }: Pick<BrokerServices, 'coordinator' | 'shareStates' | 'store'>): Generator<ReadPosition> {
   for (const { groupId: group, topic, partitionIndex: partition, offset } of coordinator.committedOffsets())
-    yield { group, topic, partition, offset };
+    yield { group, topic, partition, offset, isShared: false };
   for (const { groupId: group, topicId, partition, startOffset, deliveryCompleteCount } of shareStates.progress()) {
     const topic = store.state.topicNamesById.get(topicId);
     // A share group has not begun to read before it has a start offset.
     if (topic === undefined || startOffset < 0) continue;
-    yield { group, topic, partition, offset: startOffset + Math.max(0, deliveryCompleteCount) };
+    yield { group, topic, partition, offset: startOffset + Math.max(0, deliveryCompleteCount), isShared: true };
   }
 }

@@ -5,6 +5,7 @@ import {
   type ListedGroup,
   listGroups,
   partitionName,
+  totalLag,
 } from '@streambus/client/admin';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs } from '../http/console-error.ts';
@@ -78,17 +79,16 @@ export function addGroupRoutes(app: ConsoleApp): void {
       uncommittedPartitions: all.length - partitions.length,
       ...rest,
       type: type as GroupSummary['type'],
-      lag: sumOf(partitions),
+      lag: totalLag(all),
       memberCount: members.length,
       members: members.slice(0, maxMembers).map((member) => ({
         ...member,
         partitionCount: member.partitions.length,
         partitions: member.partitions.slice(0, maxPartitionsOfMember),
       })),
-      topics: Array.from(
-        Map.groupBy(partitions, ({ topic }) => topic),
-        ([topic, of]) => ({ topic, partitions: of.length, lag: sumOf(of) }),
-      ),
+      topics: [...Map.groupBy(all, ({ topic }) => topic)]
+        .filter(([, of]) => of.some(({ committedOffset }) => committedOffset !== null))
+        .map(([topic, of]) => ({ topic, partitions: of.length, lag: totalLag(of) })),
     };
   });
   serve(app, groupRoutes.partitions, async ({ context, name, query }) => {

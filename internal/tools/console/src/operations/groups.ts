@@ -27,7 +27,7 @@ export async function findGroup(cluster: AdminTransport, name: string): Promise<
   throw new ConsoleError(404, 'GROUP_ID_NOT_FOUND', `there is no group ${name}`);
 }
 
-/** The partitions that a group has committed, or that its members read. @throws ConsoleError */
+/** The progress of a group in the topics that it has committed, or that its members read. @throws ConsoleError */
 export async function readPartitions(
   cluster: AdminTransport,
   group: DescribedGroup,

@@ -55,7 +55,7 @@ export const groupDescription = groupSummary.omit({ members: true }).extend({
   committedRecords: z.number().describe('the sum of the committed offsets; a reset makes it smaller'),
   uncommittedPartitions: z
     .number()
-    .describe('partitions that members read without a committed offset yet; the lag is without them'),
+    .describe('partitions with a member or records, but no committed offset; all their records count as lag'),
   topics: z
     .array(z.object({ topic: z.string(), partitions: z.number(), lag: z.number().nullable() }))
     .describe('topics that the group has read'),
@@ -64,7 +64,7 @@ export type GroupDescription = z.infer<typeof groupDescription>;
 
 export const groupPartitionQuery = z.strictObject({
   topic: z.string().optional().describe('only partitions of this topic'),
-  uncommitted: flag.describe('whether to include partitions that a member reads without a committed offset yet'),
+  uncommitted: flag.describe('whether to include partitions that have a member or records, but no committed offset'),
   after: z.string().optional().describe('the partition after which the page begins, such as `orders-3`'),
   limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size'),
 });

@@ -115,7 +115,7 @@ function Description({ group }: { readonly group: GroupDescription }) {
   );
 }
 
-/** The lag, and for how many partitions it is not known. */
+/** The lag, and in how many partitions the group has no committed offset. */
 function Lag({ lag, uncommittedPartitions }: Pick<GroupDescription, 'lag' | 'uncommittedPartitions'>) {
   const isKnown = uncommittedPartitions === 0;
   return (
