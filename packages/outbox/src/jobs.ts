@@ -13,7 +13,14 @@ export interface QueueDefinition<Input> {
 export function toJobRow(rowId: string, queue: string, options: AddOptions): NewRow {
   const { id = rowId, delayMs, runAt, replace, attempts, backoff } = options;
   const stored: StoredOptions = {
-    job: { id, runAt: runAt === undefined ? undefined : Number(runAt), replace, attempts, backoff },
+    job: {
+      id,
+      runAt: typeof runAt === 'object' ? runAt.getTime() : runAt,
+      replace,
+      attempts,
+      // JSON would omit getters and inherited fields.
+      backoff: backoff && { initialMs: backoff.initialMs, maxMs: backoff.maxMs },
+    },
   };
   return {
     id: rowId,

@@ -45,8 +45,10 @@ export function toRow(id: string, topic: string, record: OutgoingRecord): NewRow
       .filter((header) => header.key !== outboxIdHeader)
       .map((header) => [String(header.key), toBase64(`the header ${header.key}`, header.value)]),
     partition,
-    timestamp: record.timestamp === undefined ? undefined : input.timestamp,
-    deduplicate,
+    // As in `cluster.send`, null means now. Retention would delete a record of 1970 at once.
+    timestamp: record.timestamp === undefined || record.timestamp === null ? undefined : input.timestamp,
+    // JSON would omit getters and inherited fields.
+    deduplicate: typeof deduplicate === 'object' ? { id: deduplicate.id, windowMs: deduplicate.windowMs } : deduplicate,
   };
   return {
     id,

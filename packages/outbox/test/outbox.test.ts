@@ -69,6 +69,29 @@ describe('invalid input', () => {
   });
 });
 
+describe('a row stores the options as the client reads them', () => {
+  async function storedBy(insert: (tx: Queryable) => Promise<string>): Promise<unknown> {
+    let stored: unknown;
+    await insert({ query: async (_text, values) => (stored = JSON.parse(String(values[4]))) });
+    return stored;
+  }
+
+  it.each([
+    [{ timestamp: null }, {}],
+    [{ timestamp: 0 }, { timestamp: 0 }],
+    [{ deduplicate: Object.create({ id: 'a', windowMs: 5 }) }, { deduplicate: { id: 'a', windowMs: 5 } }],
+  ])('of a record: %j', async (fields, expected) => {
+    const stored = await storedBy((tx) => createOutbox().send(tx, 't', { value: 'x', ...fields } as never));
+    expect(stored).toEqual({ headers: [], ...expected });
+  });
+
+  it('of a job', async () => {
+    const options = { id: 'a', runAt: { getTime: () => 2e12 } as Date, backoff: Object.create({ initialMs: 5 }) };
+    const stored = await storedBy((tx) => createOutbox().add(tx, 'q', 1, options));
+    expect(stored).toEqual({ job: { id: 'a', runAt: 2e12, backoff: { initialMs: 5 } } });
+  });
+});
+
 describe('concurrent calls with an asynchronous schema', () => {
   const schema: StandardSchema<number> = {
     '~standard': {
