@@ -62,9 +62,7 @@ export class AcknowledgementQueue {
     for (const [partition, group] of this.#added) {
       if (taken.has(partition)) continue;
       this.#added.delete(partition);
-      // A record that was acknowledged meanwhile needs no lock renewal.
-      const needed = group.filter(({ type, delivery }) => type !== acknowledgeTypes.renew || !delivery?.isSettled);
-      if (needed.length > 0) taken.set(partition, needed);
+      taken.set(partition, withoutObsoleteRenewals(group));
     }
     return taken;
   }
@@ -76,6 +74,20 @@ export class AcknowledgementQueue {
     this.#added.clear();
     return all;
   }
+}
+
+/**
+ * A broker refuses a request that names a record twice. Only an acknowledgement in the group replaces a renewal: a
+ * record that the application has released with a delay may stay locked until then.
+ */
+function withoutObsoleteRenewals(group: AcknowledgementGroup): AcknowledgementGroup {
+  if (!group.some(isRenewal)) return group;
+  const acknowledged = new Set(group.flatMap((each) => (isRenewal(each) ? [] : (each.delivery ?? []))));
+  return group.filter((each) => !isRenewal(each) || each.delivery === undefined || !acknowledged.has(each.delivery));
+}
+
+function isRenewal({ type }: PendingAcknowledgement): boolean {
+  return type === acknowledgeTypes.renew;
 }
 
 function isResult({ type, failure, delivery }: PendingAcknowledgement): boolean {

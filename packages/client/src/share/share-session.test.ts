@@ -3,12 +3,14 @@ import {
   createCompression,
   encodeRecordBatch,
   errorCodes,
+  type ShareAcknowledgeRequest,
   type ShareAcknowledgeResponse,
 } from '@streambus/kafka';
 import { type Clock, defer } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
+import { acknowledgeTypes } from './acknowledgements.ts';
 import type { Delivery } from './delivery.ts';
 import { ShareSession } from './share-session.ts';
 
@@ -138,4 +140,28 @@ it.each([
   openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
   await clock.advance(1);
   expect(calls).toBe(fetches);
+});
+
+/** Fetches one record with a lock of a second from a broker that cannot delay a release, and confirms everything. */
+async function holdOneRecord() {
+  const clock = createManualClock();
+  const sent: number[] = [];
+  let fetches = 0;
+  const call = (api: object, { topics }: ShareAcknowledgeRequest): object => {
+    if (api === apis.shareFetch) return fetches++ === 0 ? responseWith([oneRecord]) : new Promise(() => {});
+    sent.push(...(topics[0]?.partitions[0]?.acknowledgementBatches ?? []).flatMap((batch) => batch.acknowledgeTypes));
+    return responseWith([{ partitionIndex: 0, errorCode: 0, errorMessage: null }]);
+  };
+  const deliveries = openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
+  await clock.advance(0);
+  return { clock, sent, delivery: deliveries[0] };
+}
+
+it('renews the lock of a record until its delayed release', async () => {
+  const { clock, sent, delivery } = await holdOneRecord();
+  const released = delivery?.retryLater({ delayMs: 1800 });
+  for (let passedMs = 0; passedMs < 3000; passedMs += 50) await clock.advance(50);
+  await released;
+  const { renew, release } = acknowledgeTypes;
+  expect(sent).toEqual([renew, renew, renew, release]);
 });
