@@ -139,10 +139,7 @@ export class GroupConsumer implements Subscriber, Closable {
       subscription,
       options: this.options,
       membership: () => this.#member?.membership,
-      onFound: (held, start) =>
-        held.deferredSeek === undefined
-          ? this.partitions.startReading(held, start)
-          : this.#seek(held, held.deferredSeek),
+      onFound: (held, start) => this.#startReading(held, start),
     });
     const member = SharedMember.add(link, this);
     this.#member = member;
@@ -280,9 +277,16 @@ export class GroupConsumer implements Subscriber, Closable {
     else this.#seek(held, start);
   }
 
+  #startReading(held: HeldPartition, start: StartAt): void {
+    if (isOutdated(this.#link.view, held.topic, held.fallback?.topicId)) held.fallback = undefined;
+    if (held.deferredSeek === undefined) this.partitions.startReading(held, held.resolve(start));
+    else this.#seek(held, held.deferredSeek);
+  }
+
   #seek(held: HeldPartition, start: StartAt): void {
     const knownEnd = Math.max(held.source?.endOffset ?? 0, 0);
     held.deferredSeek = undefined;
+    held.fallback = undefined;
     held.sought = start;
     held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
     held.seekCheck = undefined;
@@ -300,7 +304,7 @@ export class GroupConsumer implements Subscriber, Closable {
       // The target of a seek in a deleted topic would skip records of its successor.
       if (held.sought !== undefined && isOutdated(this.#link.view, held.topic, held.soughtTopicId))
         held.sought = { timestamp: edges.beginning };
-      else held.pinSeek();
+      else held.pinStart();
     }
     this.#restart(kept);
   }
@@ -382,8 +386,11 @@ export class GroupConsumer implements Subscriber, Closable {
   #finishBatch(batch: FetchedBatch): void {
     reportMissing(batch, this.options);
     const held = this.partitions.of(batch.source);
-    const { nextOffset: offset, leaderEpoch, topicId } = batch;
-    if (held !== undefined) this.#pass(held, { offset, leaderEpoch, topicId });
+    if (held === undefined) return;
+    const { nextOffset: offset, leaderEpoch, topicId, missing } = batch;
+    const position = { offset, leaderEpoch, topicId };
+    if (missing?.reason === 'replaced' && this.options.isTransactional) held.fallBack(missing.to, position);
+    this.#pass(held, position);
   }
 
   #pass(held: HeldPartition, position: ProgressPosition): void {

@@ -1,7 +1,12 @@
 import { type Deferred, defer } from '@streambus/runtime';
-import type { PartitionFetch, StartAt } from '../fetching/core/partition-fetch.ts';
+import { edges, type PartitionFetch, type StartAt } from '../fetching/core/partition-fetch.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { PartitionProgress, type ProgressPosition, type WorkStep } from './core/partition-progress.ts';
+
+/** Where reading continued instead of a start without a record: an offset beyond the end, or a timestamp. */
+interface Fallback extends ProgressPosition {
+  readonly requested: StartAt;
+}
 
 /** A partition that a consumer owns, from assignment to revocation. */
 export class HeldPartition implements TopicPartition {
@@ -24,6 +29,8 @@ export class HeldPartition implements TopicPartition {
   /** Resolves when the offset of the last seek was compared with the end of the partition. */
   seekCheck: Promise<void> | undefined;
   committed: ProgressPosition | undefined;
+  /** Kept until a transaction commits. After an abort, the same start would lead to a later end and skip records. */
+  fallback: Fallback | undefined;
   /** The number of consecutive commits for which the coordinator did not know the partition. */
   unknownCount = 0;
   /** Whether `onAssigned` has not finished yet. */
@@ -97,10 +104,30 @@ export class HeldPartition implements TopicPartition {
     this.#ended?.resolve();
   }
 
-  /** Replaces the target of a seek by the offset that was found for it. A second lookup of the end would skip records. */
-  pinSeek(): void {
-    const offset = this.source?.locatedOffset;
-    if (this.sought !== undefined && offset !== undefined) this.sought = { offset };
+  /** Keeps the offset that was found for a seek or a start timestamp. A second lookup of the end would skip records. */
+  pinStart(): void {
+    const { locatedOffset: offset, timestamp = edges.end, topicId } = this.source ?? {};
+    if (this.sought !== undefined) this.sought = offset === undefined ? this.resolve(this.sought) : { offset };
+    else if (offset !== undefined && timestamp >= 0 && this.committed === undefined)
+      this.fallback = { requested: { timestamp }, offset, leaderEpoch: -1, topicId };
+  }
+
+  /** Notes that the log no longer reaches `offset`, and that reading continues at an earlier position. */
+  fallBack(offset: number, position: ProgressPosition): void {
+    const { fallback } = this;
+    if (fallback === undefined || fallback.topicId !== position.topicId || position.offset < fallback.offset)
+      this.fallback = { ...position, requested: fallback?.requested ?? { offset } };
+  }
+
+  /** The position that `start` has led to before, if that was a {@link fallback}. */
+  resolve(start: StartAt): StartAt {
+    if (this.fallback === undefined) return start;
+    const { requested, offset, leaderEpoch } = this.fallback;
+    const isSame =
+      'offset' in start
+        ? 'offset' in requested && requested.offset === start.offset
+        : 'timestamp' in requested && requested.timestamp === start.timestamp;
+    return isSame ? { offset, leaderEpoch } : start;
   }
 
   /** Forgets the position. Records in progress still delay a revocation, but no longer move the position. */

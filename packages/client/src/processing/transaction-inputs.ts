@@ -111,6 +111,7 @@ export class TransactionInputs {
       if (held.sought !== sought) continue;
       held.committed = step;
       held.sought = undefined;
+      held.fallback = undefined;
     }
     this.#ended.resolve();
   }

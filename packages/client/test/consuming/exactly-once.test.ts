@@ -166,3 +166,52 @@ it.each([
   });
   await expect.poll(() => real.values(results)).toEqual(expected);
 });
+
+it('redelivers the first record after a committed offset beyond the end, but only until it is committed', async () => {
+  const [name, id, group, cluster] = [await real.topic(), unique('id'), unique('g'), real.connect()];
+  await cluster.transaction(id, ({ commitOffsets }) =>
+    commitOffsets(group, [{ topic: name, partition: 0, offset: 2 }]),
+  );
+  const gaps: unknown[] = [];
+  const onMissing = (gap: unknown): void => {
+    gaps.push(gap);
+    void cluster.send(name, { value: `after gap ${gaps.length}` });
+  };
+  const seen: string[] = [];
+  const next = (fails: boolean): Promise<unknown> =>
+    cluster.transaction(id, ({ process }) =>
+      process(name, { group, onMissing }, ({ value }) => {
+        seen.push(String(value));
+        if (fails) throw new Error('invalid');
+      }),
+    );
+  for (const _ of [1, 2]) await expect(next(true)).rejects.toThrow('invalid');
+  await next(false);
+  expect(seen).toEqual(Array(3).fill('after gap 1'));
+  expect(gaps).toMatchObject([{ reason: 'replaced', from: 0, to: 2 }]);
+  // The group reaches offset 2 again, which is a valid position now.
+  await cluster.send(name, { value: 'second' });
+  await next(false);
+  await cluster.send(name, { value: 'third' });
+  await expect(next(true)).rejects.toThrow('invalid');
+  await next(false);
+  expect(seen.slice(3)).toEqual(['second', 'third', 'third']);
+});
+
+it('retries a record that is older than from, but was written after the start', async () => {
+  const [name, results] = [await real.topic(), await real.topic()];
+  const fetched = defer<void>();
+  const broker = new Interceptor().on(apis.fetch, (response) => {
+    fetched.resolve();
+    return response;
+  });
+  const cluster = real.connect({}, { dial: broker.dial });
+  const options = { group: unique('g'), from: new Date(2000), retryDelayMs: 1, onError() {} };
+  cluster.runInTransactions(unique('id'), name, options, async ({ value }, transaction, { attempt }) => {
+    if (attempt < 3) throw new Error('invalid');
+    await transaction.send(results, { value });
+  });
+  await fetched.promise;
+  await cluster.send(name, { value: 'late', timestamp: 1000 });
+  await expect.poll(() => real.values(results)).toEqual(['late']);
+});
