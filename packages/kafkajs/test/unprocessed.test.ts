@@ -256,3 +256,53 @@ it('resolves no offset with eachBatchAutoResolve null', async () => {
   await expect.poll(() => stops).toHaveLength(1);
   expect(await committed()).toBe('-1');
 });
+
+it('redelivers a failed message that follows a position beyond the end', async () => {
+  const [busy, short] = [await clients.broker.topic(), await clients.broker.topic()];
+  const consumer = disconnectLater(clients.kafka().consumer({ groupId: short.name, retry: { initialRetryTime: 1 } }));
+  await consumer.subscribe({ topics: [busy.name, short.name] });
+  const requests = payloadsOf(consumer, 'REQUEST') as { apiName: string }[];
+  /** Waits for two more responses, of which the second belongs to a request from after this call. */
+  const twoMore = async (api: string): Promise<void> => {
+    const count = (): number => requests.filter(({ apiName }) => apiName === api).length;
+    const before = count();
+    await expect.poll(count).toBeGreaterThanOrEqual(before + 2);
+  };
+  const received: string[] = [];
+  const eachMessage = async ({ topic, message }: EachMessagePayload): Promise<void> => {
+    if (topic === short.name) {
+      if (received.push(String(message.value)) === 1) throw new Error('invalid');
+      return;
+    }
+    // While this handler runs, the gap and the message behind it are prefetched.
+    consumer.seek({ topic: short.name, partition: 0, offset: '100' });
+    await twoMore('ListOffsets');
+    await short.send('a');
+    await twoMore('Fetch');
+  };
+  await consumer.run({ eachMessage });
+  await busy.send('work');
+  await expect.poll(() => received).toEqual(['a', 'a']);
+});
+
+it('reads a recreated topic from its beginning if it rejoins before it has fetched from it', async () => {
+  const testTopic = await clients.broker.topic();
+  const { name: topic } = testTopic;
+  const [admin, producer] = [clients.admin(), await clients.producer()];
+  await testTopic.send('old');
+  await admin.setOffsets({ groupId: topic, topic, partitions: [{ partition: 0, offset: '0' }] });
+  const consumer = disconnectLater(clients.kafka().consumer({ groupId: topic, heartbeatInterval: 20 }));
+  await consumer.subscribe({ topic });
+  const received: string[] = [];
+  const eachBatch = async ({ batch, isRunning }: EachBatchPayload): Promise<void> => {
+    received.push(...batch.messages.map(({ value }) => String(value)));
+    if (received.length > 1) return;
+    await admin.deleteTopics({ topics: [topic] });
+    await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
+    await producer.send({ topic, messages: [{ value: 'a' }, { value: 'b' }] });
+    await clients.broker.failRequests('Heartbeat', 'REBALANCE_IN_PROGRESS', { groupId: topic });
+    await expect.poll(isRunning).toBe(false);
+  };
+  await consumer.run({ eachBatch });
+  await expect.poll(() => received).toEqual(['old', 'a', 'b']);
+});

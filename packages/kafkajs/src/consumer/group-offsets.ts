@@ -18,6 +18,8 @@ export class GroupOffsets {
   readonly #membership: GroupMembership;
   /** The start offsets that this consumer chose for partitions without a committed offset. */
   readonly #startOffsets = new Map<string, { readonly offset: number; readonly topicId: string | undefined }>();
+  /** The id that each topic had when this consumer was first assigned one of its partitions. */
+  readonly #firstTopicIds = new Map<string, string | undefined>();
 
   constructor(link: ClusterLink, membership: GroupMembership) {
     this.#link = link;
@@ -27,6 +29,8 @@ export class GroupOffsets {
   /** Fetches the group's committed offsets into the partitions. @throws ClientError */
   async load(partitions: readonly AssignedPartition[]): Promise<void> {
     if (partitions.length === 0) return;
+    for (const { topic, topicId } of partitions)
+      if (!this.#firstTopicIds.has(topic)) this.#firstTopicIds.set(topic, topicId);
     const query = { group: this.#membership.identity.groupId, partitions };
     // Wait for open transactions that may still commit an offset (KIP-447).
     const committed = await withRetries(this.#link, `read the offsets of the group ${query.group}`, (transport) =>
@@ -42,10 +46,11 @@ export class GroupOffsets {
    * beginning.
    */
   async startOf(partition: AssignedPartition, isCommittedOnly: boolean): Promise<number> {
-    const { name, topicId, fromBeginning } = partition;
+    const { name, topic, topicId, fromBeginning } = partition;
     const known = this.#startOffsets.get(name);
     if (known !== undefined && known.topicId === topicId) return known.offset;
-    const edge = fromBeginning || known !== undefined ? 'earliest' : 'latest';
+    const isRecreated = this.#firstTopicIds.get(topic) !== topicId;
+    const edge = fromBeginning || isRecreated ? 'earliest' : 'latest';
     const offset = await findEdge(this.#link, partition, edge, isCommittedOnly);
     this.#startOffsets.set(name, { offset, topicId });
     return offset;

@@ -136,6 +136,8 @@ export class PartitionReader {
         break;
       }
       for (const message of await readMessages(next)) messages.push(message);
+      // The position moves back with this batch. Otherwise a failure of the next message would return to the old one.
+      if (next.missing?.reason === 'replaced') break;
       const hasMore = bytes < this.#settings.maxBytesPerPartition && source.nextBatch?.topicId === first.topicId;
       next = hasMore ? this.#fetcher.take((fetch) => fetch === source) : undefined;
     }
