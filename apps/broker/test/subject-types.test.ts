@@ -130,6 +130,33 @@ it('an alias into another context is followed for the ids that its target has', 
   expect(await codec.decode(earlier, place)).toEqual(value);
 });
 
+it('a codec that failed to decode follows an alias and an id that are added later', async () => {
+  const add = async (subject: string, id: number, ...names: string[]): Promise<void> => {
+    const schema = JSON.stringify({
+      type: 'record',
+      name: 'Sum',
+      fields: names.map((name) => ({ name, type: 'int' })),
+    });
+    await request('PUT', `/mode/${subject}?force=true`, { mode: 'IMPORT' });
+    await request('POST', `/subjects/${subject}/versions`, { id, schema });
+  };
+  await add('unrelated', 9011, 'fee', 'net');
+  await add(':.late:totals', 9011, 'net', 'fee');
+  const value = { net: 100, fee: 1 };
+  const first = await codecOf(':.late:totals').encode(value, place);
+  const codec = codecOf('totals');
+  await expect(codec.decode(first, place)).rejects.toMatchObject({ status: 404 });
+  await request('PUT', '/config/totals', { alias: ':.late:totals' });
+  expect(await codec.decode(first, place)).toEqual(value);
+
+  // A mirror may copy a record before its schema.
+  const second = Buffer.concat([first, Uint8Array.of(0)]);
+  second.writeInt32BE(9012, 1);
+  await expect(codec.decode(second, place)).rejects.toMatchObject({ status: 404 });
+  await add(':.late:totals', 9012, 'net', 'fee', 'tax');
+  expect(await codec.decode(second, place)).toEqual(value);
+});
+
 it('Protobuf records can be read without a subject for their topic', async () => {
   const schema = 'syntax = "proto3"; message Named { int32 count = 1; }';
   await request('POST', '/subjects/Named/versions', { schemaType: 'PROTOBUF', schema });

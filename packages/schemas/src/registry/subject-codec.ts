@@ -64,8 +64,8 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
   };
   const read = (path: string, within = context): Promise<Registered> =>
     cached(path, () => readRegistered(ask, path, within));
-  const latestPath = ({ topic, part }: RecordPlace): string =>
-    `/subjects/${encodeURIComponent(options.subject ?? `${topic}-${part}`)}/versions/latest`;
+  const latestPath = (place: RecordPlace): string =>
+    `/subjects/${encodeURIComponent(options.subject ?? `${place.topic}-${place.part}`)}/versions/latest`;
   // Records outlive a soft delete of their subject.
   const readReader = (path: string): Promise<Registered> =>
     cached(`reader ${path}`, () =>
@@ -76,18 +76,27 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     );
   // Each context has its own ids.
   const idQuery = context === '' ? '' : `?subject=${encodeURIComponent(options.subject ?? '')}`;
-  const written = async (id: SchemaId, place: RecordPlace): Promise<Schema> => {
-    if (typeof id !== 'number') return (await read(`/schemas/guids/${id}`)).schema;
-    const path = latestPath(place);
-    const target = await cached(`target ${path}`, () => findTarget(ask, path));
-    // An alias can lead into another context. Records from before the alias have the ids of its own context.
-    if (target !== undefined && contextPrefixOf(target) !== context) {
-      const query = `?subject=${encodeURIComponent(target)}`;
-      if (await cached(`has ${id}${query}`, () => hasId(ask, target, id)))
-        return (await read(`/schemas/ids/${id}${query}`, contextPrefixOf(target))).schema;
-    }
-    return (await read(`/schemas/ids/${id}${idQuery}`)).schema;
+  const readTarget = async (path: string): Promise<string | undefined> => {
+    const key = `target ${path}`;
+    const target = await cached(key, () => findTarget(ask, path));
+    // The subject may yet become an alias.
+    if (target === undefined) known.delete(key);
+    return target;
   };
+  const readWriter = async (id: SchemaId, path: string): Promise<Registered> => {
+    if (typeof id !== 'number') return read(`/schemas/guids/${id}`);
+    const target = await readTarget(path);
+    // An alias can lead into another context. Records from before the alias have the ids of its own context.
+    if (target !== undefined && contextPrefixOf(target) !== context && (await hasId(ask, target, id)))
+      return read(`/schemas/ids/${id}?subject=${encodeURIComponent(target)}`, contextPrefixOf(target));
+    return read(`/schemas/ids/${id}${idQuery}`);
+  };
+  // Cached as a whole, so that the context of an id is chosen again after any failure.
+  const readSchemas = (id: SchemaId, path: string): Promise<{ readonly writer: Schema; readonly reader: Schema }> =>
+    cached(`schemas ${id} ${path}`, async () => {
+      const { schema: writer } = await readWriter(id, path);
+      return { writer, reader: writer instanceof AvroSchema ? (await readReader(path)).schema : writer };
+    });
   return {
     async encode(value, place) {
       const { id, schema, ruleSet } = await read(latestPath(place));
@@ -97,7 +106,7 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     async decode(bytes, place) {
       const frame = bytes === null ? undefined : readFrame(bytes);
       if (frame === undefined) throw new TypeError('it does not begin with the id of a schema');
-      const writer = await written(frame.id, place);
+      const { writer, reader } = await readSchemas(frame.id, latestPath(place));
       if (!(writer instanceof AvroSchema)) {
         const record = openFrame(writer, frame);
         const { message = record.typeName } = options;
@@ -105,7 +114,6 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
           refuseData(`the record has the message ${record.typeName}, not ${message}`);
         return record.decode() as Value;
       }
-      const { schema: reader } = await readReader(latestPath(place));
       return reader.decode(toDatum(writer, frame.content), { writer }) as Value;
     },
   };
