@@ -38,13 +38,17 @@ function tagsOf({ name, aggregateValue }: UninterpretedOption): string[] {
   return lists.flat();
 }
 
+const unquote = (literal: string): string => parseString(literal) ?? literal.slice(1, -1);
+
 /** Reads one tag or an array of them, with or without quotes. */
 function parseTags(tokens: Tokens): string[] {
   const isArray = tokens.takeIf('[');
   const tags: string[] = [];
   while (/^[\w"']/.test(tokens.next)) {
     const token = tokens.take();
-    tags.push(/^\w/.test(token) ? token : (parseString(token) ?? token.slice(1, -1)));
+    let tag = /^\w/.test(token) ? token + tokens.restOfWord() : unquote(token);
+    while (tokens.isString) tag += unquote(tokens.take());
+    tags.push(tag);
     if (!isArray || !tokens.takeIf(',')) break;
   }
   return tags;

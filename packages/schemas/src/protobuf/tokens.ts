@@ -106,7 +106,22 @@ export class Tokens {
     if (first === '-') taken.push(this.take());
     else if (/^["']/.test(first)) while (this.isString) taken.push(this.take());
     if (!/^(?:[\w"']|\.\d)/.test(taken.at(-1) ?? '')) this.refuse(`a value is expected, not ${first}`, this.#at - 1);
-    return joinTokens(taken);
+    if (this.#continuesWord) this.report(`a value cannot contain ${this.next}`);
+    return joinTokens(taken) + this.restOfWord();
+  }
+
+  /** Reads the dots, hyphens and further parts that Confluent's parser allows in an unquoted value. */
+  restOfWord(): string {
+    let rest = '';
+    while (this.#continuesWord) {
+      rest += this.take();
+      if (/[.-]$/.test(rest) && /^\w/.test(this.next)) rest += this.take();
+    }
+    return rest;
+  }
+
+  get #continuesWord(): boolean {
+    return /^[.-]/.test(this.next);
   }
 
   /** Parses a statement that records do not depend on. If it is malformed, it is reported and skipped up to `end`. */

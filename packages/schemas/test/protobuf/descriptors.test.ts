@@ -179,12 +179,25 @@ describe("tags in a stored file with options that only Confluent's parser accept
     `${meta}.tags = "A", ${meta}.tags = "B", ${meta}.unknown = "C"`,
     `${meta} = { tags: ["A", "B"] },`,
     `${meta} = { tags: ["A", "B"] }, (other) = [1, 2]`,
+    `${meta} = { tags: ["A", "B"] }, (other) = Level.HIGH`,
+    `(other) = eu-west-1, ${meta} = { tags: ["A", "B"] }, (release) = 1.2.3`,
     '( confluent.field_meta ) = { tags: ["A", "B"] }',
     'confluent.field_meta = { tags: ["A", "B"] }',
   ])('are in its descriptor: %s', (options) => {
     const text = `syntax = "proto3"; message M { string n = 1 [${options}]; }`;
     for (const form of [text, stored(text).text, stored(text).normalized])
       expect(tagsOf(stored(form))).toEqual(new Set(['A', 'B']));
+  });
+
+  it.each([
+    `${meta} = { tags: [PII.EMAIL, top-secret] }`,
+    `${meta}.tags = PII.EMAIL, ${meta}.tags = top-secret`,
+    `${meta} = { unknown: 1, tags: ["PII" ".EMAIL", "top-secret"] }`,
+  ])('keep all their parts: %s', (options) => {
+    const text = `syntax = "proto3"; import "confluent/meta.proto"; message M { string n = 1 [${options}]; }`;
+    expect(() => new ProtobufSchema(text)).toThrow(/option|value/);
+    for (const form of [text, stored(text).text, stored(text).normalized])
+      expect(tagsOf(stored(form))).toEqual(new Set(['PII.EMAIL', 'top-secret']));
   });
 
   function tagsOf(schema: ProtobufSchema): Set<string> {
