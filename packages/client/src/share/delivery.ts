@@ -51,7 +51,8 @@ export class Delivery implements ShareRecord {
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly headers: readonly ShareRecordHeader[];
-  readonly deliveryCount: number;
+  /** Rises if the lock expires unnoticed, and this consumer acquires the record again. */
+  deliveryCount: number;
   /** The broker's crash count, if it asks for the record to be isolated; otherwise 0. */
   readonly crashes: number;
   /** Whether the record must run alone. */

@@ -146,15 +146,21 @@ it.each([
 async function holdOneRecord() {
   const clock = createManualClock();
   const sent: number[] = [];
-  let fetches = 0;
+  const secondFetch = defer<object>();
+  const responses = [responseWith([oneRecord]), secondFetch.promise];
   const call = (api: object, { topics }: ShareAcknowledgeRequest): object => {
-    if (api === apis.shareFetch) return fetches++ === 0 ? responseWith([oneRecord]) : new Promise(() => {});
+    if (api === apis.shareFetch) return responses.shift() ?? new Promise(() => {});
     sent.push(...(topics[0]?.partitions[0]?.acknowledgementBatches ?? []).flatMap((batch) => batch.acknowledgeTypes));
     return responseWith([{ partitionIndex: 0, errorCode: 0, errorMessage: null }]);
   };
   const deliveries = openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
   await clock.advance(0);
-  return { clock, sent, delivery: deliveries[0] };
+  const redeliver = async (): Promise<void> => {
+    const acquiredRecords = [{ firstOffset: 0, lastOffset: 0, deliveryCount: 2 }];
+    secondFetch.resolve(responseWith([{ ...oneRecord, acquiredRecords }]));
+    await clock.advance(0);
+  };
+  return { clock, sent, deliveries, delivery: deliveries[0], redeliver };
 }
 
 it('renews the lock of a record until its delayed release', async () => {
@@ -164,4 +170,19 @@ it('renews the lock of a record until its delayed release', async () => {
   await released;
   const { renew, release } = acknowledgeTypes;
   expect(sent).toEqual([renew, renew, renew, release]);
+});
+
+it('processes a record that returns before its delayed release, and does not release that delivery', async () => {
+  const { clock, sent, deliveries, delivery, redeliver } = await holdOneRecord();
+  const released = delivery?.retryLater({ delayMs: 100 }).catch(({ code }) => code);
+  await redeliver();
+  await clock.advance(200);
+  expect(deliveries.map(({ deliveryCount }) => deliveryCount)).toEqual([1, 2]);
+  expect([await released, sent]).toEqual(['SHARE_LOCK_LOST', []]);
+});
+
+it('updates the delivery count of a record that returns while it is in progress', async () => {
+  const { deliveries, redeliver } = await holdOneRecord();
+  await redeliver();
+  expect(deliveries.map(({ deliveryCount }) => deliveryCount)).toEqual([2]);
 });

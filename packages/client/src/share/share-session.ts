@@ -344,12 +344,7 @@ export class ShareSession implements Acknowledger {
     if (this.#options.connection.isClosed) return { isHealthy, hasRecords: false };
     this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
     this.#prefetch.onFetched(deliveries, this.#fetched.size);
-    const added = deliveries.filter((delivery) => {
-      const known = this.#known.add(delivery);
-      if (known?.settledAs === acknowledgeTypes.accept) this.#add(delivery, acknowledgeTypes.accept, () => {});
-      else if (known !== undefined) this.#held.renewed(known, sentAtMs);
-      return known === undefined;
-    });
+    const added = deliveries.filter((delivery) => !this.#mergeWithEarlier(delivery));
     this.#known.endFetch();
     for (const delivery of added) this.#held.add(delivery);
     // After a long stall the locks have expired, and the jobs may have been cancelled since.
@@ -357,6 +352,28 @@ export class ShareSession implements Acknowledger {
     if (isStale) for (const delivery of added) delivery.handBack();
     else this.#options.taker.onDeliveries(added);
     return { isHealthy, hasRecords: added.length > 0 };
+  }
+
+  /**
+   * Handles a record that returns because its lock has expired unnoticed. The broker has counted another delivery,
+   * which may be the last. @returns false if the record has to be processed
+   */
+  #mergeWithEarlier(delivery: Delivery): boolean {
+    const known = this.#known.add(delivery);
+    if (known === undefined) return false;
+    if (known.settledAs === acknowledgeTypes.release) {
+      // The delayed release would end this delivery, which no handler has seen.
+      this.#held.remove(known);
+      this.#known.forget(known);
+      this.#known.add(delivery);
+      return false;
+    }
+    if (known.settledAs === acknowledgeTypes.accept) this.#add(delivery, acknowledgeTypes.accept, () => {});
+    else {
+      known.deliveryCount = delivery.deliveryCount;
+      this.#held.renewed(known, delivery.lockedAtMs);
+    }
+    return true;
   }
 
   #find(topicId: string, partition: number): SharedPartition | undefined {
