@@ -169,3 +169,21 @@ it('converts the cells of Protobuf wrapper types', () => {
   expect(() => read({ count: '1.000' })).toThrow('count: "1.000" is ambiguous');
   expect(() => read({ count: 'two' })).toThrow('"two" is not an integer');
 });
+
+it('reads a number for a Protobuf Timestamp only as plausible nanoseconds', () => {
+  const schema = parseSchema(
+    'PROTOBUF',
+    `syntax = "proto3"; import "google/protobuf/timestamp.proto";
+    message R { google.protobuf.Timestamp at = 1; int64 id = 2; string note = 3; }`,
+  );
+  const convert = createRowConverter({});
+  const read = (row: object) => schema.decode(schema.encode(convert(JSON.stringify(row), schema)));
+  const fileTime = '133486632000000000';
+  expect(read({ at: '1704189600000000001', id: fileTime, note: fileTime })).toEqual({
+    at: '2024-01-02T10:00:00.000000001Z',
+    id: BigInt(fileTime),
+    note: fileTime,
+  });
+  for (const at of [fileTime, '13348663200000000', '9223372036854775807', '20240102100000000'])
+    expect(() => read({ at })).toThrow(/^at: .*another unit or epoch; write it in ISO 8601/);
+});

@@ -8,8 +8,8 @@ type Allows = (value: unknown) => boolean;
 
 /** What the conversion needs of a schema. */
 interface RowFormat {
-  /** Only Avro takes a number for a date or a time, and a string for a decimal. */
-  readonly isAvro: boolean;
+  /** Only Avro takes a number for a date or a time of day, and a string for a decimal. */
+  readonly type: Schema['type'];
   /** @throws SchemaError whose message begins with the name of the column */
   readonly check: (row: Row) => void;
   readonly roundTrip: (row: Row) => Row;
@@ -27,7 +27,7 @@ export function createRowConverter(
   const convertRow = createConverter();
   return (json, schema, separator) => {
     const format: RowFormat = {
-      isAvro: schema.type === 'AVRO',
+      type: schema.type,
       check: (row) => encodeFramed(schema, 0, row, options),
       roundTrip: (row) => schema.decode(schema.encode(row)) as Row,
     };
@@ -40,7 +40,7 @@ export function createKeyConverter(): (cell: string, schema: Schema, separator?:
   const convertRow = createConverter();
   return (cell, schema, separator) => {
     const format: RowFormat = {
-      isAvro: schema.type === 'AVRO',
+      type: schema.type,
       check({ key }) {
         try {
           schema.encode(key);
@@ -60,7 +60,8 @@ function createConverter(): (cells: readonly [string, string][], format: RowForm
   /** By Avro column that is decoded as a number: whether it is a date or a time, whose value is then out of range. */
   const timeColumns = new Map<string, boolean>();
   const assertNoDoubt = (cells: readonly [string, string][], row: Row, format: RowFormat, separator?: string): void => {
-    const { isAvro, roundTrip: decode } = format;
+    const { type, roundTrip: decode } = format;
+    const isAvro = type === 'AVRO';
     const decoded = isAvro && cells.some(([name, text]) => row[name] !== text) ? decode(row) : {};
     const isOutOfRange = (name: string): boolean => {
       if (typeof decoded[name] !== 'number' && typeof decoded[name] !== 'bigint') return false;
@@ -77,7 +78,7 @@ function createConverter(): (cells: readonly [string, string][], format: RowForm
       return (
         findThousandsDoubt(text.trim(), separator, allows) ??
         findDoubt(text.trim(), allows) ??
-        findTimeDoubt(text, decoded[name]) ??
+        (type === 'PROTOBUF' ? findTimestampDoubt(row[name], allows) : findTimeDoubt(text, decoded[name])) ??
         findRounding(text, row[name], typeof decoded[name] === 'string', allows)
       );
     };
@@ -151,7 +152,19 @@ function findTimeDoubt(text: string, decoded: unknown): string | undefined {
   const advice = `would be read as ${decoded}, but may have another unit or epoch; write it in ISO 8601`;
   const [, year, time] = /^([+-]?\d{4,6})-\d\d-\d\d(T)?/.exec(decoded) ?? [];
   if (year === undefined) return /^\d\d:\d\d:/.test(decoded) ? advice : undefined;
-  return time !== undefined && Number(year) >= 1980 && Number(year) < 2200 ? undefined : advice;
+  return time !== undefined && isPlausibleYear(Number(year)) ? undefined : advice;
+}
+
+/** A Protobuf Timestamp takes a bigint as Unix time in nanoseconds, which puts a FILETIME of Windows into 1974. */
+function findTimestampDoubt(value: unknown, allows: Allows): string | undefined {
+  if (typeof value !== 'bigint') return undefined;
+  const year = new Date(Number(value / 1_000_000n)).getUTCFullYear();
+  if (isPlausibleYear(year) || !allows('1970-01-01T00:00:00Z')) return undefined;
+  return 'would be read as Unix time in nanoseconds, but may have another unit or epoch; write it in ISO 8601';
+}
+
+function isPlausibleYear(year: number): boolean {
+  return year >= 1980 && year < 2200;
 }
 
 /** The encoder reports the field `id` as missing before it notices the column `ID`. */
