@@ -47,6 +47,8 @@ it.each([
   ['id,note\n1,a\nid,note\n2,b', 'repeats the header'],
   ['id,note\n1,a\n"id","note"\n"2","b"', 'repeats the header'],
   ['id,note\n1,a\nnote,id\nb,2', 'repeats the header'],
+  ['id,name,city\n1,Ann,Rome\nid,city\n2,Oslo', 'repeats the header'],
+  ['id,name,\n1,Ann,\nname,id\nBob,2', 'repeats the header'],
   ['id\n1\n\ufeffid\n2', 'begins another file'],
 ])('refuses %j', (text, message) => expect(() => readAll(text)).toThrow(message));
 
@@ -94,4 +96,7 @@ it.each([
   ['id,note\n1,a\rb', { id: '1', note: 'a\rb' }],
   ['note\n"a\rb\nc\rd"', { note: 'a\rb\nc\rd' }],
   ['name\nname', { name: 'name' }],
+  ['home,away,winner\nhome,away,home', { home: 'home', away: 'away', winner: 'home' }],
+  ['home,away,winner\nhome,away,', { home: 'home', away: 'away', winner: '' }],
+  [',id,name\n,id', { id: 'id', name: '' }],
 ])('finds the columns of %j', (text, row) => expect(readAll(text)).toEqual([row]));

@@ -219,10 +219,13 @@ function readHeader(text: string, separator: string, fields: readonly string[]):
   return { text, separator, isPadded: withoutQuoted(text).includes(`${separator} `), names };
 }
 
-/** Files from different programs differ in their quotes and in the order of their columns. */
+/** Files from different programs differ in their quotes and in the order of their columns, and older ones lack some. */
 function repeatsHeader({ names }: Header, fields: readonly string[]): boolean {
-  if (fields.length < 2 || fields.length !== names.length || !names.includes(fields[0]?.trim() ?? '')) return false;
-  const cells = fields.map((field) => field.trim()).sort();
+  if (fields.length < 2 || fields.length > names.length || !names.includes(fields[0]?.trim() ?? '')) return false;
+  const cells = fields.map((field) => field.trim());
+  if (cells.length < names.length)
+    return cells.every((cell, index) => cell !== '' && names.includes(cell) && cells.indexOf(cell) === index);
+  cells.sort();
   return names.toSorted().every((name, index) => name === cells[index]);
 }
 
