@@ -152,9 +152,11 @@ export class TransactionInputs {
     return undefined;
   }
 
-  #hasAdvanced({ topic, progress: { last }, committed, sought }: HeldPartition): boolean {
+  #hasAdvanced({ topic, progress: { last }, committed, sought, fallback }: HeldPartition): boolean {
     if (last === undefined || isOutdated(this.#link.view, topic, last.topicId)) return false;
-    return last.offset !== committed?.offset || last.topicId !== committed.topicId || sought !== undefined;
+    // After a truncation, the same offset follows other records, and only a commit ends the fallback.
+    if (sought !== undefined || fallback !== undefined) return true;
+    return last.offset !== committed?.offset || last.topicId !== committed.topicId;
   }
 
   async #commitOffsets(transaction: Transaction, consumer: GroupConsumer, works: readonly GroupWork[]): Promise<void> {

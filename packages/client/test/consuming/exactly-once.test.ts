@@ -1,4 +1,4 @@
-import { apis } from '@streambus/kafka';
+import { apis, errorCodes, type FetchResponse } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { Interceptor } from '../support/intercept.ts';
@@ -214,4 +214,46 @@ it('retries a record that is older than from, but was written after the start', 
   await fetched.promise;
   await cluster.send(name, { value: 'late', timestamp: 1000 });
   await expect.poll(() => real.values(results)).toEqual(['late']);
+});
+
+it('does not repeat the records after a truncation if they end at the committed offset', async () => {
+  const [name, id, group] = [await real.topic(), unique('id'), unique('g')];
+  let fetched: FetchResponse['responses'] = [];
+  const broker = new Interceptor().on(apis.fetch, (response) => {
+    if (response.responses.length > 0) fetched = response.responses;
+    return response;
+  });
+  const cluster = real.connect({}, { dial: broker.dial });
+  const seen: string[] = [];
+  const next = (fails: boolean): Promise<unknown> =>
+    cluster.transaction(id, ({ process }) =>
+      process(name, { group, onMissing: () => broker.off(apis.listOffsets) }, ({ value }) => {
+        seen.push(String(value));
+        if (fails) throw new Error('invalid');
+      }),
+    );
+  await cluster.sendAll(name, numbered(2));
+  while (seen.length < 2) await next(false);
+  // The log seems to end at offset 1 once, so record 1 stands for the one that has replaced it.
+  broker.on(apis.listOffsets, (response) => ({
+    ...response,
+    topics: response.topics.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((each) => ({ ...each, offset: Math.min(each.offset, 1) })),
+    })),
+  }));
+  broker.on(apis.fetch, (response) => {
+    broker.off(apis.fetch);
+    const refusal = { errorCode: errorCodes.OFFSET_OUT_OF_RANGE, records: null };
+    const responses = fetched.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((each) => ({ ...each, ...refusal })),
+    }));
+    return { ...response, responses };
+  });
+  await next(false);
+  await cluster.send(name, { value: '2' });
+  await expect(next(true)).rejects.toThrow('invalid');
+  while (seen.filter((value) => value === '2').length < 2) await next(false);
+  expect(seen).toEqual(['0', '1', '1', '2', '2']);
 });
