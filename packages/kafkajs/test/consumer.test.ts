@@ -399,3 +399,20 @@ it.each([
   await consumer.disconnect();
   expect(await committed()).toBe(expected);
 });
+
+it('keeps an offset of commitOffsets at a seek in another partition', async () => {
+  const { topic, consumer, eachMessage, committed } = await setUp();
+  const { name: other } = await clients.broker.topic();
+  await consumer.subscribe({ topic: other, fromBeginning: true });
+  await (await clients.producer()).send({ topic: other, messages: [{ value: 'f' }] });
+  const commits = payloadsOf(consumer, 'COMMIT_OFFSETS');
+  await consumer.run({ eachMessage });
+  await expect.poll(() => commits).toHaveLength(2);
+  await consumer.commitOffsets([{ topic, partition: 0, offset: '2' }]);
+  // The pause keeps the seek from being followed by a batch and its commit.
+  consumer.pause([{ topic: other }]);
+  consumer.seek({ topic: other, partition: 0, offset: '0' });
+  await expect.poll(() => commits).toHaveLength(4);
+  await consumer.disconnect();
+  expect(await committed()).toBe('2');
+});
