@@ -127,11 +127,14 @@ async function saveObject(
     if (isOutdated(partition, state)) continue;
     records.push({ partition: key, epoch: position.epoch, ...read });
     sizeBytes += read.chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+    // Compaction may have replaced values since the pass began, and their keys are saved only with the successors.
+    const successorsEnd = Math.min(partition.log.compactedOffset, partition.log.logEndOffset);
+    const isComplete = read.toOffset >= Math.max(untilOffset, successorsEnd);
     changes.set(key, {
       ...position,
       startOffset: Math.max(position.startOffset, droppableOffset(partition, one, read.toOffset)),
       ...(await describeEnd(position, partition.log, read.toOffset)),
-      completeMs: read.toOffset >= untilOffset && isLeader(partition) ? savedMs : position.completeMs,
+      completeMs: isComplete && isLeader(partition) ? savedMs : position.completeMs,
     });
   }
   const timeMs = state.nextTimeMs();
