@@ -6,7 +6,10 @@ import { silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { recentPrefix } from '../src/format/keys.ts';
+import { newestObject } from '../src/format/listing.ts';
 import { segmentBytes } from '../src/format/needed-segments.ts';
+import { partitionKey } from '../src/format/positions.ts';
 import { readContents } from '../src/restoring/backup-contents.ts';
 import { finishRecords, restoreRecords } from '../src/restoring/restore-records.ts';
 import { MetadataSaver } from '../src/saving/save-metadata.ts';
@@ -24,10 +27,12 @@ class CompactedBackup {
   restored = new Map<string, string>();
   /** The keys that a restore lacked although the one before had them. */
   readonly lost: string[] = [];
+  /** The time until which the last restore claimed to be complete. */
+  completeMs = 0;
   /** The process ends after this many more segments. */
   segmentsLeft = Number.POSITIVE_INFINITY;
-  #nowMs = 1_700_000_000_000;
-  readonly #clock = { ...nodeClock, wallTimeMs: () => ++this.#nowMs };
+  nowMs = 1_700_000_000_000;
+  readonly #clock = { ...nodeClock, wallTimeMs: () => ++this.nowMs };
   readonly #bucket = createMemoryStore();
   readonly #store: ObjectStore = {
     ...this.#bucket,
@@ -69,12 +74,28 @@ class CompactedBackup {
     return saveEverything(process, [{ topicId, log: this.log }], () => true);
   }
 
-  async #restore(): Promise<void> {
+  async newestRecentKey(): Promise<string> {
+    return (await newestObject(this.#bucket, recentPrefix(clusterId, 1)))?.key ?? '';
+  }
+
+  /** The offsets that a restore reports as missing once an object is lost. */
+  async missingWithout(key: string) {
+    await this.#bucket.remove([key]);
+    const { contents, partitions } = await this.#restoreRecords();
+    return finishRecords(contents, partitions);
+  }
+
+  async #restoreRecords() {
     const store = this.#bucket;
     const contents = await readContents(store, {});
     const disk = createMemoryDisk({ directories: ['/topics'] });
     const ports = { store, disk, clock: nodeClock, logger: silentLogger, compression: createCompression() };
     const partitions = await restoreRecords(contents, { folder: '/topics', transactionsSinceMs: 0 }, ports);
+    return { contents, partitions };
+  }
+
+  async #restore(): Promise<void> {
+    const { contents, partitions } = await this.#restoreRecords();
     expect(await finishRecords(contents, partitions)).toEqual([]);
     const values = new Map<string, string>();
     for (const partition of partitions.values()) {
@@ -88,6 +109,7 @@ class CompactedBackup {
     }
     this.lost.push(...[...this.restored.keys()].filter((key) => !values.has(key)));
     this.restored = values;
+    this.completeMs = contents.positions.get(partitionKey(topicId, 0))?.completeMs ?? 0;
   }
 }
 
@@ -165,4 +187,64 @@ it.each([
   await backup.save();
   await backup.save();
   expect([backup.lost, backup.restored.get('added')]).toEqual([[], 'new']);
+});
+
+it('keeps the end of a segment while a less compacted leader replaces its middle', async () => {
+  const backup = new CompactedBackup();
+  await backup.start();
+  backup.write('changed', 'first', segmentBytes);
+  backup.write('changed', 'second', segmentBytes);
+  backup.write('changed', 'new');
+  backup.write('kept', 'old');
+  const { batches } = backup.log;
+  backup.compact(0, 1);
+  backup.log.awaitedCopyOffset = 4;
+  await backup.save();
+  await backup.save();
+  backup.log.batches = batches;
+  backup.failOver();
+  backup.write('deleted', null);
+  backup.write('last', 'old');
+  backup.compact(4);
+  backup.log.tombstonesFromOffset = 5;
+  await backup.save();
+  expect([backup.lost, backup.restored.get('changed')]).toEqual([[], 'new']);
+});
+
+it('is not complete without a key whose only value was compacted during the pass', async () => {
+  const backup = await backupWithOldValues(false);
+  const { log, nowMs: beforeMs } = backup;
+  backup.write('added', 'old');
+  backup.write('other', 'old');
+  const read = log.read.bind(log);
+  log.read = (options) => {
+    log.read = read;
+    backup.write('large', 'old', 3 * mebibyte);
+    backup.write('added', 'new');
+    backup.compact(3);
+    return read(options);
+  };
+  await backup.save();
+  expect(backup.restored.has('added')).toBe(false);
+  expect(backup.completeMs).toBeLessThanOrEqual(beforeMs);
+  await backup.save();
+  expect(backup.restored.get('added')).toBe('new');
+  expect(backup.completeMs).toBeGreaterThan(beforeMs);
+});
+
+it('does not fill a lost object with records that an unclean election has discarded', async () => {
+  const backup = await backupWithOldValues(false);
+  for (const key of ['discarded', 'too']) backup.write(key, 'old');
+  backup.log.awaitedCopyOffset = 5;
+  await backup.save();
+  backup.log.batches = backup.log.batches.slice(0, 2);
+  backup.failOver();
+  backup.write('added', 'new');
+  await backup.save();
+  backup.write('lost', 'new');
+  await backup.save();
+  const lostKey = await backup.newestRecentKey();
+  backup.write('last', 'new');
+  await backup.save();
+  expect(await backup.missingWithout(lostKey)).toMatchObject([{ fromOffset: 3, toOffset: 4 }]);
 });

@@ -3,6 +3,7 @@ import { createLogResources } from '@streambus/log';
 import type { ObjectStore } from '@streambus/object-store';
 import { type Clock, createLimiter, type Disk, type Logger } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
+import type { StoredSegment } from '../format/needed-segments.ts';
 import type { RecentPart } from '../format/recent-object.ts';
 import type { BackupContents, RecentObject } from './backup-contents.ts';
 import type { IntactRun } from './check-batches.ts';
@@ -128,6 +129,7 @@ export async function restoreRecords(
   totalBytes += sizeOf(older);
   await restoreRecent(older, repairable, { reader, onRead });
   await restoreRecent(recent, partitions, { reader, onRead });
+  for (const partition of partitions) await restoreCutSegments(partition, { reader, onRead });
   return new Map(partitions.map((partition) => [partition.key, partition]));
 }
 
@@ -147,14 +149,41 @@ async function restoreSegments(partitions: readonly RestoredPartition[], { reade
   const restore = async ({ log, segments }: RestoredPartition): Promise<void> => {
     for (const segment of segments) {
       if (failures.length > 0) return;
-      const origin = { epoch: segment.name.epoch, startOffset: 0, isSegment: true, objectMs: 0 };
-      await addRuns(log, await reader.segment(segment), origin, segment.key, () => reader.segment(segment));
+      await addSegment(log, segment, reader);
       onRead(segment.sizeBytes);
     }
   };
   // After a failure the caller removes the files, so all writing has to end first.
   await Promise.all(partitions.map((one) => limited(() => restore(one)).catch((thrown) => failures.push(thrown))));
   if (failures.length > 0) throw failures[0];
+}
+
+async function addSegment(log: RestoredLog, segment: StoredSegment, reader: ObjectReader): Promise<void> {
+  const origin = { epoch: segment.name.epoch, startOffset: 0, isSegment: true, objectMs: 0 };
+  await addRuns(log, await reader.segment(segment), origin, segment.key, () => reader.segment(segment));
+}
+
+/**
+ * Records of a later leader cut off the segment in which they end, because an unclean election may have discarded the
+ * rest of it. That rest is still valid if the later leader has saved a position or a segment beyond the cut.
+ */
+async function restoreCutSegments(
+  { log, segments, position }: RestoredPartition,
+  { reader, onRead }: Reading,
+): Promise<void> {
+  const { savedEpoch } = log;
+  let validOffset = position !== undefined && position.epoch >= savedEpoch ? position.endOffset : 0;
+  for (const { name } of segments) if (name.epoch >= savedEpoch) validOffset = Math.max(validOffset, name.fromOffset);
+  for (const segment of segments) {
+    const { epoch, fromOffset, toOffset } = segment.name;
+    const { endOffset } = log;
+    if (endOffset >= validOffset) return;
+    if (epoch >= savedEpoch || fromOffset > endOffset || toOffset <= endOffset) continue;
+    // Records that a later leader has written itself prove that the rest was discarded.
+    if (log.lastBatchEpoch > epoch) continue;
+    await addSegment(log, segment, reader);
+    onRead(0);
+  }
 }
 
 /** Adds the objects with records of many partitions, in the order of time. */
