@@ -48,11 +48,15 @@ export function parseOptionList(tokens: Tokens, target: { options?: Options | un
     const list: UninterpretedOption[] = [];
     tokens.expect('[');
     do {
-      if (list.length > 0 && tokens.next === ']') tokens.report('the name of an option is expected, not ]');
-      else list.push(parseOption(tokens));
+      // A malformed option must not remove the others, which may have the tags that masking rules select.
+      tokens.skipItemIfMalformed(() => {
+        const option = parseOption(tokens);
+        if (tokens.next !== ',' && tokens.next !== ']') tokens.expect(']');
+        list.push(option);
+      });
     } while (tokens.takeIf(','));
     tokens.expect(']');
-    addOptions(target, schema, list);
+    if (list.length > 0) addOptions(target, schema, list);
   });
 }
 

@@ -46,7 +46,9 @@ function parseTags(tokens: Tokens): string[] {
   const tags: string[] = [];
   while (/^[\w"']/.test(tokens.next)) {
     const token = tokens.take();
-    let tag = /^\w/.test(token) ? token + tokens.restOfWord() : unquote(token);
+    // In the text of an option, a word such as `2FA` has a space after its number.
+    const isSplit = /^\d/.test(token) && /^\w/.test(tokens.next) && !/^[:{<]/.test(tokens.peek(1));
+    let tag = /^\w/.test(token) ? token + (isSplit ? tokens.take() : '') + tokens.restOfWord() : unquote(token);
     while (tokens.isString) tag += unquote(tokens.take());
     tags.push(tag);
     if (!isArray || !tokens.takeIf(',')) break;

@@ -121,11 +121,26 @@ export class Tokens {
   }
 
   get #continuesWord(): boolean {
-    return /^[.-]/.test(this.next);
+    if (/^[.-]/.test(this.next)) return true;
+    // A word that begins with a digit, such as `30s`, is several tokens.
+    const previous = this.#tokens[this.#at - 1] ?? '';
+    const isAdjacent = this.#offsets[this.#at - 1] === (this.#offsets[this.#at] ?? 0) - previous.length;
+    return isAdjacent && /^[\d.]/.test(previous) && /^\w/.test(this.next);
   }
 
   /** Parses a statement that records do not depend on. If it is malformed, it is reported and skipped up to `end`. */
   skipIfMalformed(end: ';' | '}' | ']', parse: () => void): void {
+    this.#recover(parse, () => this.#rest(end));
+  }
+
+  /** Like {@link skipIfMalformed}, for an item of a list in brackets. The comma or bracket after it is not consumed. */
+  skipItemIfMalformed(parse: () => void): void {
+    this.#recover(parse, () => {
+      for (let depth = 0; depth > 0 || (this.next !== ',' && this.next !== ']'); ) depth += nestingOf(this.take());
+    });
+  }
+
+  #recover(parse: () => void, skip: () => void): void {
     const start = this.#at;
     try {
       parse();
@@ -134,7 +149,7 @@ export class Tokens {
       this.#isReported = true;
       this.#report('', error.message);
       this.#at = start;
-      this.#rest(end);
+      skip();
     }
   }
 
@@ -143,8 +158,7 @@ export class Tokens {
     let depth = 0;
     for (;;) {
       const next = this.take();
-      if ('{[('.includes(next)) depth++;
-      else if ('}])'.includes(next)) depth--;
+      depth += nestingOf(next);
       if (depth === 0 && next === end) return joinTokens(this.#tokens.slice(start, this.#at));
     }
   }
@@ -166,6 +180,10 @@ export class Tokens {
     if (this.#isReported) return '';
     return `line ${this.#text.slice(0, this.#offsets[at] ?? this.#text.length).split('\n').length}`;
   }
+}
+
+function nestingOf(token: string): number {
+  return Number('{[('.includes(token)) - Number('}])'.includes(token));
 }
 
 /** protoc reads two escaped surrogates as one character, and the library's text format rejects them. */

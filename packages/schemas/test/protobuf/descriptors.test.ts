@@ -181,6 +181,10 @@ describe("tags in a stored file with options that only Confluent's parser accept
     `${meta} = { tags: ["A", "B"] }, (other) = [1, 2]`,
     `${meta} = { tags: ["A", "B"] }, (other) = Level.HIGH`,
     `(other) = eu-west-1, ${meta} = { tags: ["A", "B"] }, (release) = 1.2.3`,
+    `${meta} = { tags: ["A", "B"] }, (retention) = 30d`,
+    `(since) = 2024-01-01T10, ${meta} = { tags: ["A", "B"] }`,
+    `(type) = .acme.Name, ${meta} = { tags: ["A", "B"] }, (other).max-length = 5`,
+    `(owner-team) = { names: [a, b] }, ${meta} = { tags: ["A", "B"] }`,
     '( confluent.field_meta ) = { tags: ["A", "B"] }',
     'confluent.field_meta = { tags: ["A", "B"] }',
   ])('are in its descriptor: %s', (options) => {
@@ -198,6 +202,17 @@ describe("tags in a stored file with options that only Confluent's parser accept
     expect(() => new ProtobufSchema(text)).toThrow(/option|value/);
     for (const form of [text, stored(text).text, stored(text).normalized])
       expect(tagsOf(stored(form))).toEqual(new Set(['PII.EMAIL', 'top-secret']));
+  });
+
+  it.each([
+    `${meta} = { tags: [2FA, 3rd-party, 7] }`,
+    `${meta} = { tags: 2FA tags: 7 tags: 3rd-party }`,
+    `${meta}.tags = 2FA, ${meta}.tags = 3rd-party, ${meta}.tags = 7`,
+  ])('may begin with a digit: %s', (options) => {
+    const text = `syntax = "proto3"; import "confluent/meta.proto"; message M { string n = 1 [${options}]; }`;
+    expect(() => new ProtobufSchema(text)).toThrow(/option|value/);
+    for (const form of [text, stored(text).text, stored(text).normalized])
+      expect(tagsOf(stored(form))).toEqual(new Set(['2FA', '3rd-party', '7']));
   });
 
   function tagsOf(schema: ProtobufSchema): Set<string> {
