@@ -29,6 +29,25 @@ describe('streambus schemas import', () => {
     return { code, stdout: String(stdout.read() ?? ''), stderr: String(stderr.read() ?? '') };
   };
 
+  /** Forwards requests to the target. A failing POST is carried out nevertheless. @returns the URL */
+  const startProxy = async (status: number | undefined, isFailing: (method: string, url: string) => boolean) => {
+    const proxy = createServer(async (request, response) => {
+      const { method = '', url = '' } = request;
+      const body = await text(request);
+      const fails = isFailing(method, url);
+      if (!fails || method === 'POST') {
+        const headers = { 'content-type': 'application/json' };
+        const sent = await fetch(`${next.broker.registryUrl}${url}`, { method, headers, body: body || null });
+        const received = await sent.text();
+        if (!fails) return response.writeHead(sent.status).end(received);
+      }
+      return status === undefined ? response.destroy() : response.writeHead(status).end('{}');
+    });
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => proxy[Symbol.asyncDispose]());
+    return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  };
+
   it('copies schemas with their ids, references, versions and settings, and can be repeated', async () => {
     const id = { name: 'id', type: 'string' };
     await ask(old, 'PUT', '/config', { compatibility: 'FULL' });
@@ -194,25 +213,44 @@ describe('streambus schemas import', () => {
     const path = `/subjects/${context}orders/versions`;
     for (const schema of ['"int"', '"long"']) await ask(old, 'POST', path, { schema });
     await ask(old, 'DELETE', `${path}/2`);
-    const proxy = createServer(async (request, response) => {
-      const { method = '', url = '' } = request;
-      const body = await text(request);
-      const fails = method === failing && url.startsWith('/subjects/');
-      if (!fails || method === 'POST') {
-        const headers = { 'content-type': 'application/json' };
-        const sent = await fetch(`${next.broker.registryUrl}${url}`, { method, headers, body: body || null });
-        const received = await sent.text();
-        if (!fails) return response.writeHead(sent.status).end(received);
-      }
-      return status === undefined ? response.destroy() : response.writeHead(status).end('{}');
-    });
-    await once(proxy.listen(0, '127.0.0.1'), 'listening');
-    onTestFinished(() => proxy[Symbol.asyncDispose]());
-    const to = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+    const to = await startProxy(status, (method, url) => method === failing && url.startsWith('/subjects/'));
     expect(await run('--subject', context, '--to', to)).toMatchObject({ code: 1 });
     expect(await run('--subject', context)).toMatchObject({ code: 0 });
     expect(await ask(next, 'GET', path)).toEqual([1]);
     expect(await ask(next, 'GET', `/mode/${context}orders`)).toMatchObject({ error_code: 40409 });
+  });
+
+  it.each([
+    ['deletion', ':.chain1:', 'DELETE'],
+    ['registration', ':.chain2:', 'POST'],
+  ])(
+    'deletes the references of a soft-deleted version when it is repeated after a failed %s',
+    async (_, context, failing) => {
+      for (const [name, inner] of [['A'], ['B', 'A'], ['C', 'B']] as const) {
+        const references = inner === undefined ? [] : [{ name: inner, subject: inner, version: 1 }];
+        const schema = record(name, { name: 'part', type: inner ?? 'int' });
+        await ask(old, 'POST', `/subjects/${context}${name}/versions`, { schema, references });
+      }
+      for (const name of ['C', 'B', 'A']) await ask(old, 'DELETE', `/subjects/${context}${name}`);
+      const to = await startProxy(500, (method, url) => method === failing && url.includes('C/versions'));
+      expect(await run('--subject', context, '--to', to)).toMatchObject({ code: 1 });
+      expect(await run('--subject', context)).toMatchObject({ code: 0 });
+      expect(await ask(next, 'GET', `/subjects?subjectPrefix=${context}`)).toEqual([]);
+      expect(await ask(next, 'GET', `/mode/${context}A`)).toMatchObject({ error_code: 40409 });
+    },
+  );
+
+  it('deletes a soft-deleted version although a locked registry has refused an earlier repetition', async () => {
+    const path = '/subjects/:.twice:orders/versions';
+    for (const schema of ['"int"', '"long"']) await ask(old, 'POST', path, { schema });
+    await ask(old, 'DELETE', `${path}/2`);
+    const to = await startProxy(500, (method, url) => method === 'DELETE' && url.startsWith('/subjects/'));
+    expect(await run('--subject', ':.twice:', '--to', to)).toMatchObject({ code: 1 });
+    await ask(next, 'PUT', '/mode/:.twice:', { mode: 'READONLY_OVERRIDE' });
+    expect(await run('--subject', ':.twice:')).toMatchObject({ code: 1 });
+    await ask(next, 'DELETE', '/mode/:.twice:');
+    expect(await run('--subject', ':.twice:')).toMatchObject({ code: 0 });
+    expect(await ask(next, 'GET', path)).toEqual([1]);
   });
 
   it('reports a soft-deleted version that is still referenced, and deletes the others', async () => {

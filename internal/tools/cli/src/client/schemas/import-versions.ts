@@ -10,6 +10,8 @@ import {
 import { RefusedRequest, type RegistryClient } from './registry-client.ts';
 
 const maxConcurrent = 16;
+/** The error code for the deletion of a referenced version. */
+const referenceExists = 42206;
 
 /** The outcome for each version. */
 export interface ImportResult {
@@ -151,21 +153,24 @@ export async function importVersions(
   const failed: ImportResult['failed'][number][] = [];
   // An earlier attempt may have registered them.
   const mayBeLive = new Set(versions.filter(({ isDeleted }) => isDeleted));
-  const fail = (version: RegisteredVersion, reason: string, { code }: RefusedRequest): void => {
-    if (isFinalRefusal(code)) mayBeLive.delete(version);
+  const fail = (version: RegisteredVersion, reason: string): void => {
     const advice = mayBeLive.has(version) ? '; the subject stays in mode IMPORT until the import is repeated' : '';
     failed.push({ ...version, reason: reason + advice });
   };
   const add = async (version: RegisteredVersion): Promise<void> => {
     const refusal = await refusalOf(register(target, version));
-    if (refusal === undefined) imported.push(version);
-    else fail(version, refusal.message, refusal);
+    if (refusal === undefined) return void imported.push(version);
+    if (version.isDeleted && isFinalRefusal(refusal) && (await target.find(versionPath(version))) === undefined)
+      mayBeLive.delete(version);
+    fail(version, refusal.message);
   };
   const softDelete = async (version: RegisteredVersion): Promise<void> => {
-    const path = `${subjectPath(version.subject)}/versions/${version.version}`;
-    const refusal = await refusalOf(target.ask('DELETE', path));
-    if (refusal === undefined) mayBeLive.delete(version);
-    else fail(version, `it was imported but not soft-deleted: ${refusal.message}`, refusal);
+    const refusal = await refusalOf(target.ask('DELETE', versionPath(version)));
+    if (refusal === undefined) return void mayBeLive.delete(version);
+    // A repeated import can delete it once it has deleted the versions that reference it.
+    if (refusal.code === referenceExists && ![...mayBeLive].some((other) => refersTo(other, version)))
+      mayBeLive.delete(version);
+    fail(version, `it was imported but not soft-deleted: ${refusal.message}`);
   };
   const begun: string[] = [];
   try {
@@ -197,8 +202,14 @@ function register(target: RegistryClient, given: RegisteredVersion): Promise<unk
   return target.ask('POST', `${subjectPath(subject)}/versions`, body);
 }
 
-/** Whether a repeated import would be refused too, as for an invalid schema or the deletion of a referenced version. */
-const isFinalRefusal = (code: number): boolean => /^(400|409|413|422)/.test(String(code));
+const versionPath = ({ subject, version }: RegisteredVersion): string => `${subjectPath(subject)}/versions/${version}`;
+
+function refersTo(user: RegisteredVersion, { subject, version }: RegisteredVersion): boolean {
+  return referencesOf(user).some((reference) => reference.subject === subject && reference.version === version);
+}
+
+/** Whether a registration has had no effect for certain, unlike one that timed out. */
+const isFinalRefusal = ({ code }: RefusedRequest): boolean => /^(400|409|413|422)/.test(String(code));
 
 async function refusalOf(request: Promise<unknown>): Promise<RefusedRequest | undefined> {
   try {
