@@ -49,6 +49,9 @@ it.each([
   ['id,note\n1,a\nnote,id\nb,2', 'repeats the header'],
   ['id,name,city\n1,Ann,Rome\nid,city\n2,Oslo', 'repeats the header'],
   ['id,name,\n1,Ann,\nname,id\nBob,2', 'repeats the header'],
+  ['id,note\n1,a\nid,note,\n2,b,', 'repeats the header'],
+  ['id,note\n1,a\nid;note\n2;b', 'repeats the header'],
+  ['id;note\n1;a\nid\tnote\n2\tb', 'repeats the header'],
   ['id\n1\n\ufeffid\n2', 'begins another file'],
 ])('refuses %j', (text, message) => expect(() => readAll(text)).toThrow(message));
 
@@ -59,6 +62,7 @@ it.each([
   ['tags\na|b\nc|d|1', 0],
   ['id,tags,note\nx,a|b|c\ny,d|1|f', 0],
   ['name\nAnn\n7', 0],
+  ['red,green,blue\nred,,blue\nred,green,', 0],
 ])('reads the lists in the cells of %j, with %i warnings of a title', (text, count) => {
   const warnings: string[] = [];
   expect(readAll(text, (warning) => warnings.push(warning))).toHaveLength(2);

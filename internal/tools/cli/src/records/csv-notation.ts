@@ -219,14 +219,18 @@ function readHeader(text: string, separator: string, fields: readonly string[]):
   return { text, separator, isPadded: withoutQuoted(text).includes(`${separator} `), names };
 }
 
-/** Files from different programs differ in their quotes and in the order of their columns, and older ones lack some. */
+/**
+ * Files from different programs differ in their quotes, separators, empty columns and the order of their columns, and
+ * older ones lack some.
+ */
 function repeatsHeader({ names }: Header, fields: readonly string[]): boolean {
-  if (fields.length < 2 || fields.length > names.length || !names.includes(fields[0]?.trim() ?? '')) return false;
-  const cells = fields.map((field) => field.trim());
-  if (cells.length < names.length)
-    return cells.every((cell, index) => cell !== '' && names.includes(cell) && cells.indexOf(cell) === index);
-  cells.sort();
-  return names.toSorted().every((name, index) => name === cells[index]);
+  const [first = ''] = fields;
+  const cells = fields.length === 1 && names.length > 1 ? first.split(separatorOf(first)) : fields;
+  if (cells.length < 2 || !cells.every((cell) => cell.trim() === '' || names.includes(cell.trim()))) return false;
+  const filled = cells.map((cell) => cell.trim()).filter((cell) => cell !== '');
+  if (new Set(filled).size < filled.length) return false;
+  // Exports of surveys repeat the name of a column for a ticked box, and leave the other cells empty.
+  return filled.length === cells.length || filled.length === names.filter((name) => name !== '').length;
 }
 
 function toObject(names: readonly string[], fields: readonly string[]): Readonly<Record<string, string>> {
