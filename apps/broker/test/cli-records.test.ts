@@ -108,6 +108,14 @@ describe('files and expressions', () => {
     const { code, stderr } = await run(['produce', 'latin'], Buffer.from('a\nZürich\n', 'latin1'));
     expect([code, stderr]).toEqual([0, expect.stringMatching(/^streambus: line 2 is not UTF-8 text, .*\n$/)]);
   });
+
+  it('each file gets its own warning', async () => {
+    using folder = makeFolder();
+    const paths = ['first.txt', 'second.txt'].map((name) => join(folder.path, name));
+    for (const path of paths) writeFileSync(path, 'Zürich\nGenève\n', 'latin1');
+    const { stderr } = await run(['produce', 'latin', ...paths]);
+    expect(stderr.trimEnd().split('\n')).toEqual(paths.map((path) => expect.stringContaining(`${path}, line 1`)));
+  });
 });
 
 it.each([

@@ -189,8 +189,8 @@ async function sendAll(
   // Closing stdin stops reading; lines that were already read are still sent.
   stop.addEventListener('abort', () => context.stdin.destroy(), { once: true });
   try {
-    const warn = createWarner(context);
     for (const input of inputs) {
+      const warn = createWarner(context);
       await readRecords(input, options, { onRecord: (record) => sender.add(record), warn, stop }).catch((thrown) => {
         // Reading a destroyed stdin throws, which is ignored. A send failure is reported again by the sender.
         if (!stop.aborted) throw thrown;
@@ -208,7 +208,7 @@ function rejectInterruptedFile({ isFile, name }: Input, context: CliContext, sto
     throw new CliError('CLI_FAILED', `interrupted by ${stop.reason} while reading ${name || 'stdin'}`);
 }
 
-/** Prints only the first warning. */
+/** Prints only the first warning of an input. */
 function createWarner({ stderr }: CliContext): (text: string) => void {
   let hasWarned = false;
   return (text) => {
