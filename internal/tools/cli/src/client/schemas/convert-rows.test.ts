@@ -144,6 +144,13 @@ it('says how to produce a key of bytes', () => {
   expect(() => createKeyConverter()('aGk=', parseSchema('AVRO', '"bytes"'))).toThrow(/^key: .*JSON Lines.*base64/);
 });
 
+it('says how to produce a union whose values name their type', () => {
+  const convert = (data: string) =>
+    createRowConverter({})(JSON.stringify({ data }), avroWith(['null', 'long', 'double']));
+  expect(() => convert('1')).toThrow(/^data: .*name its type.*JSON Lines/);
+  expect(convert('')).toEqual({ data: null });
+});
+
 it('does not mention bytes for a cell that needs none', () => {
   const encode = (type: unknown, data: string) => {
     const schema = avroWith(type);

@@ -108,6 +108,7 @@ function createConverter(): (cells: readonly [string, string][], format: RowForm
         if (left.length === 0) explainCase(choices.keys(), thrown.message);
         if (left.length < 2) {
           explainBytes(format, row, thrown.message);
+          explainUnion(thrown.message);
           return row;
         }
         left.shift();
@@ -188,6 +189,12 @@ function explainBytes(format: RowFormat, row: Row, problem: string): void {
   throw new Error(
     `${column}: the field takes bytes, which are not read from a cell or a string; use JSON Lines, and write them as {"base64":"…"}`,
   );
+}
+
+/** The encoder asks for an object, which a cell cannot hold. */
+function explainUnion(problem: string): void {
+  if (/ has to name its type: \{ "[\w.]+": value \}\. The union has [\w., ]+$/.test(problem))
+    throw new Error(`${problem}; a cell or a string cannot name it, so use JSON Lines`);
 }
 
 function matches(format: RowFormat, row: Row): boolean {
