@@ -8,6 +8,7 @@ async function startOnLaggingLeader(hasQuorum: boolean) {
   const clock = createManualClock();
   const partition = { topic: 'jobs', leaderEpoch: 1, earliestOffset: 0, latestOffset: 50, logEndOffset: 50 };
   const share = { autoOffsetReset: 'latest' };
+  const state = { topics: new Map(), featureLevels: new Map() };
   const stored: number[] = [];
   const partitions = new SharePartitions({
     clock,
@@ -17,11 +18,11 @@ async function startOnLaggingLeader(hasQuorum: boolean) {
     partitions: { lookup: () => ({ kind: 'leading', partition }) },
     groupSettings: () => ({ share }),
     store: {
-      state: { topics: new Map(), featureLevels: new Map() },
+      state,
       async read({ barrier }: { barrier?: boolean }) {
         if (!hasQuorum) throw new Error('no controller is elected');
         if (barrier) share.autoOffsetReset = 'earliest';
-        return this.state;
+        return state;
       },
     },
     shareState: {
