@@ -171,7 +171,7 @@ export class World {
         groupShareMaxShareSessions: 100,
         errorsDeadletterqueueTopicNamePrefix: 'dlq.',
       },
-      store: { state },
+      store: { state, read: async () => state },
       partitions: { lookup },
       meters: this.meters,
       stopping: new AbortController().signal,
