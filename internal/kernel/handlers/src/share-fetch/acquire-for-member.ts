@@ -59,6 +59,8 @@ export async function acquireForMember(
   const { clock, stopping } = services;
   const deadlineMs = clock.monotonicMs() + Math.max(0, request.maxWaitMs);
   forgetEnded(session);
+  // After a reconnection, the response would go to a connection that the member no longer reads.
+  const isAbandoned = (): boolean => context.signal.aborted || session.state !== 'open';
   let hurry: AbortSignal | undefined;
   for (;;) {
     const pass = await load(services, session, request, context);
@@ -74,12 +76,12 @@ export async function acquireForMember(
     const loadedBytes = pass.readable.reduce((total, { share }) => total + share.loadedBytes(minBytes), 0);
     const isEnough = isOver || loadedBytes >= minBytes;
     const before = pass.readable.map(({ share }) => share.deliveries.nextOffset);
-    if (isEnough && !context.signal.aborted && !isThrottled(context)) {
+    if (isEnough && !isAbandoned() && !isThrottled(context)) {
       acquireLoaded(services, session, request, pass, context);
       await Promise.all(pass.readable.map((one) => storeAcquired(services, session, one)));
     }
     for (const { share } of pass.readable) share.wakeNext();
-    if (context.signal.aborted) {
+    if (isAbandoned()) {
       takeBack(session, pass.readable);
       return [];
     }
@@ -216,7 +218,9 @@ async function storeAcquired(services: ShareServices, session: ShareSession, one
   }
 }
 
-function takeBack({ memberId }: ShareSession, found: readonly Acquired[]): void {
+function takeBack({ memberId, state }: ShareSession, found: readonly Acquired[]): void {
+  // The records are released already, and the member's next session may have acquired them again.
+  if (state === 'closed') return;
   for (const { share, acquired } of found) {
     if (acquired.length === 0) continue;
     share.deliveries.takeBack(memberId, acquired);

@@ -47,7 +47,8 @@ function sessionOf(
     partitions.some(({ acknowledgementBatches }) => acknowledgementBatches.length > 0),
   );
   if (hasAcknowledgements) return 'INVALID_REQUEST';
-  return services.sessions.open(groupId, memberId, context.signal);
+  // StreamBus's client opens one session per connection, and drops its records when that closes.
+  return services.sessions.open(groupId, memberId, context.signal, !request.wantsExtensions);
 }
 
 async function fetch(

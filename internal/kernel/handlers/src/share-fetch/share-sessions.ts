@@ -24,6 +24,8 @@ export interface ShareSession {
   /** Partitions in which the member may have acquired records. */
   readonly held: Set<SharedPartition>;
   nextEpoch: number;
+  /** `replaced`: a later session has taken over its records. `closed`: they were released. */
+  state: 'open' | 'replaced' | 'closed';
   /** Stops watching the member's connection. */
   stopWatching(): void;
 }
@@ -45,21 +47,28 @@ export class ShareSessions {
   }
 
   /**
-   * Opens a session. It replaces the member's earlier one, and takes over its records.
+   * Opens a session. It replaces the member's earlier one, whose connection may be closed without the broker's knowledge.
    *
    * @param connection - aborted when the member's connection is closed
+   * @param keepsRecords - whether the member may still acknowledge the records of its earlier session, as Kafka's clients
+   * do. Otherwise they are released now, instead of when their locks expire
    */
-  open(groupId: string, memberId: string, connection: AbortSignal): ShareSession | ErrorName {
+  open(groupId: string, memberId: string, connection: AbortSignal, keepsRecords: boolean): ShareSession | ErrorName {
     const text = keyOf(groupId, memberId);
     const earlier = this.#sessions.get(text);
-    if (earlier === undefined && this.#sessions.size >= this.#maxSessions()) return 'SHARE_SESSION_LIMIT_REACHED';
-    earlier?.stopWatching();
+    if (earlier === undefined) {
+      if (this.#sessions.size >= this.#maxSessions()) return 'SHARE_SESSION_LIMIT_REACHED';
+    } else if (keepsRecords) {
+      earlier.state = 'replaced';
+      earlier.stopWatching();
+    } else this.close(earlier, 'crashed');
     const session: ShareSession = {
       groupId,
       memberId,
       partitions: new Map(),
-      held: earlier?.held ?? new Set(),
+      held: earlier?.state === 'replaced' ? earlier.held : new Set(),
       nextEpoch: 1,
+      state: 'open',
       stopWatching: () => connection.removeEventListener('abort', onClosed),
     };
     const onClosed = (): void => this.close(session, this.#stopping.aborted ? 'left' : 'crashed');
@@ -83,6 +92,7 @@ export class ShareSessions {
     const text = keyOf(session.groupId, session.memberId);
     if (this.#sessions.get(text) !== session) return;
     this.#sessions.delete(text);
+    session.state = 'closed';
     session.stopWatching();
     for (const partition of session.held) {
       partition.deliveries.releaseMember(session.memberId, partition.isOver ? 'left' : cause);

@@ -1,0 +1,76 @@
+import type { ShareFetchResponseInput } from '@streambus/kafka';
+import { defer, delay } from '@streambus/runtime';
+import { expect, it } from 'vitest';
+import { connect, groupId, topicId, World } from './world.ts';
+
+const ownClient = { wantsExtensions: true, reportsAttempts: true };
+const initial = { shareSessionEpoch: 0, topics: topicsWith() };
+const acceptAll = {
+  shareSessionEpoch: 1,
+  topics: topicsWith({ firstOffset: 0, lastOffset: 2, acknowledgeTypes: [1] }),
+};
+const accepted = { errorCode: 0, responses: [{ partitions: [{ errorCode: 0 }] }] };
+const all = [{ firstOffset: 0, lastOffset: 2, deliveryCount: 1 }];
+
+function topicsWith(
+  ...acknowledgementBatches: { firstOffset: number; lastOffset: number; acknowledgeTypes: number[] }[]
+) {
+  return [{ topicId, partitions: [{ partitionIndex: 0, partitionMaxBytes: 0, acknowledgementBatches }] }];
+}
+
+function acquiredBy({ responses }: ShareFetchResponseInput) {
+  return responses.flatMap(({ partitions }) => partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
+}
+
+async function createWorld(): Promise<World> {
+  const world = new World(1, 1);
+  await world.store.initialize({ groupId, topicId, partition: 0 }, { stateEpoch: 0, startOffset: 0 });
+  return world;
+}
+
+it('redelivers the records of a connection that only the StreamBus client knows to be closed', async () => {
+  const world = await createWorld();
+  world.produce(3);
+  await world.clock.until(world.fetch(connect('a', 0), { ...initial, ...ownClient }));
+  const response = await world.clock.until(world.fetch(connect('a', 0), { ...initial, ...ownClient }));
+  expect(acquiredBy(response)).toMatchObject(all);
+});
+
+it("lets Kafka's clients acknowledge the records of their earlier connection", async () => {
+  const world = await createWorld();
+  world.produce(3);
+  await world.clock.until(world.fetch(connect('a', 0), initial));
+  const second = connect('a', 0);
+  expect(acquiredBy(await world.clock.until(world.fetch(second, initial)))).toEqual([]);
+  expect(await world.clock.until(world.acknowledge(second, acceptAll))).toMatchObject(accepted);
+});
+
+it.each([ownClient, {}])('acquires nothing for the waiting fetch of a replaced session: %o', async (client) => {
+  const world = await createWorld();
+  const stale = world.fetch(connect('a', 0), { ...initial, ...client, maxWaitMs: 5000 });
+  await world.clock.until(delay(world.clock, 100));
+  const current = world.fetch(connect('a', 0), { ...initial, ...client, maxWaitMs: 5000 });
+  await world.clock.until(delay(world.clock, 100));
+  world.produce(3);
+  const responses = await world.clock.until(Promise.all([stale, current]));
+  expect(responses.map(acquiredBy)).toMatchObject([[], all]);
+});
+
+it('keeps the locks of a new session when a fetch of the closed connection ends late', async () => {
+  const world = await createWorld();
+  const first = connect('a', 0);
+  await world.clock.until(world.fetch(first, { ...initial, ...ownClient }));
+  const unblocked = defer<void>();
+  world.writesBlocked = unblocked.promise;
+  world.produce(3);
+  const stale = world.fetch(first, { ...ownClient, shareSessionEpoch: 1 });
+  await world.clock.until(delay(world.clock, 100));
+  first.connection.abort();
+  const second = connect('a', 0);
+  const current = world.fetch(second, { ...initial, ...ownClient });
+  await world.clock.until(delay(world.clock, 100));
+  unblocked.resolve();
+  const [, response] = await world.clock.until(Promise.all([stale, current]));
+  expect(acquiredBy(response)).toMatchObject(all);
+  expect(await world.clock.until(world.acknowledge(second, acceptAll))).toMatchObject(accepted);
+});
