@@ -194,3 +194,23 @@ it('reads a number for a Protobuf Timestamp only as plausible nanoseconds', () =
   for (const at of [fileTime, '13348663200000000', '9223372036854775807', '20240102100000000'])
     expect(() => read({ at })).toThrow(/^at: .*another unit or epoch; write it in ISO 8601/);
 });
+
+it('reads the timestamps of a database export, and leaves them as they are in a string field', () => {
+  const fields = [
+    { name: 'at', type: { type: 'long', logicalType: 'timestamp-millis' } },
+    { name: 'local', type: { type: 'long', logicalType: 'local-timestamp-millis' } },
+    { name: 'note', type: 'string' },
+  ];
+  const schema = parseSchema('AVRO', JSON.stringify({ type: 'record', name: 'R', fields }));
+  const convert = createRowConverter({});
+  const read = (row: object) => schema.decode(schema.encode(convert(JSON.stringify(row), schema)));
+  const [local, note] = ['1950-03-01 12:00:00', '2026-03-01 12:00:00+01'];
+  expect(read({ at: '2026-03-01 12:00:00.123+01', local, note })).toEqual({
+    at: '2026-03-01T11:00:00.123Z',
+    local: '1950-03-01T12:00:00.000',
+    note,
+  });
+  expect(read({ at: '2026-03-01 12:00:00-03:30', local, note })).toMatchObject({ at: '2026-03-01T15:30:00.000Z' });
+  // Without an offset, the instant is unknown.
+  expect(() => read({ at: local, local, note })).toThrow('at: "1950-03-01 12:00:00" is not a time');
+});

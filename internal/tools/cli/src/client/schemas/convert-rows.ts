@@ -74,6 +74,7 @@ function createConverter(): (cells: readonly [string, string][], format: RowForm
         const doubt = isAvro ? findThousandsDoubt(text, separator, allows) : undefined;
         return doubt === undefined || allows('any text') ? undefined : doubt;
       }
+      if (typeof row[name] === 'string') return undefined;
       if (isOutOfRange(name)) return 'is out of range, and may have another unit or epoch; write it in ISO 8601';
       return (
         findThousandsDoubt(text.trim(), separator, allows) ??
@@ -216,9 +217,19 @@ function choicesOf(text: string, prefersConversion: boolean): unknown[] {
   if (text === '') return ['', null, undefined];
   // PostgreSQL exports booleans as one letter. An error shows the last choice, which should be the letter.
   if (text === 't' || text === 'f') return [text, text === 't', text];
+  const time = fromSqlTimestamp(text);
+  if (time !== undefined) return [text, time, text];
   const values = convert(text.trim());
   // The order must not matter for the result, as it would for `007`.
   return prefersConversion && String(values[0]) === text ? [...values, text] : [text, ...values];
+}
+
+/** Databases export a timestamp with a space before the time, and without the minutes of an offset of whole hours. */
+function fromSqlTimestamp(text: string): string | undefined {
+  const match = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d(?:\.\d+)?)(Z|[+-]\d\d(?::\d\d)?)?$/.exec(text);
+  if (match === null) return undefined;
+  const [, date, time, zone = ''] = match;
+  return `${date}T${time}${zone.length === 3 ? `${zone}:00` : zone}`;
 }
 
 function convert(text: string): readonly (number | bigint | boolean)[] {
