@@ -83,20 +83,26 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     if (target === undefined) known.delete(key);
     return target;
   };
-  const readWriter = async (id: SchemaId, path: string): Promise<Registered> => {
+  const readWriter = async (id: SchemaId, path: string | undefined): Promise<Registered> => {
     if (typeof id !== 'number') return read(`/schemas/guids/${id}`);
-    const target = await readTarget(path);
+    const target = path === undefined ? undefined : await readTarget(path);
     // An alias can lead into another context. Records from before the alias have the ids of its own context.
     if (target !== undefined && contextPrefixOf(target) !== context && (await hasId(ask, target, id)))
       return read(`/schemas/ids/${id}?subject=${encodeURIComponent(target)}`, contextPrefixOf(target));
     return read(`/schemas/ids/${id}${idQuery}`);
   };
   // Cached as a whole, so that the context of an id is chosen again after any failure.
-  const readSchemas = (id: SchemaId, path: string): Promise<{ readonly writer: Schema; readonly reader: Schema }> =>
-    cached(`schemas ${id} ${path}`, async () => {
+  const readSchemas = (
+    id: SchemaId,
+    place: RecordPlace,
+  ): Promise<{ readonly writer: Schema; readonly reader: Schema }> => {
+    // JavaScript callers may omit the place, which only Avro needs.
+    const path = (options.subject ?? place) === undefined ? undefined : latestPath(place);
+    return cached(`schemas ${id} ${path}`, async () => {
       const { schema: writer } = await readWriter(id, path);
-      return { writer, reader: writer instanceof AvroSchema ? (await readReader(path)).schema : writer };
+      return { writer, reader: writer instanceof AvroSchema ? (await readReader(latestPath(place))).schema : writer };
     });
+  };
   return {
     async encode(value, place) {
       const { id, schema, ruleSet } = await read(latestPath(place));
@@ -106,7 +112,7 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     async decode(bytes, place) {
       const frame = bytes === null ? undefined : readFrame(bytes);
       if (frame === undefined) throw new TypeError('it does not begin with the id of a schema');
-      const { writer, reader } = await readSchemas(frame.id, latestPath(place));
+      const { writer, reader } = await readSchemas(frame.id, place);
       if (!(writer instanceof AvroSchema)) {
         const record = openFrame(writer, frame);
         const { message = record.typeName } = options;
@@ -121,20 +127,19 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
 
 /** The subject that responds to a request for the latest version. Undefined if it is missing or cannot be read. */
 async function findTarget(ask: Ask, latestPath: string): Promise<string | undefined> {
-  const latest = await ask(`${latestPath}?deleted=true`).catch(ignoreStatus(403, 404, 422));
+  const latest = await ask(`${latestPath}?deleted=true`).catch((error: { status?: number; proxyStatus?: number }) => {
+    // A proxy may forward only the requests for ids.
+    if (![401, 403, 404, 405, 422].includes(error.status ?? error.proxyStatus ?? 0)) throw error;
+  });
   return (latest as { readonly subject?: string } | undefined)?.subject;
 }
 
 async function hasId(ask: Ask, subject: string, id: number): Promise<boolean> {
   const path = `/schemas/ids/${id}/subjects?subject=${encodeURIComponent(subject)}&deleted=true`;
-  const subjects = await ask(path, Array.isArray).catch(ignoreStatus(404));
+  const subjects = await ask(path, Array.isArray).catch((error: { readonly status?: number }) => {
+    if (error.status !== 404) throw error;
+  });
   return Array.isArray(subjects) && subjects.includes(subject);
-}
-
-function ignoreStatus(...statuses: readonly number[]): (error: { readonly status?: number }) => void {
-  return (error) => {
-    if (!statuses.includes(error.status ?? 0)) throw error;
-  };
 }
 
 /** `fetch` rejects a URL with credentials, and errors must not show them. */
@@ -162,7 +167,10 @@ function toFailure(url: string, { ok, status }: Response, body: unknown): Error 
   if (ok) return createResponseError(url);
   // A proxy has responded, so the status says nothing about the schema.
   if (body === undefined)
-    return Object.assign(new Error(`${url}: status ${status}, and the response is not JSON`), { retriable: true });
+    return Object.assign(new Error(`${url}: status ${status}, and the response is not JSON`), {
+      proxyStatus: status,
+      retriable: true,
+    });
   const message = (body as { readonly message?: string } | null)?.message ?? `status ${status}`;
   return Object.assign(new Error(`${url}: ${message}`), { status, retriable: status >= 500 || status === 429 });
 }

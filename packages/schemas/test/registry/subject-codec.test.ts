@@ -82,3 +82,25 @@ it('reports the status of a response that is not JSON', async () => {
     retriable: true,
   });
 });
+
+const counted = Uint8Array.of(0, 0, 0, 0, 1, 0, 8, 5);
+
+const startProxy = (status: number): Promise<string> =>
+  listen(({ url }, response) => {
+    if (url === '/schemas/ids/1') response.end(JSON.stringify({ schemaType: 'PROTOBUF', schema }));
+    else response.writeHead(status).end('<html>');
+  });
+
+it.each([401, 403, 404, 405])('decodes Protobuf if a proxy refuses subjects with status %i', async (status) => {
+  expect(await fromSubject({ registry: await startProxy(status) }).decode(counted, place)).toEqual({ count: 5 });
+});
+
+it('does not guess the context of an id while the subject is unavailable', async () => {
+  const codec = fromSubject({ registry: await startProxy(502) });
+  await expect(codec.decode(counted, place)).rejects.toMatchObject({ retriable: true });
+});
+
+it('decodes Protobuf without a place', async () => {
+  const codec = fromSubject({ registry: await startRegistry() });
+  expect(await codec.decode(counted, undefined as never)).toEqual({ count: 5 });
+});
