@@ -32,6 +32,25 @@ const tagged = proto3(`import "confluent/meta.proto"; option java_package = "com
   message Person { reserved 0x10 to 536870911; string name = 1 [json_name = "name", (confluent.field_meta) = { tags: ["PII"] }]; map<string, int32> m = 2; }`);
 
 describe('a Protobuf schema', () => {
+  const unreadable = proto3('message M { string email = 1 [(confluent.field_meta).tags = "PII" deprecated = true]; }');
+
+  it('with unreadable tags has no descriptor, but is returned and found as text', async () => {
+    const { find, send } = await startWith(unreadable);
+    expect(await find(unreadable)).toMatchObject({ id: 1 });
+    expect((await send('GET', '/schemas/ids/1')).body).toMatchObject({ schema: unreadable });
+    expect((await send('GET', '/schemas/ids/1?format=serialized')).body).toMatchObject({
+      error_code: 42201,
+      message: expect.stringContaining('email: a malformed option has tags'),
+    });
+  });
+
+  it('keeps unreadable tags if it is imported with normalization', async () => {
+    const { find, send } = await startWith(tagged);
+    await send('PUT', '/mode/s?force=true', { mode: 'IMPORT' });
+    await send('POST', '/subjects/s/versions?normalize=true', { id: 7, schemaType: 'PROTOBUF', schema: unreadable });
+    expect(await find(unreadable, '?normalize=true')).toMatchObject({ id: 7, schema: expect.stringContaining('PII') });
+  });
+
   it('is found by its descriptor, whatever the notation of its options', async () => {
     const { find, register } = await startWith(tagged);
     expect(await find(descriptorOf(tagged))).toMatchObject({ id: 1 });

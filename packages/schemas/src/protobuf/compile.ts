@@ -13,7 +13,7 @@ import { linkFile } from './link.ts';
 import { findOptions, interpretOptions } from './options.ts';
 import { parseProto } from './parse.ts';
 import { checkLiteRules, checkRules } from './rules.ts';
-import { recoverTags } from './stored-tags.ts';
+import { assertNoTags, recoverTags } from './stored-tags.ts';
 import { Symbols } from './symbols.ts';
 
 export interface CompiledFile {
@@ -70,11 +70,16 @@ export function formatSource(source: string): string {
   return isValid ? formatProto(proto) : source;
 }
 
-/** Encodes a descriptor, without the options of a stored schema that could not be interpreted, except for tags. */
-export function serialize(proto: FileDescriptorProto): Uint8Array {
+/**
+ * Encodes a descriptor, without the options of a stored schema that could not be interpreted, except for tags.
+ *
+ * @throws SchemaError INVALID_SCHEMA if the descriptor would lack tags
+ */
+export function serialize({ proto, source }: CompiledFile): Uint8Array {
+  parseProto(source, ignore, assertNoTags);
   const { clone, toBinary, FileDescriptorProtoSchema } = library();
   const copy = clone(FileDescriptorProtoSchema, proto);
-  for (const { options } of findOptions(copy)) recoverTags(options);
+  for (const owner of findOptions(copy)) recoverTags(owner);
   removeUninterpreted(copy);
   return toBinary(FileDescriptorProtoSchema, copy);
 }

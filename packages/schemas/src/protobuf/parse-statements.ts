@@ -6,9 +6,10 @@ import { library } from './library.ts';
 import type { Tokens } from './tokens.ts';
 
 type Options = { uninterpretedOption: UninterpretedOption[] };
+type Target = { readonly name?: string; options?: Options | undefined };
 
 /** Adds options to a descriptor, which has no options message until then. */
-function addOptions(target: { options?: Options | undefined }, schema: DescMessage, list: UninterpretedOption[]): void {
+function addOptions(target: Target, schema: DescMessage, list: UninterpretedOption[]): void {
   target.options ??= library().create(schema) as MessageShape<DescMessage> & Options;
   pushAll(target.options.uninterpretedOption, list);
 }
@@ -28,23 +29,20 @@ function parseOption(tokens: Tokens): UninterpretedOption {
 }
 
 /** Reads `option name = value;`. @param schema - the type of the descriptor's options */
-export function parseOptionStatement(
-  tokens: Tokens,
-  target: { options?: Options | undefined },
-  schema: DescMessage,
-): void {
-  tokens.skipIfMalformed(';', () => {
+export function parseOptionStatement(tokens: Tokens, target: Target, schema: DescMessage): void {
+  const parse = (): void => {
     tokens.expect('option');
     const option = parseOption(tokens);
     tokens.expect(';');
     addOptions(target, schema, [option]);
-  });
+  };
+  tokens.skipIfMalformed(';', parse, target.name);
 }
 
 /** Reads `[name = value, …]`, if that follows. */
-export function parseOptionList(tokens: Tokens, target: { options?: Options | undefined }, schema: DescMessage): void {
+export function parseOptionList(tokens: Tokens, target: Target, schema: DescMessage): void {
   if (tokens.next !== '[') return;
-  tokens.skipIfMalformed(']', () => {
+  const parse = (): void => {
     const list: UninterpretedOption[] = [];
     tokens.expect('[');
     do {
@@ -53,11 +51,12 @@ export function parseOptionList(tokens: Tokens, target: { options?: Options | un
         const option = parseOption(tokens);
         if (tokens.next !== ',' && tokens.next !== ']') tokens.expect(']');
         list.push(option);
-      });
+      }, target.name);
     } while (tokens.takeIf(','));
     tokens.expect(']');
     if (list.length > 0) addOptions(target, schema, list);
-  });
+  };
+  tokens.skipIfMalformed(']', parse, target.name);
 }
 
 /** Reads `1, 5 to 9, 100 to max`. The ends are inclusive. */

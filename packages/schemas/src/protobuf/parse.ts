@@ -28,7 +28,7 @@ import {
   parseReserved,
   parseService,
 } from './parse-statements.ts';
-import { Tokens } from './tokens.ts';
+import { type SkipListener, Tokens } from './tokens.ts';
 
 /** The limit of protoc. */
 const maxMessageDepth = 31;
@@ -49,8 +49,8 @@ interface Scope {
  *
  * @throws SchemaError
  */
-export function parseProto(text: string, report: Report): FileDescriptorProto {
-  return new Parser(new Tokens(text, report)).parseFile();
+export function parseProto(text: string, report: Report, onSkip?: SkipListener): FileDescriptorProto {
+  return new Parser(new Tokens(text, report, onSkip)).parseFile();
 }
 
 class Parser {

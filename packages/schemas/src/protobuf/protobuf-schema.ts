@@ -74,9 +74,13 @@ export class ProtobufSchema implements Schema {
     return sorted && new ProtobufSchema(sorted, this.#references, { lenient: true }).normalized;
   }
 
-  /** The whole `FileDescriptorProto` in base64, without the descriptors of imports. */
+  /**
+   * The whole `FileDescriptorProto` in base64, without the descriptors of imports.
+   *
+   * @throws SchemaError INVALID_SCHEMA if a leniently parsed file has tags in a malformed option
+   */
   get serialized(): string {
-    return Buffer.from(serialize(this.#compiled.proto)).toString('base64');
+    return Buffer.from(serialize(this.#compiled)).toString('base64');
   }
 
   findReadProblems(writer: Schema, roles: Roles = defaultRoles, maxSteps?: number): Incompatibility[] {

@@ -6,19 +6,24 @@ const token =
   /[\p{L}_][\w]*|0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?f?|"(?:[^"\\\n]|\\[^\n])*"|'(?:[^'\\\n]|\\[^\n])*'|[{}()[\]<>;,.:=+\-/]/uy;
 const space = /(?:\s+|\/\/[^\n]*)/y;
 
+/** Receives malformed text that the parser skips, and the name of the definition that it belongs to, if known. */
+export type SkipListener = (tokens: readonly string[], owner: string) => void;
+
 /** The tokens of a .proto file, read from the first to the last. */
 export class Tokens {
   readonly #tokens: string[] = [];
   readonly #offsets: number[] = [];
   readonly #text: string;
   readonly #report: Report;
+  readonly #onSkip: SkipListener | undefined;
   #at = 0;
   #isReported = false;
 
   /** @throws SchemaError INVALID_SCHEMA */
-  constructor(text: string, report: Report) {
+  constructor(text: string, report: Report, onSkip?: SkipListener) {
     this.#text = text;
     this.#report = report;
+    this.#onSkip = onSkip;
     for (let at = skipSpace(text, 0); at < text.length; at = skipSpace(text, at)) {
       token.lastIndex = at;
       const found = token.exec(text)?.[0];
@@ -129,18 +134,18 @@ export class Tokens {
   }
 
   /** Parses a statement that records do not depend on. If it is malformed, it is reported and skipped up to `end`. */
-  skipIfMalformed(end: ';' | '}' | ']', parse: () => void): void {
-    this.#recover(parse, () => this.#rest(end));
+  skipIfMalformed(end: ';' | '}' | ']', parse: () => void, owner = ''): void {
+    this.#recover(parse, owner, () => this.#rest(end));
   }
 
   /** Like {@link skipIfMalformed}, for an item of a list in brackets. The comma or bracket after it is not consumed. */
-  skipItemIfMalformed(parse: () => void): void {
-    this.#recover(parse, () => {
+  skipItemIfMalformed(parse: () => void, owner = ''): void {
+    this.#recover(parse, owner, () => {
       for (let depth = 0; depth > 0 || (this.next !== ',' && this.next !== ']'); ) depth += nestingOf(this.take());
     });
   }
 
-  #recover(parse: () => void, skip: () => void): void {
+  #recover(parse: () => void, owner: string, skip: () => void): void {
     const start = this.#at;
     try {
       parse();
@@ -150,6 +155,7 @@ export class Tokens {
       this.#report('', error.message);
       this.#at = start;
       skip();
+      this.#onSkip?.(this.#tokens.slice(start, this.#at), owner);
     }
   }
 

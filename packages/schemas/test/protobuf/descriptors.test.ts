@@ -215,6 +215,42 @@ describe("tags in a stored file with options that only Confluent's parser accept
       expect(tagsOf(stored(form))).toEqual(new Set(['2FA', '3rd-party', '7']));
   });
 
+  it.each([
+    `${meta} = { tags: ["A"] } deprecated = true`,
+    `deprecated = true ${meta}.tags = "A"`,
+    `${meta} = { doc: "d" }, tags: "A"`,
+    `${meta}: { tags: "A" }`,
+    `${meta}.tags = +A`,
+    `${meta}.tags = { name: "A" }`,
+    `${meta}.tags.name = "A"`,
+    `${meta} = { tags = ["A"] }`,
+    `${meta} = { tags: [A B] }`,
+    `${meta} = { tags: ["A", ["B"]] }`,
+    `${meta} = { tags: "A", "B" }`,
+    `${meta} = { tags: A/B }`,
+    `${meta} = { doc: a < b, tags: "A" }`,
+    '(field_meta) = { tags: ["A"] }',
+  ])('prevent a descriptor if they cannot be read: %s', (options) => {
+    const schema = stored(`syntax = "proto3"; message M { string email = 1 [${options}]; }`);
+    for (const form of [schema, stored(schema.text)])
+      expect(() => form.serialized).toThrow(/email: a malformed option has tags/);
+    expect(schema.decode(schema.encode({ email: 'a' }))).toEqual({ email: 'a' });
+  });
+
+  it('prevent a descriptor if they are in a malformed option statement', () => {
+    const schema = stored('syntax = "proto3"; message M { option (confluent.message_meta) { tags: "A" }; }');
+    expect(() => schema.serialized).toThrow('M: a malformed option has tags');
+  });
+
+  it.each([
+    `${meta} = { "tags": "A" }`,
+    `${meta} = { tags: A, max-length: 5 }`,
+    `${meta} = { doc: tags, tags: A; [acme.more] { n: 1 } }`,
+    `${meta}.tags = "A", (openapi) = { tags = "B" }, (owner-team) = "tags"`,
+  ])('are not confused with other parts: %s', (options) => {
+    expect(tagsOf(stored(`syntax = "proto3"; message M { string tags = 1 [${options}]; }`))).toEqual(new Set(['A']));
+  });
+
   function tagsOf(schema: ProtobufSchema): Set<string> {
     const parts = descriptorOf(schema).messageType[0]?.field[0]?.options?.$unknown ?? [];
     const tags = new Set<string>();

@@ -99,11 +99,23 @@ function parseNew(source: SchemaSource): { readonly schema: Schema; readonly fau
   }
 }
 
+function hasUnreadableTags(schema: Schema): boolean {
+  try {
+    if (schema instanceof ProtobufSchema) void schema.serialized;
+    return false;
+  } catch (thrown) {
+    if (!(thrown instanceof SchemaError)) throw thrown;
+    return true;
+  }
+}
+
 /** Does the work in this process. */
 export const schemaWork: SchemaWork = {
   read(source, mayBeNew) {
     const { schema, fault } = mayBeNew ? parseNew(source) : { schema: parse(source) };
-    const { type, text, normalized, identity } = schema;
+    const { type, text, normalized: normalForm, identity } = schema;
+    // The normal form omits malformed options, so storing it would lose their tags unnoticed.
+    const normalized = fault !== undefined && hasUnreadableTags(schema) ? text : normalForm;
     const sorted = schema instanceof ProtobufSchema ? schema.normalizedWithSortedOptions : undefined;
     return {
       text,
@@ -116,7 +128,7 @@ export const schemaWork: SchemaWork = {
         ? findLevel14Feature(schema, identity, source.references, fault !== undefined)
         : undefined,
       identity: hash(identity),
-      normalizedIdentity: hash(normalized),
+      normalizedIdentity: hash(normalForm),
       resolvedIdentity: schema instanceof AvroSchema ? hash(schema.resolved) : undefined,
       sortedIdentity: sorted && hash(sorted),
       reduced: (schema instanceof ProtobufSchema ? schema.reducedForms : []).map((form) => ({
