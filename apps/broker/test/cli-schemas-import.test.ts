@@ -29,15 +29,19 @@ describe('streambus schemas import', () => {
     return { code, stdout: String(stdout.read() ?? ''), stderr: String(stderr.read() ?? '') };
   };
 
-  /** Forwards requests to the target. A failing POST is carried out nevertheless. @returns the URL */
-  const startProxy = async (status: number | undefined, isFailing: (method: string, url: string) => boolean) => {
+  /** Forwards requests to a broker. A failing POST is carried out nevertheless, unless the status is 200. @returns the URL */
+  const startProxy = async (
+    status: number | undefined,
+    isFailing: (method: string, url: string) => boolean,
+    broker = next,
+  ) => {
     const proxy = createServer(async (request, response) => {
       const { method = '', url = '' } = request;
       const body = await text(request);
       const fails = isFailing(method, url);
-      if (!fails || method === 'POST') {
+      if (!fails || (method === 'POST' && status !== 200)) {
         const headers = { 'content-type': 'application/json' };
-        const sent = await fetch(`${next.broker.registryUrl}${url}`, { method, headers, body: body || null });
+        const sent = await fetch(`${broker.broker.registryUrl}${url}`, { method, headers, body: body || null });
         const received = await sent.text();
         if (!fails) return response.writeHead(sent.status).end(received);
       }
@@ -266,6 +270,47 @@ describe('streambus schemas import', () => {
     });
     expect(await ask(next, 'GET', '/subjects?subjectPrefix=:.used:')).toEqual([':.used:b', ':.used:c']);
     expect(await ask(next, 'GET', '/mode/:.used:b')).toMatchObject({ error_code: 40409 });
+  });
+
+  it.each([
+    ['registration', ':.dropped:', 'POST', 'version 1 of :.dropped:a failed: .* does not have this version'],
+    ['deletion', ':.kept:', 'DELETE', 'version 2 of :.kept:a failed: .* has this version live'],
+  ])('fails if an acknowledged %s has had no effect', async (_, context, dropped, line) => {
+    const path = `/subjects/${context}a/versions`;
+    for (const schema of ['"int"', '"long"']) await ask(old, 'POST', path, { schema });
+    if (dropped === 'DELETE') await ask(old, 'DELETE', `${path}/2`);
+    const to = await startProxy(200, (method, url) => method === dropped && url.startsWith('/subjects/'));
+    expect(await run('--subject', context, '--to', to)).toMatchObject({ code: 1, stdout: expect.stringMatching(line) });
+  });
+
+  it('fails if it has skipped a version that the source lists', async () => {
+    await ask(old, 'POST', '/subjects/:.skipped:a/versions', { schema: '"int"' });
+    const from = await startProxy(404, (_, url) => url.includes('/versions/1'), old);
+    expect(await run('--subject', ':.skipped:', '--from', from)).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/version 1 of :.skipped:a failed: .* does not have this version/),
+    });
+  });
+
+  it('names a live version that the source has deleted, and still imports new ones', async () => {
+    const path = '/subjects/:.later:a/versions';
+    for (const schema of ['"int"', '"long"']) await ask(old, 'POST', path, { schema });
+    expect(await run('--subject', ':.later:')).toMatchObject({ code: 0 });
+    await ask(old, 'DELETE', `${path}/1`);
+    await ask(old, 'POST', path, { schema: '"double"' });
+    const named = { code: 1, stdout: expect.stringMatching(/version 1 of :.later:a failed: .* live/) };
+    expect(await run('--subject', ':.later:', '--dry-run')).toMatchObject(named);
+    expect(await run('--subject', ':.later:')).toMatchObject(named);
+    expect(await ask(next, 'GET', path)).toEqual([1, 2, 3]);
+    for (const version of [1, 2]) await ask(next, 'DELETE', `${path}/${version}`);
+    expect(await run('--subject', ':.later:')).toMatchObject({ code: 0 });
+  });
+
+  it('compares registries that cannot list all schemas', async () => {
+    await ask(old, 'POST', '/subjects/:.plain:a/versions', { schema: '"int"' });
+    const isList = (_: string, url: string): boolean => url.startsWith('/schemas?');
+    const [from, to] = [await startProxy(404, isList, old), await startProxy(404, isList)];
+    expect(await run('--subject', ':.plain:', '--from', from, '--to', to)).toMatchObject({ code: 0 });
   });
 
   it('explains addresses that are no registry', async () => {

@@ -41,8 +41,7 @@ export async function readVersions(
 ): Promise<readonly RegisteredVersion[]> {
   const found = new Map<string, RegisteredVersion>();
   const seen = new Set<string>();
-  const subjects = await client.list<string>('/subjects?deleted=true', String);
-  let open = subjects.filter((subject) => isWanted(subject) && !subject.endsWith(reservedSubject));
+  let open = await listSubjects(client, isWanted);
   while (open.length > 0) {
     for (const subject of open) seen.add(subject);
     const versions = (await mapLimited(clock, open, maxConcurrent, (subject) => readSubject(client, subject))).flat();
@@ -51,6 +50,32 @@ export async function readVersions(
     open = [...new Set(referred)].filter((subject) => !seen.has(subject));
   }
   return sortByReferences(found);
+}
+
+/**
+ * Lists the versions of subjects by another route than {@link readVersions}, one that aliases do not redirect. It takes
+ * two paged lists for each context.
+ */
+export async function listVersions(
+  client: RegistryClient,
+  clock: Clock,
+  isWanted: (subject: string) => boolean,
+): Promise<readonly RegisteredVersion[]> {
+  const contexts = Map.groupBy(await listSubjects(client, isWanted), contextOf);
+  const lists: (readonly RegisteredVersion[])[] = [];
+  for (const [context, subjects] of contexts) {
+    // Not all registries have this route, or allow it.
+    const listed = await listByPrefix(client, context, new Set(subjects)).catch(async () =>
+      (await mapLimited(clock, subjects, maxConcurrent, (subject) => readSubject(client, subject))).flat(),
+    );
+    lists.push(listed);
+  }
+  return lists.flat();
+}
+
+async function listSubjects(client: RegistryClient, isWanted: (subject: string) => boolean): Promise<string[]> {
+  const subjects = await client.list<string>('/subjects?deleted=true', String);
+  return subjects.filter((subject) => isWanted(subject) && !subject.endsWith(reservedSubject));
 }
 
 async function readSubject(client: RegistryClient, subject: string): Promise<readonly RegisteredVersion[]> {
@@ -74,22 +99,32 @@ export async function hasAlias(client: RegistryClient, subject: string): Promise
 }
 
 /** Reads the versions that a subject had before it became an alias. Records may still have their ids. */
-export async function readHiddenVersions(client: RegistryClient, subject: string): Promise<RegisteredVersion[]> {
-  const list = async (query: string): Promise<RegisteredVersion[]> => {
-    const path = `/schemas?subjectPrefix=${encodeURIComponent(subject)}${query}`;
-    const listed = await client.list<RegisteredVersion>(path, (one) => placeOf(one.subject, one.version));
-    return listed.filter((one) => one.subject === subject);
-  };
-  const all = await list('&deleted=true');
-  const visible = new Set((await list('')).map(({ version }) => version));
-  return all.map((one) => ({ ...one, isDeleted: !visible.has(one.version) }));
+export function readHiddenVersions(client: RegistryClient, subject: string): Promise<RegisteredVersion[]> {
+  return listByPrefix(client, subject, new Set([subject]));
 }
 
-const placeOf = (subject: string, version: number): string => `${subject}|${version}`;
+async function listByPrefix(
+  client: RegistryClient,
+  prefix: string,
+  subjects: ReadonlySet<string>,
+): Promise<RegisteredVersion[]> {
+  const list = async (query: string): Promise<RegisteredVersion[]> => {
+    const path = `/schemas?subjectPrefix=${encodeURIComponent(prefix)}${query}`;
+    const listed = await client.list<RegisteredVersion>(path, (one) => placeOf(one.subject, one.version));
+    return listed.filter((one) => subjects.has(one.subject));
+  };
+  const all = await list('&deleted=true');
+  const visible = new Set((await list('')).map((one) => placeOf(one.subject, one.version)));
+  return all.map((one) => ({ ...one, isDeleted: !visible.has(placeOf(one.subject, one.version)) }));
+}
+
+export const placeOf = (subject: string, version: number): string => `${subject}|${version}`;
+
+const contextOf = (subject: string): string => /^:\.[^:]*:/.exec(subject)?.[0] ?? '';
 
 /** A referenced subject without a context inherits the context of the referencing schema. */
 export function referencesOf({ subject, references }: RegisteredVersion): { subject: string; version: number }[] {
-  const context = /^:\.[^:]*:/.exec(subject)?.[0] ?? '';
+  const context = contextOf(subject);
   return (references ?? []).map((one) => ({
     subject: one.subject.startsWith(':.') ? one.subject : `${context}${one.subject}`,
     version: one.version,

@@ -10,8 +10,9 @@ import {
   importVersions,
 } from '../../client/schemas/import-versions.ts';
 import { checkUrl, openRegistry } from '../../client/schemas/open-registry.ts';
-import { type RegisteredVersion, readVersions } from '../../client/schemas/registered-versions.ts';
+import { listVersions, type RegisteredVersion, readVersions } from '../../client/schemas/registered-versions.ts';
 import { RegistryClient } from '../../client/schemas/registry-client.ts';
+import { verifyImport } from '../../client/schemas/verify-import.ts';
 import { textsOption } from '../../options/options.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { readPasswordFile } from '../../security/passwords.ts';
@@ -61,16 +62,17 @@ async function run(options: ImportOptions, context: CliContext): Promise<void> {
   try {
     const prefixes = options.subject ?? [''];
     const isWanted = (subject: string): boolean => prefixes.some((prefix) => subject.startsWith(prefix));
-    const planned = await compareVersions(target, nodeClock, await readVersions(source, nodeClock, isWanted));
-    if (planned.failed.length > 0 || options.dryRun) {
-      report(context, options, planned, 'would be imported');
-      return;
+    const listed = await listVersions(source, nodeClock, isWanted);
+    let result = await compareVersions(target, nodeClock, await readVersions(source, nodeClock, isWanted));
+    const isDryRun = result.failed.length > 0 || options.dryRun === true;
+    if (!isDryRun) {
+      const isEmpty = (await target.ask<string[]>('GET', '/subjects?deleted=true')).length === 0;
+      // Copy the global settings so that subjects without their own keep their level. A repeated import skips this.
+      if (isEmpty) await copyConfig(source, target, '/config');
+      result = { ...result, ...(await importVersions(source, target, nodeClock, result.imported)) };
     }
-    const isEmpty = (await target.ask<string[]>('GET', '/subjects?deleted=true')).length === 0;
-    // Copy the global settings so that subjects without their own keep their level. A repeated import skips this.
-    if (isEmpty) await copyConfig(source, target, '/config');
-    const { imported, failed } = await importVersions(source, target, nodeClock, planned.imported);
-    report(context, options, { ...planned, imported, failed }, 'imported');
+    if (result.failed.length === 0) result = await verifyImport(target, nodeClock, listed, result, isDryRun);
+    report(context, options, result, isDryRun ? 'would be imported' : 'imported');
   } finally {
     source.close();
     target.close();
