@@ -62,6 +62,8 @@ it.each([
   ['tags\na|b\nc|d|1', 0],
   ['id,tags,note\nx,a|b|c\ny,d|1|f', 0],
   ['name\nAnn\n7', 0],
+  ['Sales, Europe, Q1\nid,n\n1,2', 1],
+  ['id,n,\nx,y\n1,2', 0],
   ['red,green,blue\nred,,blue\nred,green,', 0],
 ])('reads the lists in the cells of %j, with %i warnings of a title', (text, count) => {
   const warnings: string[] = [];
@@ -100,6 +102,8 @@ it.each([
   ['id,note\n1,a\rb', { id: '1', note: 'a\rb' }],
   ['note\n"a\rb\nc\rd"', { note: 'a\rb\nc\rd' }],
   ['name\nname', { name: 'name' }],
+  ['0,1\n1,0', { 0: '1', 1: '0' }],
+  ['0,1\n0,1', { 0: '0', 1: '1' }],
   ['home,away,winner\nhome,away,home', { home: 'home', away: 'away', winner: 'home' }],
   ['home,away,winner\nhome,away,', { home: 'home', away: 'away', winner: '' }],
   [',id,name\n,id', { id: 'id', name: '' }],

@@ -155,20 +155,27 @@ function rejectOtherSeparator({ text, separator }: Header, firstRow: string): vo
 
 /**
  * A title hides the separator of the table below it, whose rows then end up in the first column. A single column of lists such as `a|b` looks the same,
- * so only a row of names above a row with a number is refused.
+ * so only a row of names above a row with a number is refused. With the same separator, a title looks like a header whose last cells the rows omit.
  */
 function checkForTitle(header: Header, rows: readonly string[], warn: ((text: string) => void) | undefined): void {
   const [first, second] = rows.slice(-2);
   if (first === undefined || second === undefined) return;
   const separator = separatorOf(first);
   const columns = countColumns(first, separator);
-  if (separator === header.separator || columns === 1 || countColumns(second, separator) !== columns) return;
+  if (columns === 1 || countColumns(second, separator) !== columns) return;
   // Only the first two rows of a table are checked.
   if (rows.slice(0, -2).some((row) => countColumns(row, separator) === columns)) return;
-  if (countColumns(first, header.separator) > 1) return;
   const cellsOf = (row: string): readonly string[] => row.replaceAll('"', '').split(separator);
   const hasNames = cellsOf(first).every((cell) => /^ *\p{L}/u.test(cell));
   const hasNumber = cellsOf(second).some((cell) => /^ *-?\d[\d.,:/ -]*$/.test(cell));
+  if (separator === header.separator) {
+    if (hasNames && hasNumber && columns < header.names.findLastIndex((name) => name !== '') + 1)
+      warn?.(
+        `has fewer cells than the header ${JSON.stringify(header.text.slice(0, 40))}; remove that if it is a title`,
+      );
+    return;
+  }
+  if (countColumns(first, header.separator) > 1) return;
   const declaration = `sep=${header.separator}`.replace('\t', '<TAB>');
   const text = `looks like a row of a table with the separator ${JSON.stringify(separator)} below a title; remove the title, or put the line ${declaration} above ${JSON.stringify(header.text.slice(0, 40))} if that is the header`;
   if (hasNames && hasNumber) throw new Error(text);
@@ -228,7 +235,8 @@ function repeatsHeader({ names }: Header, fields: readonly string[]): boolean {
   const cells = fields.length === 1 && names.length > 1 ? first.split(separatorOf(first)) : fields;
   if (cells.length < 2 || !cells.every((cell) => cell.trim() === '' || names.includes(cell.trim()))) return false;
   const filled = cells.map((cell) => cell.trim()).filter((cell) => cell !== '');
-  if (new Set(filled).size < filled.length) return false;
+  // pandas numbers the columns that have no names, and a row may well have the same numbers.
+  if (new Set(filled).size < filled.length || filled.every((cell) => /^\d+$/.test(cell))) return false;
   // Exports of surveys repeat the name of a column for a ticked box, and leave the other cells empty.
   return filled.length === cells.length || filled.length === names.filter((name) => name !== '').length;
 }
