@@ -50,6 +50,8 @@ export class GroupConsumer implements Subscriber, Closable {
   readonly partitions: HeldPartitions;
   /** Called when work in progress may have become obsolete, lost or resumed. It must not start handlers itself. */
   onChange: () => void = () => {};
+  /** Called before a seek. It returns true if the worker has taken the seek over. */
+  defersSeek: (held: HeldPartition, start: StartAt) => boolean = () => false;
   /** The latest error of a handler, a hook or the consumer itself. */
   lastError: unknown;
   readonly #link: ClusterLink;
@@ -274,6 +276,7 @@ export class GroupConsumer implements Subscriber, Closable {
     // A commit before the group's first start is recorded would make its other partitions start at their beginning.
     const mustWait = this.options.from === 'end' && this.#state === 'joining' && held.source === undefined;
     if (mustWait) held.deferredSeek = start;
+    else if (this.defersSeek(held, start)) this.notifyChange();
     else this.#seek(held, start);
   }
 

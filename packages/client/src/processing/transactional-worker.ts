@@ -15,6 +15,7 @@ import { callSafely } from '../options/callbacks.ts';
 import type { DecodedRecord, RecordOf } from '../reading/received-record.ts';
 import type { AnyCodec } from '../topics/codec.ts';
 import type { Transaction } from '../transactions/transactional-producer.ts';
+import { DeferredSeeks } from './deferred-seeks.ts';
 import { maxTransactionRecords, type TransactionInputs } from './transaction-inputs.ts';
 import type { TransactionalRunOptions } from './transactional-run.ts';
 
@@ -53,6 +54,7 @@ export class TransactionalWorker {
   readonly #retries = new WeakMap<HeldPartition, Map<string, Retry>>();
   /** The partitions that wait for the retry of the record at `offset`. */
   readonly #backoffs = new Map<HeldPartition, { readonly offset: number; readonly timer: Timer }>();
+  readonly #seeks = new DeferredSeeks();
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
   /** The record that the current transaction is processing, or on which it failed. */
@@ -72,8 +74,9 @@ export class TransactionalWorker {
     dependencies.consumer.onChange = () => {
       const held = this.#current?.work.held;
       if (held?.isAbandoned) this.#current?.attempt.abort(abandonedError(held));
-      for (const [waiting, { offset }] of this.#backoffs) if (maySkip(waiting, offset)) this.#endBackoff(waiting);
+      for (const [waiting, { offset }] of this.#backoffs) if (this.#maySkip(waiting, offset)) this.#endBackoff(waiting);
     };
+    dependencies.consumer.defersSeek = (held, start) => this.#seeks.defer(held, start, this.#topicIdOf(held));
     dependencies.consumer.signal.addEventListener('abort', () => {
       for (const { timer } of this.#backoffs.values()) timer.cancel();
     });
@@ -97,6 +100,7 @@ export class TransactionalWorker {
           continue;
         }
         for (const { held, id } of this.#retried) this.#retries.get(held)?.delete(id);
+        this.#applyDueSeeks();
         failures = 0;
         this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
       } catch (thrown) {
@@ -150,9 +154,13 @@ export class TransactionalWorker {
     const { group, deadLetterTopic } = options;
     const { record, held } = work;
     const retry = this.#retries.get(held)?.get(work.id);
+    if (retry !== undefined) this.#retried.push(work);
+    if (this.#seeks.skips(held, record.offset, work.position.topicId)) {
+      this.#processed.add(held);
+      return;
+    }
     const attempt = new CurrentAttempt((retry?.attempts ?? 0) + 1);
     this.#current = { work, attempt };
-    if (retry !== undefined) this.#retried.push(work);
     if (retry?.final === undefined) {
       const invocation = { method: 'runInTransactions', group, records: [record], attempt: attempt.attempt } as const;
       const own = this.#attributeTo(work, transaction);
@@ -179,9 +187,29 @@ export class TransactionalWorker {
     } as Transaction;
   }
 
-  #handleFailure({ held, record, id }: GroupWork, thrown: unknown): void {
+  #applyDueSeeks(): void {
+    const { consumer } = this.#dependencies;
+    for (const held of this.#processed) {
+      // A seek since the commit began takes precedence.
+      if (held.isMoving || held.sought !== undefined) continue;
+      const offset = this.#seeks.takeDue(held);
+      if (offset !== undefined && !consumer.isOver) consumer.seek(held, { offset });
+    }
+  }
+
+  #maySkip(held: HeldPartition, offset: number): boolean {
+    return maySkip(held, offset) || this.#seeks.skips(held, offset, this.#topicIdOf(held));
+  }
+
+  #topicIdOf({ topic }: HeldPartition): string | undefined {
+    return this.#dependencies.link.view.topic(topic)?.id;
+  }
+
+  #handleFailure(work: GroupWork, thrown: unknown): void {
     const { options } = this.#dependencies;
+    const { held, record, id } = work;
     if (held.isAbandoned) return;
+    this.#seeks.noteFailure(work, this.#processed.has(held) && !maySkip(held, record.offset));
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
     const retry = retries.get(id) ?? { attempts: 0, failures: 0, final: undefined, omission: 0 };
@@ -203,7 +231,7 @@ export class TransactionalWorker {
 
   #postpone(held: HeldPartition, offset: number, delayMs: number): void {
     const { link, consumer } = this.#dependencies;
-    if (consumer.isOver || maySkip(held, offset)) return;
+    if (consumer.isOver || this.#maySkip(held, offset)) return;
     consumer.partitions.throttle(held, true);
     this.#backoffs.set(held, { offset, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
   }

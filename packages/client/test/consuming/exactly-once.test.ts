@@ -257,3 +257,26 @@ it('does not repeat the records after a truncation if they end at the committed 
   while (seen.filter((value) => value === '2').length < 2) await next(false);
   expect(seen).toEqual(['0', '1', '1', '2', '2']);
 });
+
+it.each([
+  { moment: 'in onError', failing: [3], step: 1, expected: [0, 1, 2, 4, 5, 6] },
+  { moment: 'during the backoff', failing: [3], step: 1, expected: [0, 1, 2, 4, 5, 6] },
+  { moment: 'in onError', failing: [1, 4], step: 2, expected: [0, 3, 6] },
+  { moment: 'in onError', failing: [2], step: 998, expected: [0, 1, 1000] },
+])('keeps the records before $failing if a seek skips $step $moment', async ({ moment, failing, step, expected }) => {
+  const [name, results, group, cluster] = [await real.topic(), await real.topic(), unique('g'), real.connect()];
+  const count = Math.max(...expected) + 1;
+  await cluster.sendAll(name, numbered(count));
+  const onError = (_: unknown, record?: { offset: number }): void => {
+    const seek = (): void => record && consumer.seek({ topic: name, partition: 0 }, record.offset + step);
+    if (moment === 'in onError') seek();
+    else queueMicrotask(seek);
+  };
+  const options = { group, retryDelayMs: 300_000, onError };
+  const consumer = cluster.runInTransactions(unique('id'), name, options, async ({ value, offset }, transaction) => {
+    if (failing.includes(offset)) throw new Error('invalid');
+    await transaction.send(results, { value });
+  });
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: count });
+  await expect.poll(() => real.values(results)).toEqual(expected.map(String));
+});
