@@ -112,16 +112,17 @@ it('ids and references are resolved in the context of the subject', async () => 
   expect(await codecOf(':.eu:payments').decode(bytes, place)).toEqual(value);
 });
 
+async function importSum(subject: string, id: number, fields: string): Promise<void> {
+  const schema = `syntax = "proto3"; message Sum { ${fields} }`;
+  await request('PUT', `/mode/${subject}`, { mode: 'IMPORT' });
+  await request('POST', `/subjects/${subject}/versions`, { id, schemaType: 'PROTOBUF', schema });
+}
+
 it('an alias into another context is followed for the ids that its target has', async () => {
-  const add = async (subject: string, id: number, fields: string): Promise<void> => {
-    const schema = `syntax = "proto3"; message Sum { ${fields} }`;
-    await request('PUT', `/mode/${subject}`, { mode: 'IMPORT' });
-    await request('POST', `/subjects/${subject}/versions`, { id, schemaType: 'PROTOBUF', schema });
-  };
-  await add('other', 9001, 'int32 fee = 1; int32 net = 2;');
-  await add('sums', 9002, 'int32 net = 3; int32 fee = 4;');
-  await add(':.there:sums', 9001, 'int32 net = 1; int32 fee = 2;');
-  await add(':.there:other', 9002, 'int32 fee = 3; int32 net = 4;');
+  await importSum('other', 9001, 'int32 fee = 1; int32 net = 2;');
+  await importSum('sums', 9002, 'int32 net = 3; int32 fee = 4;');
+  await importSum(':.there:sums', 9001, 'int32 net = 1; int32 fee = 2;');
+  await importSum(':.there:other', 9002, 'int32 fee = 3; int32 net = 4;');
   const value = { net: 100, fee: 1 };
   const earlier = await codecOf('sums').encode(value, place);
   await request('PUT', '/config/sums', { alias: ':.there:sums' });
@@ -155,6 +156,17 @@ it('a codec that failed to decode follows an alias and an id that are added late
   await expect(codec.decode(second, place)).rejects.toMatchObject({ status: 404 });
   await add(':.late:totals', 9012, 'net', 'fee', 'tax');
   expect(await codec.decode(second, place)).toEqual(value);
+});
+
+it('a running codec follows an alias that is set after its first record', async () => {
+  await importSum('refunds', 9501, 'int32 fee = 5; int32 net = 6;');
+  await importSum('fares', 9502, 'int32 net = 7; int32 fee = 8;');
+  await importSum(':.there:fares', 9501, 'int32 net = 5; int32 fee = 6;');
+  const value = { net: 100, fee: 1 };
+  const running = codecOf('fares');
+  expect(await running.decode(await codecOf('fares').encode(value, place), place)).toEqual(value);
+  await request('PUT', '/config/fares', { alias: ':.there:fares' });
+  expect(await running.decode(await codecOf('fares').encode(value, place), place)).toEqual(value);
 });
 
 it('Protobuf records can be read without a subject for their topic', async () => {

@@ -76,16 +76,10 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     );
   // Each context has its own ids.
   const idQuery = context === '' ? '' : `?subject=${encodeURIComponent(options.subject ?? '')}`;
-  const readTarget = async (path: string): Promise<string | undefined> => {
-    const key = `target ${path}`;
-    const target = await cached(key, () => findTarget(ask, path));
-    // The subject may yet become an alias.
-    if (target === undefined) known.delete(key);
-    return target;
-  };
   const readWriter = async (id: SchemaId, path: string | undefined): Promise<Registered> => {
     if (typeof id !== 'number') return read(`/schemas/guids/${id}`);
-    const target = path === undefined ? undefined : await readTarget(path);
+    // Looked up for each new id, because the subject may have become an alias since the last one.
+    const target = path === undefined ? undefined : await findTarget(ask, path);
     // An alias can lead into another context. Records from before the alias have the ids of its own context.
     if (target !== undefined && contextPrefixOf(target) !== context && (await hasId(ask, target, id)))
       return read(`/schemas/ids/${id}?subject=${encodeURIComponent(target)}`, contextPrefixOf(target));
