@@ -33,7 +33,8 @@ export class Session implements Database {
       if (this.ended.aborted) connection.release(true);
       else this.#connection = connection;
     });
-    await this.#withTimeout('provide a connection', connecting);
+    const advice = '; the attempt keeps its place in the pool unless the pool has connectionTimeoutMillis';
+    await this.#withTimeout('provide a connection', connecting, advice);
     // The two times are equal only in the first statement of a transaction.
     const open = await this.query('select 1 where transaction_timestamp() <> statement_timestamp()', []);
     if (open.rows.length > 0) {
@@ -58,9 +59,9 @@ export class Session implements Database {
     this.#connection = undefined;
   }
 
-  async #withTimeout<T>(what: string, promise: Promise<T>): Promise<T> {
+  async #withTimeout<T>(what: string, promise: Promise<T>, advice = ''): Promise<T> {
     const timer = this.#clock.setTimer(this.#timeoutMs, () => {
-      const message = `PostgreSQL did not ${what} within ${this.#timeoutMs} ms (databaseTimeoutMs)`;
+      const message = `PostgreSQL did not ${what} within ${this.#timeoutMs} ms (databaseTimeoutMs)${advice}`;
       this.end(new ClientError('CLIENT_TIMEOUT', message, { retriable: true, outcome: 'unknown' }));
     });
     try {
