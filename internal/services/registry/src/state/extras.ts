@@ -11,9 +11,18 @@ export function withRuleDefaults(ruleSet: RuleSet): RuleSet {
   return mapRules(ruleSet, withDefaults);
 }
 
+/** A request is compared with many versions, and its metadata and rules may be large. Neither is ever changed. */
+const identities = new WeakMap<Metadata | RuleSet, string>();
+
+function identify(extras: Metadata | RuleSet | undefined, describe: () => unknown): string {
+  const identity = (extras && identities.get(extras)) ?? stableText(describe());
+  if (extras !== undefined) identities.set(extras, identity);
+  return identity;
+}
+
 /** Equal for rule sets that differ only in defaults, empty values and the order of tags. */
 export function rulesIdentity(ruleSet: RuleSet | undefined): string {
-  return stableText(mapRules(ruleSet ?? {}, canonicalRule));
+  return identify(ruleSet, () => mapRules(ruleSet ?? {}, canonicalRule));
 }
 
 /**
@@ -32,9 +41,11 @@ export function withoutVersionProperty(metadata: Metadata | undefined): Metadata
 
 /** Equal for metadata that differs only in the order of its sets and in {@link versionProperty}. */
 export function metadataIdentity(stored: Metadata | undefined): string {
-  const metadata = withoutVersionProperty(stored) ?? {};
-  const tags = Object.entries(metadata.tags ?? {}).map(([path, names]) => [path, sortSet(names)]);
-  return stableText([Object.fromEntries(tags), metadata.properties ?? {}, sortSet(metadata.sensitive ?? [])]);
+  return identify(stored, () => {
+    const metadata = withoutVersionProperty(stored) ?? {};
+    const tags = Object.entries(metadata.tags ?? {}).map(([path, names]) => [path, sortSet(names)]);
+    return [Object.fromEntries(tags), metadata.properties ?? {}, sortSet(metadata.sensitive ?? [])];
+  });
 }
 
 function mapRules(ruleSet: RuleSet, map: (rule: Rule) => object): RuleSet {
