@@ -133,6 +133,21 @@ describe('a Protobuf schema', () => {
 });
 
 it.each([
+  'message M { string a = 1 [(confluent.field_meta).tags: "PII"]; }',
+  'message M { string a = 1; reserved 3, "old"; }',
+])('refuses a file whose only change is the typo in %s', async (message) => {
+  const file = (text: string): string => proto3(`import "confluent/meta.proto"; ${text}`);
+  const schema = file(message);
+  const { register, send } = await startWith(file('message M { string a = 1; }'));
+  expect(await register(schema)).toMatchObject({ error_code: 42201 });
+  const checked = await send('POST', '/compatibility/subjects/s/versions/latest', { schemaType: 'PROTOBUF', schema });
+  expect(checked.body).toMatchObject({ error_code: 42201 });
+  // A version that was stored with the typo is still found, also in another notation.
+  const stored = await startWith(schema);
+  expect(await stored.register(schema.replace('string a', '/* a */ string  a'))).toMatchObject({ id: 1 });
+});
+
+it.each([
   ['edition 2024', 'edition = "2024"; export message M {}'],
   ['the import "google/type/date.proto"', proto3('import "google/type/date.proto"; message M {}')],
 ])('refuses %s while older brokers may be running', async (feature, schema) => {

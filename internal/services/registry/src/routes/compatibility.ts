@@ -86,8 +86,10 @@ export function compatibilityRoutes(services: Services): readonly Route[] {
     if (given.forms.fault !== undefined) {
       // As in a registration, a version of the subject is exempt.
       const isNormalized = request.query.flag('normalize') || configInScope(scope.state, subject).normalize === true;
-      const stored = await services.catalog.findVersions(scope, subject, given, isNormalized);
-      if (stored.every(({ isDeleted }) => isDeleted)) checkFaultless(given);
+      const found = await services.catalog.findVersions(scope, subject, given, isNormalized);
+      const stored = found.find(({ isDeleted }) => !isDeleted);
+      if (stored === undefined) checkFaultless(given);
+      else await services.catalog.checkNoNewFault(scope, given, stored.schema);
     }
     // A registration inherits metadata, which decides the compatibility group.
     const { state } = services.reader;

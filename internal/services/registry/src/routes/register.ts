@@ -136,7 +136,11 @@ class Registrations {
         (id === undefined || one.schema.id === id) &&
         (!isVersionBinding || version === undefined || one.version === version),
     );
-    if (existing !== undefined) return existing;
+    if (existing !== undefined) {
+      if (mode === 'READWRITE')
+        await this.#services.catalog.checkNoNewFault(scopeOf(this.#services, subject), given, existing.schema);
+      return existing;
+    }
     if (isReadOnly) refuse('NOT_PERMITTED', `subject "${subject}" is in mode ${mode}, which allows no new versions`);
     if (!isImport) checkFaultless(given);
     this.#checkMetadataLevel(given);

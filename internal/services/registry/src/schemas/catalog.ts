@@ -153,6 +153,17 @@ export class Catalog {
     return undefined;
   }
 
+  /**
+   * The lenient parser skips a malformed statement, so a .proto file whose only change has a typo looks like the stored one.
+   *
+   * @throws RegistryError INVALID_SCHEMA if `given` has a fault, and the equivalent `stored` has none
+   */
+  async checkNoNewFault(scope: Scope, given: GivenSchema, stored: StoredSchema): Promise<void> {
+    if (given.forms.fault === undefined || stored.type !== 'PROTOBUF' || stored.text === given.content.text) return;
+    const { fault } = await refuseInvalid(this.#tools.read(scope.subject, this.sourceOf(scope, stored), true));
+    if (fault === undefined) checkFaultless(given);
+  }
+
   /** Whether a schema is equivalent and has the same references, metadata and rules. */
   isExactly(scope: Scope, given: GivenSchema, schema: StoredSchema): Promise<boolean> {
     if (extrasOf(schema) !== extrasOf(given.content) || !hasSameReferences(given.content, schema, false))
