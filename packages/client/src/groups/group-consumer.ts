@@ -284,6 +284,8 @@ export class GroupConsumer implements Subscriber, Closable {
     if (isOutdated(this.#link.view, held.topic, held.fallback?.topicId)) held.fallback = undefined;
     if (held.deferredSeek === undefined) this.partitions.startReading(held, held.resolve(start));
     else this.#seek(held, held.deferredSeek);
+    // A seek may be waiting for records that turn out to be committed.
+    if (this.options.isTransactional) this.notifyChange();
   }
 
   #seek(held: HeldPartition, start: StartAt): void {
@@ -298,6 +300,13 @@ export class GroupConsumer implements Subscriber, Closable {
     const position = { offset: start.offset, leaderEpoch: -1, topicId: held.soughtTopicId };
     if (start.offset <= knownEnd) this.#pass(held, position);
     else held.seekCheck = this.#passIfExists(held, position);
+  }
+
+  /** Continues at `origin` instead of the target of a seek, or at the committed offset if it is undefined. */
+  undoSeek(held: HeldPartition, origin: StartAt | undefined): void {
+    held.sought = origin;
+    held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
+    this.#restart([held]);
   }
 
   /** Returns to the committed offsets after an aborted transaction. */

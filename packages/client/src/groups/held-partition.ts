@@ -81,6 +81,12 @@ export class HeldPartition implements TopicPartition {
     return end < 0 ? this.#earlierEnd : end;
   }
 
+  /** Whether a new lookup of the group's position is certain to lead to the records that are being read. */
+  get followsCommitted(): boolean {
+    const startsAtTimestamp = this.committed === undefined && (this.source?.timestamp ?? edges.end) >= 0;
+    return this.sought === undefined && this.fallback === undefined && !startsAtTimestamp;
+  }
+
   get hasNews(): boolean {
     const { position } = this.progress;
     return !this.isLost && position !== undefined && position !== this.committed;

@@ -1,65 +1,149 @@
-import type { StartAt } from '../fetching/core/partition-fetch.ts';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { edges, type StartAt } from '../fetching/core/partition-fetch.ts';
+import type { GroupConsumer } from '../groups/group-consumer.ts';
+import { isOutdated } from '../groups/group-offsets.ts';
 import type { GroupWork } from '../groups/group-work.ts';
 import type { HeldPartition } from '../groups/held-partition.ts';
 
-interface Failure {
-  readonly offset: number;
+/** The records of a partition whose handlers have finished, but whose results are not committed. */
+interface Uncommitted {
   readonly topicId: string | undefined;
-}
-
-/** The offsets from a failed record up to `target`, exclusively. */
-interface Skip extends Failure {
-  readonly target: number;
+  /** Those that the open transaction has processed, by offset. */
+  readonly open: Map<number, GroupWork>;
+  /** Those of aborted transactions, by offset. `hasFailed` is set if the latest redelivery failed. */
+  readonly aborted: Map<number, { readonly timestamp: number; hasFailed: boolean }>;
+  /**
+   * A position before all of them. Undefined stands for the group's committed offset, which is preferred because it
+   * reveals whether a commit with an unknown outcome has succeeded.
+   */
+  origin: StartAt | undefined;
+  /** The target of a seek that waits for aborted records. */
+  target: StartAt | undefined;
 }
 
 /**
- * A failed record aborts the results of the records before it too. A seek past it must not skip those, so it is
- * deferred: the partition is read again, and the handler is not called from the failed record up to the target.
+ * Keeps a seek from skipping records whose results were aborted. While such records lie before its target, the seek
+ * waits and only they are processed. An abort after the seek makes it wait again.
  */
 export class DeferredSeeks {
-  readonly #failures = new WeakMap<HeldPartition, Failure>();
-  readonly #skips = new WeakMap<HeldPartition, readonly Skip[]>();
+  readonly #link: ClusterLink;
+  readonly #consumer: GroupConsumer;
+  readonly #partitions = new Map<HeldPartition, Uncommitted>();
 
-  /** @param hasPredecessors - whether the aborted transaction had processed earlier records of the partition */
-  noteFailure({ held, record, position }: GroupWork, hasPredecessors: boolean): void {
-    if (hasPredecessors) this.#failures.set(held, { offset: record.offset, topicId: position.topicId });
-    else this.#failures.delete(held);
+  constructor(link: ClusterLink, consumer: GroupConsumer) {
+    this.#link = link;
+    this.#consumer = consumer;
   }
 
-  /** @returns false if the seek has to be carried out now, which replaces all deferred ones of the partition */
-  defer(held: HeldPartition, start: StartAt, topicId: string | undefined): boolean {
-    const failure = this.#failures.get(held);
-    const isPending =
-      failure !== undefined && failure.topicId === topicId && (held.progress.last?.offset ?? 0) <= failure.offset;
-    if (isPending && 'offset' in start && start.offset > failure.offset) {
-      const earlier = this.#skips.get(held)?.filter(({ offset }) => offset < failure.offset) ?? [];
-      this.#skips.set(held, [...earlier, { ...failure, target: start.offset }]);
-      return true;
+  /** Replaces any waiting seek of the partition. @returns false if the seek has to be carried out now */
+  defer(held: HeldPartition, target: StartAt): boolean {
+    const state = this.#stateOf(held);
+    if (state === undefined) return false;
+    // Otherwise, no seek could get past a record that succeeded once and fails from then on.
+    if ('offset' in target && state.aborted.get(target.offset - 1)?.hasFailed) state.aborted.delete(target.offset - 1);
+    state.target = mustWait(state, target) ? target : undefined;
+    return state.target !== undefined;
+  }
+
+  /** Called before a record is processed. @returns false if a seek skips it */
+  begin({ held, record: { offset }, position: { topicId } }: GroupWork): boolean {
+    let state = this.#partitions.get(held);
+    if (state === undefined || state.topicId !== topicId) {
+      state = { topicId, open: new Map(), aborted: new Map(), origin: undefined, target: undefined };
+      this.#partitions.set(held, state);
     }
-    this.#failures.delete(held);
-    this.#skips.delete(held);
-    return false;
+    if (state.target !== undefined) {
+      this.#advance(held, state, offset);
+      if (state.target === undefined || !state.aborted.has(offset) || state.open.has(offset)) return false;
+    }
+    if (held.followsCommitted) state.origin = undefined;
+    else if (!hasKeyUpTo(state.open, offset) && !hasKeyUpTo(state.aborted, offset)) state.origin = { offset };
+    return true;
   }
 
-  skips(held: HeldPartition, offset: number, topicId: string | undefined): boolean {
-    return this.#find(held, offset, topicId) !== undefined;
+  /** Called when the handler of a record has finished. */
+  finish(work: GroupWork): void {
+    const { held, record } = work;
+    const state = this.#partitions.get(held);
+    state?.open.set(record.offset, work);
+    if (state?.target !== undefined) this.#advance(held, state, record.offset);
   }
 
-  /** Called after a commit. @returns the target of a seek that no longer has to wait */
-  takeDue(held: HeldPartition): number | undefined {
-    const { committed } = held;
-    if (committed === undefined) return undefined;
-    if (committed.offset >= (this.#failures.get(held)?.offset ?? 0)) this.#failures.delete(held);
-    const left = this.#skips.get(held)?.filter(({ target }) => target > committed.offset);
-    if (left === undefined) return undefined;
-    this.#skips.set(held, left);
-    // A seek would discard the later ranges.
-    return left.length === 1 ? this.#find(held, committed.offset, committed.topicId)?.target : undefined;
+  commit(): void {
+    for (const [held, state] of this.#partitions) {
+      if (state.open.size > 0) state.origin = undefined;
+      for (const offset of state.open.keys()) state.aborted.delete(offset);
+      state.open.clear();
+      if (state.aborted.size === 0 && state.target === undefined) this.#partitions.delete(held);
+    }
+    this.update();
   }
 
-  #find(held: HeldPartition, offset: number, topicId: string | undefined): Skip | undefined {
-    return this.#skips
-      .get(held)
-      ?.find((skip) => skip.topicId === topicId && skip.offset <= offset && offset < skip.target);
+  /** Called after the consumer was rewound. @param failed - the record that has caused the abort */
+  abort(failed: GroupWork | undefined): void {
+    for (const held of this.#partitions.keys()) {
+      const state = this.#stateOf(held);
+      if (state === undefined) continue;
+      for (const [offset, work] of state.open)
+        if (work !== failed) state.aborted.set(offset, { timestamp: work.record.timestamp, hasFailed: false });
+      const repeated = held === failed?.held ? state.aborted.get(failed.record.offset) : undefined;
+      if (repeated !== undefined) repeated.hasFailed = true;
+      state.open.clear();
+      const target = state.target ?? held.sought;
+      if (target === undefined || this.#consumer.isOver) continue;
+      if (state.target === undefined && !mustWait(state, target)) continue;
+      state.target = target;
+      this.#consumer.undoSeek(held, state.origin);
+    }
   }
+
+  /** Called when positions may have changed. Carries out the seeks that no longer have to wait. */
+  update(): void {
+    for (const held of this.#partitions.keys()) {
+      const state = this.#stateOf(held);
+      if (state !== undefined) this.#advance(held, state, held.offset ?? 0);
+    }
+  }
+
+  /**
+   * Whether a seek may lead past a failed record. The abort has replaced the target of a seek that preceded the record
+   * by its offset, so a timestamp belongs to a later one.
+   */
+  maySkip(held: HeldPartition, offset: number): boolean {
+    const state = this.#partitions.get(held);
+    const target = state?.target ?? held.sought;
+    if (target === undefined || state?.aborted.has(offset)) return false;
+    return 'offset' in target ? target.offset > offset : target.timestamp !== edges.beginning;
+  }
+
+  /** @param position - aborted records before it will not be redelivered: they were committed after all, or deleted */
+  #advance(held: HeldPartition, state: Uncommitted, position: number): void {
+    const { aborted, open, target } = state;
+    for (const offset of aborted.keys()) if (offset < position && !open.has(offset)) aborted.delete(offset);
+    if (target === undefined || held.isMoving || this.#consumer.isOver || mustWait(state, target)) return;
+    if (this.#stateOf(held) === state) this.#consumer.seek(held, target);
+  }
+
+  /** Forgets a partition that is being revoked, or whose topic was recreated. */
+  #stateOf(held: HeldPartition): Uncommitted | undefined {
+    const state = this.#partitions.get(held);
+    if (!held.isMoving && !isOutdated(this.#link.view, held.topic, state?.topicId)) return state;
+    this.#partitions.delete(held);
+    return undefined;
+  }
+}
+
+function hasKeyUpTo(records: ReadonlyMap<number, unknown>, limit: number): boolean {
+  for (const offset of records.keys()) if (offset <= limit) return true;
+  return false;
+}
+
+/** Whether the first aborted record that has not been processed again lies before `target`. */
+function mustWait({ aborted, open }: Uncommitted, target: StartAt): boolean {
+  let first = Infinity;
+  for (const offset of aborted.keys()) if (offset < first && !open.has(offset)) first = offset;
+  const record = aborted.get(first);
+  if (record === undefined) return false;
+  if ('offset' in target) return first < target.offset;
+  return target.timestamp === edges.end || (target.timestamp >= 0 && record.timestamp < target.timestamp);
 }

@@ -1,7 +1,6 @@
 import { delay, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
-import { edges } from '../fetching/core/partition-fetch.ts';
 import type { GroupConsumer } from '../groups/group-consumer.ts';
 import type { GroupWork } from '../groups/group-work.ts';
 import type { HeldPartition } from '../groups/held-partition.ts';
@@ -54,7 +53,7 @@ export class TransactionalWorker {
   readonly #retries = new WeakMap<HeldPartition, Map<string, Retry>>();
   /** The partitions that wait for the retry of the record at `offset`. */
   readonly #backoffs = new Map<HeldPartition, { readonly offset: number; readonly timer: Timer }>();
-  readonly #seeks = new DeferredSeeks();
+  readonly #seeks: DeferredSeeks;
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
   /** The record that the current transaction is processing, or on which it failed. */
@@ -71,12 +70,15 @@ export class TransactionalWorker {
 
   constructor(dependencies: TransactionalWorkerDependencies) {
     this.#dependencies = dependencies;
+    this.#seeks = new DeferredSeeks(dependencies.link, dependencies.consumer);
     dependencies.consumer.onChange = () => {
+      this.#seeks.update();
       const held = this.#current?.work.held;
       if (held?.isAbandoned) this.#current?.attempt.abort(abandonedError(held));
-      for (const [waiting, { offset }] of this.#backoffs) if (this.#maySkip(waiting, offset)) this.#endBackoff(waiting);
+      for (const [waiting, { offset }] of this.#backoffs)
+        if (this.#seeks.maySkip(waiting, offset)) this.#endBackoff(waiting);
     };
-    dependencies.consumer.defersSeek = (held, start) => this.#seeks.defer(held, start, this.#topicIdOf(held));
+    dependencies.consumer.defersSeek = (held, start) => this.#seeks.defer(held, start);
     dependencies.consumer.signal.addEventListener('abort', () => {
       for (const { timer } of this.#backoffs.values()) timer.cancel();
     });
@@ -100,7 +102,7 @@ export class TransactionalWorker {
           continue;
         }
         for (const { held, id } of this.#retried) this.#retries.get(held)?.delete(id);
-        this.#applyDueSeeks();
+        this.#seeks.commit();
         failures = 0;
         this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
       } catch (thrown) {
@@ -108,6 +110,7 @@ export class TransactionalWorker {
         this.#current = undefined;
         if (this.#reportAtClose(thrown, failed !== undefined)) return;
         if (isFatal(thrown, failed !== undefined)) throw thrown;
+        this.#seeks.abort(failed);
         if (failed !== undefined) this.#handleFailure(failed, thrown);
         else if (!consumer.isOver) {
           this.#report(thrown);
@@ -155,7 +158,7 @@ export class TransactionalWorker {
     const { record, held } = work;
     const retry = this.#retries.get(held)?.get(work.id);
     if (retry !== undefined) this.#retried.push(work);
-    if (this.#seeks.skips(held, record.offset, work.position.topicId)) {
+    if (!this.#seeks.begin(work)) {
       this.#processed.add(held);
       return;
     }
@@ -171,6 +174,7 @@ export class TransactionalWorker {
     }
     this.#processed.add(held);
     this.#current = undefined;
+    this.#seeks.finish(work);
   }
 
   #attributeTo(work: GroupWork, transaction: Transaction): Transaction {
@@ -187,29 +191,9 @@ export class TransactionalWorker {
     } as Transaction;
   }
 
-  #applyDueSeeks(): void {
-    const { consumer } = this.#dependencies;
-    for (const held of this.#processed) {
-      // A seek since the commit began takes precedence.
-      if (held.isMoving || held.sought !== undefined) continue;
-      const offset = this.#seeks.takeDue(held);
-      if (offset !== undefined && !consumer.isOver) consumer.seek(held, { offset });
-    }
-  }
-
-  #maySkip(held: HeldPartition, offset: number): boolean {
-    return maySkip(held, offset) || this.#seeks.skips(held, offset, this.#topicIdOf(held));
-  }
-
-  #topicIdOf({ topic }: HeldPartition): string | undefined {
-    return this.#dependencies.link.view.topic(topic)?.id;
-  }
-
-  #handleFailure(work: GroupWork, thrown: unknown): void {
+  #handleFailure({ held, record, id }: GroupWork, thrown: unknown): void {
     const { options } = this.#dependencies;
-    const { held, record, id } = work;
     if (held.isAbandoned) return;
-    this.#seeks.noteFailure(work, this.#processed.has(held) && !maySkip(held, record.offset));
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
     const retry = retries.get(id) ?? { attempts: 0, failures: 0, final: undefined, omission: 0 };
@@ -231,7 +215,7 @@ export class TransactionalWorker {
 
   #postpone(held: HeldPartition, offset: number, delayMs: number): void {
     const { link, consumer } = this.#dependencies;
-    if (consumer.isOver || this.#maySkip(held, offset)) return;
+    if (consumer.isOver || this.#seeks.maySkip(held, offset)) return;
     consumer.partitions.throttle(held, true);
     this.#backoffs.set(held, { offset, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
   }
@@ -249,15 +233,6 @@ export class TransactionalWorker {
     record?.markReported();
     callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
   }
-}
-
-/**
- * Whether a seek may lead past a failed record. The abort has replaced the target of a seek that preceded the record by
- * its offset, so a timestamp belongs to a later one.
- */
-function maySkip({ sought }: HeldPartition, offset: number): boolean {
-  if (sought === undefined) return false;
-  return 'offset' in sought ? sought.offset > offset : sought.timestamp !== edges.beginning;
 }
 
 /** Whatever a handler throws is retried, unless another process has taken over the transactional id. */
