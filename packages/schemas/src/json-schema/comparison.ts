@@ -15,6 +15,8 @@ export abstract class Comparison {
   readonly same: SameSchemas = new SameSchemas((steps) => this.spend(steps / valueStepsPerStep));
   readonly #maxSteps: number;
   #steps = 0;
+  /** The options that are being examined, also by outer calls of {@link isCovered}, because all are on the stack. */
+  #optionDepth = 0;
 
   constructor(roles: Roles, maxSteps: number = maxComparisons) {
     this.roles = roles;
@@ -38,17 +40,19 @@ export abstract class Comparison {
     const start = this.problems.length;
     // References can lead to one option on exponentially many paths, or in a cycle.
     const known = new Map<JsonNode, boolean>();
-    const coversOption = (option: JsonNode, depth: number): boolean => {
+    const coversOption = (option: JsonNode): boolean => {
       if (!known.has(option)) {
         known.set(option, false);
         this.spend(1 / valueStepsPerStep);
-        known.set(option, covers(conjunctionOf(option), deeper(depth)));
+        this.#optionDepth = deeper(this.#optionDepth);
+        known.set(option, covers(conjunctionOf(option)));
+        this.#optionDepth--;
       }
       return known.get(option) === true;
     };
-    const covers = ({ bases, choices }: Conjunction, depth: number): boolean =>
-      bases.some(test) || choices.some(({ options }) => options.every((option) => coversOption(option, depth)));
-    const isCovered = covers(writer, 0);
+    const covers = ({ bases, choices }: Conjunction): boolean =>
+      bases.some(test) || choices.some(({ options }) => options.every(coversOption));
+    const isCovered = covers(writer);
     // Failed attempts do not count if another one succeeded, so discard their problems.
     if (isCovered) this.problems.length = start;
     return isCovered;

@@ -9,3 +9,9 @@ it('only a SchemaError stops the work on generated schemas and records', () => {
     for (const outcome of ['compare done', 'validate done', 'validate rejected'])
       expect(report.counts.get(`${type} ${outcome}`)).toBeGreaterThan(0);
 });
+
+it('choices that are nested at every level of a JSON Schema do not overflow the stack', () => {
+  const report = emptyReport();
+  fuzzSchemas(27_981, report);
+  expect(report.problems).toEqual([]);
+});
