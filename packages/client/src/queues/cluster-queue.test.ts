@@ -24,7 +24,7 @@ it('does not report a job as not found that an attempt without a response may ha
 });
 
 it('lists a job once although the broker copies it to the end of the log meanwhile', async () => {
-  const job = (id: string) => ({ id, ref: `@${id}`, state: 'failed', value: null });
+  const job = (id: string) => ({ id, ref: `@${id}`, state: 'failed', value: null, headers: [] });
   const pages = [{ jobs: [job('a'), job('b')], cursor: 'next' }, { jobs: [job('a'), job('c')] }];
   const queue = new ClusterQueue('mails', {}, { link: { retry: async () => pages.shift() }, ensure() {} } as never);
   const ids = [];
