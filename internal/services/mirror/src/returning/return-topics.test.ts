@@ -70,11 +70,15 @@ it('begins a failback only when all brokers are upgraded', async () => {
   const settings = new Map([['orders', { configured: new Map([[topicMarks.copied, 'id 2']]) }]]);
   const source = { topics, settingsOf: async () => ({ settings, problems: new Map() }) };
   const begin = (brokers: typeof upgraded) => {
-    const dependencies = { store: { state: { topics, brokers } }, effectiveSetting: () => 'delete' };
+    const dependencies = {
+      store: { state: { topics, brokers } },
+      effectiveSetting: () => 'delete',
+      logEndOffsets: async () => new Map([['orders-0', 2]]),
+    };
     return requireReturning(dependencies as never, { topics: '*' } as never, source as never, true);
   };
   await expect(begin(older)).rejects.toThrow('broker 0 must be upgraded before topics can fail back');
-  expect(await begin(upgraded)).toHaveLength(1);
+  expect(await begin(upgraded)).toMatchObject({ returning: [{ ends: [2] }], uncopied: '' });
 });
 
 it('does not truncate a queue, whose retention may have removed the shared record of a moved job', async () => {
