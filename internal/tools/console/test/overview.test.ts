@@ -122,6 +122,47 @@ describe('the overview of a group that has no committed offset in a partition', 
   });
 });
 
+describe('the overview of a group that has no committed offset in a topic', () => {
+  const test = useBroker({ config: { adminListen } });
+
+  it('is unknown while the group may be far behind, and ok otherwise', async () => {
+    const { broker, client } = test;
+    await using cluster = connect(broker.bootstrap);
+    await createTopic(client, 'orders', 2);
+    await createTopic(client, 'notes', 1);
+    await cluster.send('notes', { value: '' });
+    await cluster.sendAll(
+      'orders',
+      Array.from({ length: 100_001 }, (_, index) => ({ partition: index % 2, value: '' })),
+    );
+    const untilOk = () =>
+      vi.waitFor(async () => expect(await callApi(broker, overview.describe)).toMatchObject({ status: 'ok' }), waiting);
+    await using stuck = new AsyncDisposableStack();
+    const hangOn = async (topic: string, group: string): Promise<void> => {
+      const records = cluster.read(topic, { group })[Symbol.asyncIterator]();
+      stuck.defer(async () => void (await records.return?.()));
+      await records.next();
+    };
+
+    await cluster.run('orders', { group: 'alerts', from: 'end' }, () => {}).ready;
+    await hangOn('notes', 'audit');
+    await untilOk();
+
+    await hangOn('orders', 'billing');
+    await vi.waitFor(async () => {
+      expect(await callApi(broker, overview.describe)).toMatchObject({
+        status: 'unknown',
+        unknown: [{ reason: expect.stringContaining('group billing have not committed an offset in topic orders,') }],
+      });
+    }, waiting);
+
+    // Deleted records are no backlog.
+    const deleted = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 1 }] }];
+    await client.call(apis.deleteRecords, 1, { topics: deleted, timeoutMs: 10_000 });
+    await untilOk();
+  });
+});
+
 describe('the overview of three brokers', () => {
   const { ids, broker, client } = useCluster(3, { adminListen }, { idsFromZero: true });
   const source = useBroker();

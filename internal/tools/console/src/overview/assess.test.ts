@@ -32,7 +32,8 @@ const healthy: Facts = {
   user: 'User:ann',
   cluster,
   topics: [topic],
-  groups: { names: [], lags: [], unavailable: [] },
+  groups: { listed: [], lags: [], unavailable: [] },
+  uncommitted: { assigned: [], unreadable: [] },
   queues: [{ name: 'mails', status: queue }],
   mayHideTopics: false,
   mayHideGroups: false,
@@ -42,7 +43,7 @@ const withCluster = (changes: Partial<ClusterFacts>) => ({ cluster: { ...cluster
 const withBroker = (changes: Partial<BrokerHealth>) =>
   withCluster({ brokers: [broker, { ...broker, id: 1, ...changes }] });
 const withLag = (lag: number | null) => ({
-  groups: { names: ['audit'], lags: [{ group: 'audit', topic: 'mails', lag }], unavailable: [] },
+  groups: { listed: [], lags: [{ group: 'audit', topic: 'mails', lag }], unavailable: [] },
 });
 const withQueue = (changes: object) => ({ queues: [{ name: 'mails', status: { ...queue, ...changes } }] });
 
@@ -61,7 +62,9 @@ describe('the overview', () => {
     ['Brokers, disks, backup and mirrors: The request failed', { cluster: undefined }],
     ['Topics and queues: The request failed', { topics: undefined }],
     ['Consumer lag: The request failed', { groups: undefined }],
-    ['The groups of broker 1', { groups: { names: [], lags: [], unavailable: [1] } }],
+    ['The groups of broker 1', { groups: { listed: [], lags: [], unavailable: [1] } }],
+    ['without a committed offset: The request failed', { uncommitted: undefined }],
+    ['The members of group audit', { uncommitted: { assigned: [], unreadable: ['audit'] } }],
     ['read by group audit', withLag(null)],
     ['A leader of topic mails', { topics: [{ ...topic, endOffsets: [undefined] }] }],
     ['A leader of queue mails', { queues: [{ name: 'mails', status: undefined }] }],

@@ -2,9 +2,9 @@ import type { Overview } from '../schemas/overview.ts';
 import { assessBackup, assessBrokers, assessDisks, assessMirrors, assessPartitions } from './assess-cluster.ts';
 import { counted, Findings, minutes, named } from './findings.ts';
 import type { Facts } from './read-facts.ts';
+import { maxLagRecords, type Uncommitted } from './read-uncommitted.ts';
 
 /** As in the alerts of deploy/prometheus. */
-const maxLagRecords = 100_000;
 const maxWaitingMs = 900_000;
 
 const unreadable = 'The request failed. The log of this broker may have the reason.';
@@ -67,7 +67,7 @@ function assessTopics(findings: Findings, { topics, user, mayHideTopics, mayHide
   }
 }
 
-function assessGroups(findings: Findings, { groups }: Facts): void {
+function assessGroups(findings: Findings, { groups, uncommitted }: Facts): void {
   if (groups === undefined) {
     findings.addUnknown('Consumer lag', unreadable);
     return;
@@ -79,6 +79,7 @@ function assessGroups(findings: Findings, { groups }: Facts): void {
   } else if (unknown.size > 0) {
     findings.addUnknown('Consumer lag', `A partition read by ${named('group', [...unknown])} is unavailable.`);
   }
+  assessUncommitted(findings, uncommitted);
   const behind = new Set(lags.filter(({ lag }) => (lag ?? 0) > maxLagRecords).map(({ group }) => group));
   if (behind.size > 0) {
     findings.add('warning', {
@@ -87,6 +88,26 @@ function assessGroups(findings: Findings, { groups }: Facts): void {
       section: 'groups',
     });
   }
+}
+
+/** These are not warnings, because the consumers may have started at the end. */
+function assessUncommitted(findings: Findings, uncommitted: Uncommitted | undefined): void {
+  const subject = 'Groups without a committed offset';
+  if (uncommitted === undefined) {
+    findings.addUnknown(subject, unreadable);
+    return;
+  }
+  const { assigned, unreadable: silent } = uncommitted;
+  const reasons = silent.length > 0 ? [`The members of ${named('group', silent)} cannot be read.`] : [];
+  if (assigned.length > 0) {
+    const groups = named('group', [...new Set(assigned.map(({ group }) => group))]);
+    const topics = named('topic', [...new Set(assigned.map(({ topic }) => topic))]);
+    reasons.push(
+      `Consumers of ${groups} have not committed an offset in ${topics}, with more than ${counted(maxLagRecords, 'record')}.`,
+      'They may be stuck, or waiting at the end for new records. Check their logs.',
+    );
+  }
+  if (reasons.length > 0) findings.addUnknown(subject, reasons.join(' '));
 }
 
 function assessQueues(findings: Findings, { topics, queues, mayHideTopics }: Facts): Overview['jobs'] {

@@ -1,5 +1,13 @@
 import { BrokerError, findTopics } from '@streambus/broker-api';
-import { listGroups, listOffsets, logEnd, logStart, partitionName, readMetadata } from '@streambus/client/admin';
+import {
+  type ListedGroup,
+  listGroups,
+  listOffsets,
+  logEnd,
+  logStart,
+  partitionName,
+  readMetadata,
+} from '@streambus/client/admin';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import { type GroupLag, readLags } from '../operations/figures.ts';
 
@@ -65,7 +73,7 @@ export async function readTopicStates(cluster: ClusterClient): Promise<readonly 
 
 export interface GroupStates {
   /** With Describe on the cluster, this includes groups that the user may not describe. */
-  readonly names: readonly string[];
+  readonly listed: readonly ListedGroup[];
   readonly lags: readonly GroupLag[];
   /** The brokers whose groups are missing. */
   readonly unavailable: readonly number[];
@@ -76,7 +84,7 @@ export async function readGroupStates(cluster: ClusterClient): Promise<GroupStat
   const { groups, brokerIds, errors } = await listGroups(cluster);
   const { lags, unavailable } = await readLags(cluster, brokerIds, {});
   return {
-    names: groups.map(({ group }) => group),
+    listed: groups,
     lags,
     unavailable: [...new Set([...errors.keys(), ...unavailable])].sort((one, other) => one - other),
   };

@@ -9,6 +9,7 @@ import type { BrokerHealth, MirrorHealth } from '../schemas/overview.ts';
 import type { LocalBroker, PartitionCounts } from './local-broker.ts';
 import type { MirrorStatus } from './mirror-status.ts';
 import { type GroupStates, readGroupStates, readTopicStates, type TopicState } from './read-activity.ts';
+import { readUncommitted, type Uncommitted } from './read-uncommitted.ts';
 
 /** The state of the cluster as one user may see it. Undefined stands for a part that could not be read. */
 export interface Facts {
@@ -16,6 +17,7 @@ export interface Facts {
   readonly cluster: ClusterFacts | 'denied' | undefined;
   readonly topics: readonly TopicState[] | undefined;
   readonly groups: GroupStates | undefined;
+  readonly uncommitted: Uncommitted | undefined;
   readonly queues: readonly { readonly name: string; readonly status: QueueDescription | undefined }[];
   /** Whether ACLs hide some from the user. Always true without Describe on the cluster, which would reveal that. */
   readonly mayHideTopics: boolean;
@@ -56,6 +58,8 @@ export async function readFacts(sources: FactSources): Promise<Facts> {
     readTopicStates(cluster).catch(fallbackTo(undefined)),
     readGroupStates(cluster).catch(fallbackTo(undefined)),
   ]);
+  const uncommitted = groups && (await readUncommitted(cluster, topics ?? [], groups).catch(fallbackTo(undefined)));
+  const groupNames = groups?.listed.map(({ group }) => group) ?? [];
   const queues = await mapLimited(
     clock,
     topics?.filter(({ isQueue }) => isQueue) ?? [],
@@ -67,9 +71,10 @@ export async function readFacts(sources: FactSources): Promise<Facts> {
     cluster: described,
     topics,
     groups,
+    uncommitted,
     queues,
     mayHideTopics: !mayDescribe || (await hidesAny(sources, 'topic', local.topicNames())),
-    mayHideGroups: !mayDescribe || (await hidesAny(sources, 'group', groups?.names ?? [])),
+    mayHideGroups: !mayDescribe || (await hidesAny(sources, 'group', groupNames)),
   };
 }
 

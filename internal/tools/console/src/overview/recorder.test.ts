@@ -12,7 +12,7 @@ function orders(end: number | undefined, changes: Partial<TopicState> = {}): Top
 }
 
 function lagOf(lag: number | null, unavailable: readonly number[] = []): GroupStates {
-  return { names: ['audit'], lags: [{ group: 'audit', topic: 'orders', lag }], unavailable };
+  return { listed: [], lags: [{ group: 'audit', topic: 'orders', lag }], unavailable };
 }
 
 /** Takes a sample of each state; the second one follows the first after 2 s. */

@@ -37,12 +37,7 @@ const columns: readonly Column<Row>[] = [
   {
     title: 'Lag',
     isNumber: true,
-    cell: ({ lag, committedOffset }) => (
-      <Count
-        value={lag}
-        reason={`unknown: ${committedOffset === null ? 'no offset is committed yet' : 'the leader does not respond'}`}
-      />
-    ),
+    cell: ({ lag }) => <Count value={lag} reason="unknown: the leader does not respond" />,
   },
   { title: 'Trend', cell: ({ trend }) => (trend === undefined ? '' : formatTrend(trend)) },
   { title: 'Member', cell: ({ memberId }) => (memberId === null ? '' : <Text value={memberId} length={60} />) },
