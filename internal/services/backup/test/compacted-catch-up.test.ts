@@ -1,5 +1,6 @@
 import { batchRecordCount, createCompression, decodeRecords, encodeRecordBatch } from '@streambus/kafka';
 import { framesIn } from '@streambus/log';
+import { contentOf, metadataVersion, stateFromContent } from '@streambus/metadata';
 import { createMemoryStore, type ObjectStore } from '@streambus/object-store';
 import { recordBatchFormat } from '@streambus/replication';
 import { silentLogger } from '@streambus/runtime';
@@ -48,6 +49,14 @@ class CompactedBackup {
   async start(): Promise<void> {
     const metadata = metadataOf({}, 1);
     this.log.settings = { ...this.log.settings, compacted: true };
+    await new MetadataSaver(clusterId, this.#bucket, this.#clock, async () => metadata).save(metadata);
+  }
+
+  /** Saves metadata in which the topic has a setting. */
+  async configure(key: string, value: string): Promise<void> {
+    const content = contentOf(metadataOf({}, 1));
+    const topics = Array.from(content.topics, (topic) => ({ ...topic, configs: new Map([[key, value]]) }));
+    const metadata = stateFromContent({ ...content, topics, version: metadataVersion(content.version + 1) });
     await new MetadataSaver(clusterId, this.#bucket, this.#clock, async () => metadata).save(metadata);
   }
 
@@ -247,4 +256,36 @@ it('does not fill a lost object with records that an unclean election has discar
   backup.write('last', 'new');
   await backup.save();
   expect(await backup.missingWithout(lostKey)).toMatchObject([{ fromOffset: 3, toOffset: 4 }]);
+});
+
+/** The new leader has the first two of five saved records. */
+async function backupAfterUncleanElection(policy: string): Promise<CompactedBackup> {
+  const backup = await backupWithOldValues(false);
+  backup.log.settings = { ...backup.log.settings, compacted: policy === 'compact' };
+  await backup.configure('cleanup.policy', policy);
+  for (const key of ['discarded', 'too']) backup.write(key, 'old');
+  backup.log.awaitedCopyOffset = 5;
+  await backup.save();
+  backup.log.batches = backup.log.batches.slice(0, 2);
+  backup.failOver();
+  await backup.save();
+  return backup;
+}
+
+it.each(['compact', 'delete'])('reports the lost first records of an unclean leader: %s', async (policy) => {
+  const backup = await backupAfterUncleanElection(policy);
+  backup.write('lost', 'new');
+  await backup.save();
+  const lostKey = await backup.newestRecentKey();
+  backup.write('last', 'new');
+  await backup.save();
+  expect(await backup.missingWithout(lostKey)).toMatchObject([{ fromOffset: 2, toOffset: 3 }]);
+});
+
+it('does not restore discarded records after the segment of an idle unclean leader', async () => {
+  const backup = await backupAfterUncleanElection('delete');
+  backup.log.awaitedCopyOffset = 2;
+  await backup.save();
+  await backup.save();
+  expect([...backup.restored.keys()]).toEqual(['changed', 'deleted']);
 });

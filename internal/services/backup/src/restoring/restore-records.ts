@@ -118,7 +118,7 @@ export async function restoreRecords(
     readBytes += sizeBytes;
     dependencies.onProgress?.({ readBytes, totalBytes });
   };
-  await restoreSegments(partitions, { reader, onRead });
+  await restoreSegments(contents, partitions, { reader, onRead });
   // Older recent objects may still have what a damaged segment lost. In a compacted topic they would bring deleted keys
   // back.
   const repairable = partitions.filter(
@@ -143,13 +143,20 @@ interface Reading {
   readonly onRead: (sizeBytes: number) => void;
 }
 
-async function restoreSegments(partitions: readonly RestoredPartition[], { reader, onRead }: Reading): Promise<void> {
+async function restoreSegments(
+  contents: BackupContents,
+  partitions: readonly RestoredPartition[],
+  { reader, onRead }: Reading,
+): Promise<void> {
   const limited = createLimiter(maxReads);
   const failures: unknown[] = [];
-  const restore = async ({ log, segments }: RestoredPartition): Promise<void> => {
+  const restore = async ({ log, segments, position, configs }: RestoredPartition): Promise<void> => {
     for (const segment of segments) {
       if (failures.length > 0) return;
-      await addSegment(log, segment, reader);
+      const { epoch, fromOffset } = segment.name;
+      const isCut = epoch < log.savedEpoch && fromOffset < log.endOffset && log.savedEpoch <= (position?.epoch ?? -1);
+      // `restoreCutSegments` decides on the rest. In a compacted topic it may have the only values of some keys.
+      if (!isCut || mayBeCompacted(contents, configs)) await addSegment(log, segment, reader);
       onRead(segment.sizeBytes);
     }
   };
@@ -181,6 +188,8 @@ async function restoreCutSegments(
     if (epoch >= savedEpoch || fromOffset > endOffset || toOffset <= endOffset) continue;
     // Records that a later leader has written itself prove that the rest was discarded.
     if (log.lastBatchEpoch > epoch) continue;
+    // A later leader that has passed the cut has saved these offsets itself, so its object is lost.
+    if (log.firstPositionAfter(epoch) <= endOffset && endOffset < (position?.endOffset ?? 0)) continue;
     await addSegment(log, segment, reader);
     onRead(0);
   }
@@ -211,6 +220,7 @@ async function restoreRecent(
     const opened = await reads.shift();
     onRead(sizeBytes);
     if (opened === undefined) continue;
+    for (const [partition, position] of opened.index.positions) logs.get(partition)?.notePosition(position);
     for (const part of opened.index.parts) {
       const log = logs.get(part.partition);
       if (log === undefined) continue;

@@ -71,6 +71,8 @@ export class RestoredLog {
   #epoch = -1;
   /** The last segment that was appended. Recent records of its epoch or an earlier one never replace it. */
   #segment = { epoch: -1, toOffset: 0 };
+  /** The lowest end offset among the noted positions of each leader epoch. */
+  readonly #firstPositions = new Map<number, number>();
   /** The highest leader epoch and producer id of all batches; -1 without one. */
   lastBatchEpoch = -1;
   lastProducerId = -1;
@@ -115,6 +117,18 @@ export class RestoredLog {
   async open(): Promise<Log> {
     this.#log ??= await this.#create(this.#options.startOffset);
     return this.#log;
+  }
+
+  /** Notes a position that a leader had at some time. */
+  notePosition({ epoch, endOffset }: SavedPosition): void {
+    this.#firstPositions.set(epoch, Math.min(endOffset, this.#firstPositions.get(epoch) ?? endOffset));
+  }
+
+  /** The lowest offset from which a leader after an epoch is known to have continued saving; infinite without one. */
+  firstPositionAfter(epoch: number): number {
+    let lowest = Number.POSITIVE_INFINITY;
+    for (const [later, endOffset] of this.#firstPositions) if (later > epoch) lowest = Math.min(lowest, endOffset);
+    return lowest;
   }
 
   /** Adds records. They may be duplicates, and may arrive out of order. */
