@@ -274,7 +274,7 @@ export class GroupConsumer implements Subscriber, Closable {
       throw new ClientError('CLIENT_INVALID', `cannot seek in ${name}, which is not assigned to this consumer`);
     }
     // A commit before the group's first start is recorded would make its other partitions start at their beginning.
-    const mustWait = this.options.from === 'end' && this.#state === 'joining' && held.source === undefined;
+    const mustWait = this.options.from === 'end' && this.#state === 'joining' && !held.hasStarted;
     if (mustWait) held.deferredSeek = start;
     else if (this.defersSeek(held, start)) this.notifyChange();
     else this.#seek(held, start);

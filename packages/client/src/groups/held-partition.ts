@@ -18,6 +18,8 @@ export class HeldPartition implements TopicPartition {
   progress: PartitionProgress = new PartitionProgress();
   /** Undefined until the committed offset is known. */
   source: PartitionFetch | undefined;
+  /** Whether reading has begun. Unlike `source`, it stays set when an abort restarts the reading. */
+  hasStarted = false;
   /** The offset of the first record that was taken from `source`. */
   firstOffset: number | undefined;
   /** The target of a seek, until a transaction has committed a later position. */

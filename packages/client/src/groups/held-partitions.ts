@@ -54,6 +54,7 @@ export class HeldPartitions implements Iterable<HeldPartition> {
 
   startReading(held: HeldPartition, start: StartAt): void {
     held.source = this.#fetcher.add(held, start);
+    held.hasStarted = true;
     this.#bySource.set(held.source, held);
     this.applyLimits(held);
   }

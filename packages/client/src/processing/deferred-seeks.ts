@@ -10,7 +10,7 @@ interface Uncommitted {
   readonly topicId: string | undefined;
   /** Those that the open transaction has processed, by offset. */
   readonly open: Map<number, GroupWork>;
-  /** Those of aborted transactions, by offset. `hasFailed` is set if the latest redelivery failed. */
+  /** Those of aborted transactions, by offset. `hasFailed` is set if the latest attempt failed. */
   readonly aborted: Map<number, { readonly timestamp: number; hasFailed: boolean }>;
   /**
    * A position before all of them. Undefined stands for the group's committed offset, which is preferred because it
@@ -84,8 +84,9 @@ export class DeferredSeeks {
     for (const held of this.#partitions.keys()) {
       const state = this.#stateOf(held);
       if (state === undefined) continue;
+      // This includes the failed record if its handler has finished without awaiting the call that failed.
       for (const [offset, work] of state.open)
-        if (work !== failed) state.aborted.set(offset, { timestamp: work.record.timestamp, hasFailed: false });
+        state.aborted.set(offset, { timestamp: work.record.timestamp, hasFailed: false });
       const repeated = held === failed?.held ? state.aborted.get(failed.record.offset) : undefined;
       if (repeated !== undefined) repeated.hasFailed = true;
       state.open.clear();

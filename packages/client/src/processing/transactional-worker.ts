@@ -38,6 +38,7 @@ export interface TransactionalWorkerDependencies {
 
 /** The retry state of a record whose handler threw. It outlives the aborted transactions. */
 interface Retry {
+  readonly offset: number;
   attempts: number;
   failures: number;
   /** Set when the next transaction writes a dead letter instead of calling the handler. */
@@ -77,6 +78,7 @@ export class TransactionalWorker {
       if (held?.isAbandoned) this.#current?.attempt.abort(abandonedError(held));
       for (const [waiting, { offset }] of this.#backoffs)
         if (this.#seeks.maySkip(waiting, offset)) this.#endBackoff(waiting);
+      this.#forgetSkipped();
     };
     dependencies.consumer.defersSeek = (held, start) => this.#seeks.defer(held, start);
     dependencies.consumer.signal.addEventListener('abort', () => {
@@ -111,8 +113,10 @@ export class TransactionalWorker {
         if (this.#reportAtClose(thrown, failed !== undefined)) return;
         if (isFatal(thrown, failed !== undefined)) throw thrown;
         this.#seeks.abort(failed);
-        if (failed !== undefined) this.#handleFailure(failed, thrown);
-        else if (!consumer.isOver) {
+        if (failed !== undefined) {
+          this.#handleFailure(failed, thrown);
+          this.#forgetSkipped();
+        } else if (!consumer.isOver) {
           this.#report(thrown);
           await delay(link.ports.clock, retryBackoffMs(options, ++failures), consumer.signal).catch(() => {});
         }
@@ -196,7 +200,7 @@ export class TransactionalWorker {
     if (held.isAbandoned) return;
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
-    const retry = retries.get(id) ?? { attempts: 0, failures: 0, final: undefined, omission: 0 };
+    const retry = retries.get(id) ?? { offset: record.offset, attempts: 0, failures: 0, final: undefined, omission: 0 };
     this.#retries.set(held, retries.set(id, retry));
     if (retry.final === undefined) retry.attempts++;
     else if (isTooLarge(thrown) && retry.omission < omissions.length - 1) {
@@ -211,6 +215,15 @@ export class TransactionalWorker {
     retry.failures++;
     if (retry.final === undefined && isFinalFailure(options, thrown, retry.failures)) retry.final = { cause: thrown };
     else this.#postpone(held, record.offset, retryBackoffMs(options, retry.failures));
+  }
+
+  /** Otherwise, a later seek back to a record that has failed for good would pass it without calling the handler. */
+  #forgetSkipped(): void {
+    for (const held of this.#dependencies.consumer.partitions) {
+      const retries = this.#retries.get(held);
+      if (retries === undefined) continue;
+      for (const [id, { offset }] of retries) if (this.#seeks.maySkip(held, offset)) retries.delete(id);
+    }
   }
 
   #postpone(held: HeldPartition, offset: number, delayMs: number): void {

@@ -2,8 +2,9 @@ import { apis, errorCodes } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { NonRetryableError } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { unique, useRealCluster } from '../support/real-cluster.ts';
+import { numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -139,6 +140,85 @@ it('does not repeat the records before a seek if their commit succeeded with an 
 it('repeats from the target of a backward seek in a transaction that commits', async () => {
   const results = await run(5, { handle: (offset, visit, seek) => offset === 3 && visit === 1 && seek(2) });
   expect(results).toEqual([0, 1, 2, 3, 2, 3, 4]);
+});
+
+it('keeps aborted records if onError seeks while the end of another topic is unknown', async () => {
+  const [name, added, results, group] = [await real.topic(), await real.topic(), await real.topic(), unique('g')];
+  const broker = new Interceptor().on(apis.listOffsets, (response) => ({
+    ...response,
+    topics: response.topics.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((partition) =>
+        topic.name === added ? { ...partition, errorCode: errorCodes.LEADER_NOT_AVAILABLE } : partition,
+      ),
+    })),
+  }));
+  const cluster = real.connect({}, { dial: broker.dial });
+  const first = cluster.run(name, { group, from: 'end' }, () => {});
+  await first.ready;
+  await first.close();
+  await cluster.sendAll(name, numbered(7));
+  const consumer = cluster.runInTransactions(
+    unique('id'),
+    [name, added],
+    { group, from: 'end', retryDelayMs: 1, onError: (_, record) => record && consumer.seek(record, record.offset + 1) },
+    ({ value, offset }, transaction) => {
+      failIf(offset === 3);
+      void transaction.send(results, { value });
+    },
+  );
+  await expect.poll(() => real.values(results)).toContain('6');
+  expect(await real.values(results)).toEqual(['0', '1', '2', '4', '5', '6']);
+});
+
+it.each(['handler', 'onError'])('calls the handler on a seek back to a record that %s has skipped', async (caller) => {
+  const [name, results, group] = [await real.topic(), await real.topic(), unique('g')];
+  const cluster = real.connect();
+  await cluster.sendAll(name, numbered(3));
+  const seek: Seek = (target) => consumer.seek({ topic: name, partition: 0 }, target);
+  const attempts: number[] = [];
+  const consumer = cluster.runInTransactions(
+    unique('id'),
+    name,
+    { group, onError: () => void (caller === 'onError' && seek(2)) },
+    ({ value, offset }, transaction, { attempt }) => {
+      if (offset === 1 && attempts.push(attempt) === 1) {
+        if (caller === 'handler') seek(2);
+        throw new NonRetryableError('invalid');
+      }
+      void transaction.send(results, { value });
+    },
+  );
+  await expect.poll(() => real.values(results)).toEqual(['0', '2']);
+  seek(1);
+  await expect.poll(() => real.values(results)).toEqual(['0', '2', '1', '2']);
+  expect(attempts).toEqual([1, 1]);
+});
+
+it.each([
+  { outcome: 'retries', skips: false, expected: ['0', '1', '2', '4'] },
+  { outcome: 'lets onError skip', skips: true, expected: ['0', '2', '3', '4'] },
+])('$outcome a record whose unawaited send fails before a later seek', async ({ skips, expected }) => {
+  const [name, results, group] = [await real.topic(), await real.topic(), unique('g')];
+  const cluster = real.connect();
+  await cluster.sendAll(name, numbered(5));
+  const seek: Seek = (target) => consumer.seek({ topic: name, partition: 0 }, target);
+  let hasFailed = false;
+  const onError = (): void => {
+    hasFailed = true;
+    if (skips) seek(2);
+  };
+  const consumer = cluster.runInTransactions(
+    unique('id'),
+    name,
+    { group, retryDelayMs: 1, onError },
+    ({ value, offset }, transaction) => {
+      if (offset === 2 && !(skips && hasFailed)) seek(4);
+      void transaction.send(results, { value: offset === 1 && !hasFailed ? 'x'.repeat(2_000_000) : value });
+    },
+  );
+  await expect.poll(() => real.values(results)).toContain('4');
+  expect(await real.values(results)).toEqual(expected);
 });
 
 it.each([1, 2, 3])('writes each finished record under random seeks and failures, seed %i', async (seed) => {
