@@ -39,6 +39,10 @@ export interface SubjectCodec<Value> {
   decode(bytes: Uint8Array | null, place: RecordPlace): Promise<Value>;
 }
 
+/** Error codes of the registry. */
+const subjectNotFound = 40401;
+const versionNotFound = 40402;
+
 type Registered = Awaited<ReturnType<typeof readRegistered>>;
 
 /** Sends a GET request. @param isExpected - checks the response; by default it must be a schema */
@@ -64,8 +68,8 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
   };
   const read = (path: string, within = context): Promise<Registered> =>
     cached(path, () => readRegistered(ask, path, within));
-  const latestPath = (place: RecordPlace): string =>
-    `/subjects/${encodeURIComponent(options.subject ?? `${place.topic}-${place.part}`)}/versions/latest`;
+  const subjectOf = (place: RecordPlace): string => options.subject ?? `${place.topic}-${place.part}`;
+  const latestPath = (place: RecordPlace): string => latestPathOf(subjectOf(place));
   // Records outlive a soft delete of their subject.
   const readReader = (path: string): Promise<Registered> =>
     cached(`reader ${path}`, () =>
@@ -76,12 +80,14 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     );
   // Each context has its own ids.
   const idQuery = context === '' ? '' : `?subject=${encodeURIComponent(options.subject ?? '')}`;
-  const readWriter = async (id: SchemaId, path: string | undefined): Promise<Registered> => {
+  const readWriter = async (id: SchemaId, subject: string | undefined): Promise<Registered> => {
     if (typeof id !== 'number') return read(`/schemas/guids/${id}`);
+    if (subject === undefined) return read(`/schemas/ids/${id}`);
     // Looked up for each new id, because the subject may have become an alias since the last one.
-    const target = path === undefined ? undefined : await findTarget(ask, path);
+    const target = await findTarget(ask, subject);
+    if (target === undefined) return readThroughSubject(ask, subject, id);
     // An alias can lead into another context. Records from before the alias have the ids of its own context.
-    if (target !== undefined && contextPrefixOf(target) !== context && (await hasId(ask, target, id)))
+    if (contextPrefixOf(target) !== context && (await listSubjects(ask, target, id)).includes(target))
       return read(`/schemas/ids/${id}?subject=${encodeURIComponent(target)}`, contextPrefixOf(target));
     return read(`/schemas/ids/${id}${idQuery}`);
   };
@@ -91,9 +97,9 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
     place: RecordPlace,
   ): Promise<{ readonly writer: Schema; readonly reader: Schema }> => {
     // JavaScript callers may omit the place, which only Avro needs.
-    const path = (options.subject ?? place) === undefined ? undefined : latestPath(place);
-    return cached(`schemas ${id} ${path}`, async () => {
-      const { schema: writer } = await readWriter(id, path);
+    const subject = (options.subject ?? place) === undefined ? undefined : subjectOf(place);
+    return cached(`schemas ${JSON.stringify([id, subject])}`, async () => {
+      const { schema: writer } = await readWriter(id, subject);
       return { writer, reader: writer instanceof AvroSchema ? (await readReader(latestPath(place))).schema : writer };
     });
   };
@@ -119,21 +125,42 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
   };
 }
 
-/** The subject that responds to a request for the latest version. Undefined if it is missing or cannot be read. */
-async function findTarget(ask: Ask, latestPath: string): Promise<string | undefined> {
-  const latest = await ask(`${latestPath}?deleted=true`).catch((error: { status?: number; proxyStatus?: number }) => {
-    // A proxy may forward only the requests for ids.
-    if (![401, 403, 404, 405, 422].includes(error.status ?? error.proxyStatus ?? 0)) throw error;
-  });
-  return (latest as { readonly subject?: string } | undefined)?.subject;
+function latestPathOf(subject: string): string {
+  return `/subjects/${encodeURIComponent(subject)}/versions/latest`;
 }
 
-async function hasId(ask: Ask, subject: string, id: number): Promise<boolean> {
+/** The target of an alias, or else the subject itself. Undefined if the registry or a proxy refuses to tell. */
+async function findTarget(ask: Ask, subject: string): Promise<string | undefined> {
+  try {
+    const latest = await ask(`${latestPathOf(subject)}?deleted=true`);
+    return (latest as { readonly subject?: string }).subject ?? subject;
+  } catch (thrown) {
+    const { status, proxyStatus, errorCode } = thrown as { status?: number; proxyStatus?: number; errorCode?: number };
+    if (status === 422 || errorCode === subjectNotFound || errorCode === versionNotFound) return subject;
+    // A proxy may forward only the requests for ids.
+    if ([401, 403, 404, 405, 422].includes(status ?? proxyStatus ?? 0)) return undefined;
+    throw thrown;
+  }
+}
+
+/** Lets the registry choose the context of an id. It follows an alias that the client cannot look up. */
+async function readThroughSubject(ask: Ask, subject: string, id: number): Promise<Registered> {
+  const path = `/schemas/ids/${id}?subject=${encodeURIComponent(subject)}`;
+  const response = (await ask(path)) as { readonly subject?: string; readonly references?: readonly unknown[] };
+  // References are in the context that the registry has chosen, which any subject with the schema shows.
+  const owner = response.references?.length ? (response.subject ?? (await listSubjects(ask, subject, id))[0]) : subject;
+  if (owner === undefined)
+    throw new Error(`${path}: no subject of the schema is visible, so the context of its references is unknown`);
+  return readRegistered(async (next) => (next === path ? response : ask(next)), path, contextPrefixOf(owner));
+}
+
+/** The subjects that have an id, in the context that the registry chooses for `subject`. */
+async function listSubjects(ask: Ask, subject: string, id: number): Promise<readonly string[]> {
   const path = `/schemas/ids/${id}/subjects?subject=${encodeURIComponent(subject)}&deleted=true`;
   const subjects = await ask(path, Array.isArray).catch((error: { readonly status?: number }) => {
     if (error.status !== 404) throw error;
   });
-  return Array.isArray(subjects) && subjects.includes(subject);
+  return Array.isArray(subjects) ? subjects : [];
 }
 
 /** `fetch` rejects a URL with credentials, and errors must not show them. */
@@ -165,8 +192,9 @@ function toFailure(url: string, { ok, status }: Response, body: unknown): Error 
       proxyStatus: status,
       retriable: true,
     });
-  const message = (body as { readonly message?: string } | null)?.message ?? `status ${status}`;
-  return Object.assign(new Error(`${url}: ${message}`), { status, retriable: status >= 500 || status === 429 });
+  const { message, error_code: errorCode } = (body ?? {}) as { message?: string; error_code?: number };
+  const retriable = status >= 500 || status === 429;
+  return Object.assign(new Error(`${url}: ${message ?? `status ${status}`}`), { status, errorCode, retriable });
 }
 
 function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: SubjectOptions): Ask {

@@ -87,12 +87,60 @@ const counted = Uint8Array.of(0, 0, 0, 0, 1, 0, 8, 5);
 
 const startProxy = (status: number): Promise<string> =>
   listen(({ url }, response) => {
-    if (url === '/schemas/ids/1') response.end(JSON.stringify({ schemaType: 'PROTOBUF', schema }));
+    if (url?.split('?')[0] === '/schemas/ids/1') response.end(JSON.stringify({ schemaType: 'PROTOBUF', schema }));
     else response.writeHead(status).end('<html>');
   });
 
 it.each([401, 403, 404, 405])('decodes Protobuf if a proxy refuses subjects with status %i', async (status) => {
   expect(await fromSubject({ registry: await startProxy(status) }).decode(counted, place)).toEqual({ count: 5 });
+});
+
+/** Starts a registry that has responses for some paths, and refuses the others. */
+function startRefusing(status: number, body: string, schemas: Readonly<Record<string, unknown>>): Promise<string> {
+  return listen(({ url = '' }, response) => {
+    const found = schemas[decodeURIComponent(url)];
+    if (found === undefined) response.writeHead(status).end(body);
+    else response.end(JSON.stringify(found));
+  });
+}
+
+const protobuf = (text: string) => ({ schemaType: 'PROTOBUF', schema: `syntax = "proto3"; ${text}` });
+const inTwoContexts = {
+  '/schemas/ids/1': protobuf('message User { int32 age = 1; }'),
+  '/schemas/ids/1?subject=orders-value': protobuf('message Order { int32 count = 1; }'),
+};
+
+it.each([
+  [403, '{"error_code":40301}'],
+  [403, '<html>'],
+  [404, '<html>'],
+  [404, '{"message":"no route"}'],
+])('lets the registry follow an alias whose lookup is refused with %i %s', async (status, body) => {
+  const registry = await startRefusing(status, body, inTwoContexts);
+  expect(await fromSubject({ registry }).decode(counted, place)).toEqual({ count: 5 });
+});
+
+it('does not search other contexts for a subject that does not exist', async () => {
+  const registry = await startRefusing(404, '{"error_code":40401}', inTwoContexts);
+  expect(await fromSubject({ registry }).decode(counted, place)).toEqual({ age: 5 });
+});
+
+it('reads references in the context of an alias whose lookup is refused', async () => {
+  const schemas = {
+    '/schemas/ids/1?subject=orders-value': {
+      ...protobuf('import "item.proto"; message Order { Item item = 1; }'),
+      references: [{ name: 'item.proto', subject: 'item', version: 1 }],
+    },
+    '/subjects/item/versions/1?deleted=true': protobuf('message Item { int32 age = 1; }'),
+    '/subjects/:.eu:item/versions/1?deleted=true': protobuf('message Item { int32 count = 1; }'),
+  };
+  const decode = async (subjects: readonly string[]) => {
+    const all = { ...schemas, '/schemas/ids/1/subjects?subject=orders-value&deleted=true': subjects };
+    const codec = fromSubject({ registry: await startRefusing(403, '{}', all) });
+    return codec.decode(Uint8Array.of(0, 0, 0, 0, 1, 0, 10, 2, 8, 5), place);
+  };
+  expect(await decode([':.eu:archive'])).toEqual({ item: { count: 5 } });
+  await expect(decode([])).rejects.toThrow('the context of its references is unknown');
 });
 
 it('does not guess the context of an id while the subject is unavailable', async () => {
