@@ -142,9 +142,12 @@ it.each([
   expect(await register(schema)).toMatchObject({ error_code: 42201 });
   const checked = await send('POST', '/compatibility/subjects/s/versions/latest', { schemaType: 'PROTOBUF', schema });
   expect(checked.body).toMatchObject({ error_code: 42201 });
+  const normalized = await startWith(new ProtobufSchema(file('message M { string a = 1; }')).normalized);
+  expect(await normalized.register(schema, '?normalize=true')).toMatchObject({ error_code: 42201 });
   // A version that was stored with the typo is still found, also in another notation.
   const stored = await startWith(schema);
   expect(await stored.register(schema.replace('string a', '/* a */ string  a'))).toMatchObject({ id: 1 });
+  expect(await stored.register(schema, '?normalize=true')).toMatchObject({ id: 1 });
 });
 
 it.each([

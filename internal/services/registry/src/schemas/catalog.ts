@@ -159,7 +159,8 @@ export class Catalog {
    * @throws RegistryError INVALID_SCHEMA if `given` has a fault, and the equivalent `stored` has none
    */
   async checkNoNewFault(scope: Scope, given: GivenSchema, stored: StoredSchema): Promise<void> {
-    if (given.forms.fault === undefined || stored.type !== 'PROTOBUF' || stored.text === given.content.text) return;
+    // With normalization, `given.content` has already lost the malformed statement.
+    if (given.forms.fault === undefined || stored.type !== 'PROTOBUF' || stored.text === given.forms.text) return;
     const { fault } = await refuseInvalid(this.#tools.read(scope.subject, this.sourceOf(scope, stored), true));
     if (fault === undefined) checkFaultless(given);
   }
