@@ -271,6 +271,28 @@ describe('read: beside changes', () => {
     expect(reads).toBeGreaterThan(100);
   });
 
+  it.each([{}, { readAhead: true }, { toSend: true }])(
+    'a read with %j never continues after the segment that retention removes meanwhile',
+    async (options) => {
+      const { open, clock } = createBench();
+      const { log } = await open({ segmentBytes: 600, tailCacheBytes: 0 });
+      appendFrames(log, 100);
+      await clock.until(log.flush());
+      const outcomes: Promise<unknown>[] = [];
+      const reader = async (): Promise<void> => {
+        while (log.startOffset === 0) {
+          const read = log.read({ fromOffset: 0, maxBytes: 1, verify: true, ...options });
+          outcomes.push(read.then(({ firstOffset }) => firstOffset).catch(({ code }) => code));
+          await (outcomes.length % 200 === 0 ? new Promise<void>((resolve) => clock.nextTurn(resolve)) : undefined);
+        }
+      };
+      await clock.until(Promise.all([log.retain({ nowMs: 0, retentionBytes: 1200 }), reader()]));
+      const seen = await clock.until(Promise.all(outcomes));
+      expect(seen.length).toBeGreaterThan(0);
+      expect(seen.filter((outcome) => outcome !== 0 && outcome !== 'LOG_OFFSET_OUT_OF_RANGE')).toEqual([]);
+    },
+  );
+
   it('a truncation of the suffix waits for readers of the segment that it cuts', async () => {
     const { open, clock } = createBench();
     const { log } = await open({ tailCacheBytes: 0 });

@@ -1,4 +1,4 @@
-import { createCompression, decodeRecords, encodeRecordBatch, nextBatch } from '@streambus/kafka';
+import { batchBaseOffset, createCompression, decodeRecords, encodeRecordBatch, nextBatch } from '@streambus/kafka';
 import {
   type FetchReader,
   type LocalRetention,
@@ -66,8 +66,9 @@ class FakeRemote implements RemoteRecords {
 
 const bySize = { hasStorage: true, retentionMs: undefined, retentionBytes: 3000 };
 
-async function open(remote: FakeRemote, local: LocalRetention = bySize, clock = nodeClock) {
-  const settings = testSettings({ log: { segmentBytes: 1000, indexIntervalBytes: 100 }, local, retentionMs: 1e12 });
+async function open(remote: FakeRemote, local: LocalRetention = bySize, clock = nodeClock, more = {}) {
+  const log = { segmentBytes: 1000, indexIntervalBytes: 100, ...more };
+  const settings = testSettings({ log, local, retentionMs: 1e12 });
   const { partition } = await openPartition(
     { topic: 'orders', partition: 0, brokerId: 1, folder: '/data/orders/0', settings, remote: () => remote },
     {
@@ -129,6 +130,25 @@ describe('a partition with remote storage', () => {
     await write(partition, 5);
     expect(await readAll(partition)).toEqual(upTo(45));
     expect(await fetch(partition, 3)).toMatchObject({ kind: 'records', logStartOffset: 0 });
+  });
+
+  it.each([
+    ['a fetch', (partition: Partition) => fetch(partition, 0)],
+    ['a read', async (partition: Partition) => partition.read({ fromOffset: 0, maxBytes: 1, minOneBatch: true })],
+  ])('skips no records in %s that overlaps with their removal from the disk', async (_name, read) => {
+    const remote = new FakeRemote();
+    await using partition = await open(remote, bySize, nodeClock, { tailCacheBytes: 0 });
+    await write(partition, 40);
+    await remote.copy(partition);
+    const maintained = partition.maintain();
+    const reads: Promise<object>[] = [];
+    while (partition.logStartOffset === 0) {
+      reads.push(read(partition));
+      await (reads.length % 200 === 0 ? new Promise<void>((resolve) => nodeClock.nextTurn(resolve)) : undefined);
+    }
+    await maintained;
+    const firstOffsets = (await Promise.all(reads)).map((found) => batchBaseOffset(found.chunks[0]));
+    expect(new Set(firstOffsets)).toEqual(new Set([0]));
   });
 
   it('keeps copied records on the disk until the remote storage confirms them, together with the record before', async () => {

@@ -55,7 +55,13 @@ export class LogReader {
     this.#ahead?.clear();
   }
 
+  /** Whether the offset was deleted after the request was checked. A search would then find a later segment. */
+  #isDeleted({ fromOffset }: SegmentReadRequest): boolean {
+    return fromOffset < this.#state.startOffset;
+  }
+
   async #findStored(request: SegmentReadRequest): Promise<LogRead | undefined> {
+    if (this.#isDeleted(request)) return undefined;
     const segment = this.#state.segments.find(request.fromOffset);
     return segment && this.#whileKept(segment, () => findStored(this.#context, segment, request));
   }
@@ -79,8 +85,9 @@ export class LogReader {
     this.#ahead.start(fromOffset, this.#state.revision, request.maxBytes, () => this.#readDisk(next));
   }
 
-  /** @returns undefined if the segment was removed during the read */
+  /** @returns undefined if the segment was removed before or during the read */
   async #readDisk(request: SegmentReadRequest): Promise<LogRead | undefined> {
+    if (this.#isDeleted(request)) return undefined;
     const segment = this.#state.segments.find(request.fromOffset);
     if (segment === undefined) return nothing(request);
     this.#context.counters.diskReads++;

@@ -345,7 +345,13 @@ export class Replica implements Partition {
         `${this.#name} has no offset ${fromOffset}; it has ${startOffset} to ${endOffset}`,
       );
     }
-    return this.#reader.readRecords({ fromOffset, endOffset: this.highWatermark, maxBytes, minOneBatch });
+    const read = this.#reader.readRecords({ fromOffset, endOffset: this.highWatermark, maxBytes, minOneBatch });
+    if (!(read instanceof Promise)) return read;
+    return read.catch((thrown: unknown) => {
+      // Local retention may have removed the records during the read. The remote storage still has them.
+      if (!(thrown instanceof PartitionError && this.#remote.has(fromOffset))) throw thrown;
+      return this.#readOld({ fromOffset, maxBytes, minOneBatch });
+    });
   }
 
   async offsetForTimestamp(timestampMs: number, isolation?: Isolation): Promise<TimestampedOffset | undefined> {
