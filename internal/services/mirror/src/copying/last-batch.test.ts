@@ -1,5 +1,6 @@
 import {
   batchHeaderBytes,
+  committedBatchOf,
   encodeEmptyBatch,
   encodeRecordBatch,
   retainRecordsInSteps,
@@ -35,7 +36,7 @@ it('tells another batch of a compacted topic from one that compaction has change
         { key: 'a', value },
         { key: 'a', value: null },
       ],
-      { timestamp: 5, producerId, producerEpoch: 0, baseSequence: 0 },
+      { timestamp: 5, producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true },
     );
   const compact = (bytes: Uint8Array, fromDelta: number): Uint8Array => {
     const section = bytes.subarray(batchHeaderBytes);
@@ -51,7 +52,7 @@ it('tells another batch of a compacted topic from one that compaction has change
     const last = await readLastBatch(partition as unknown as Partition);
     return last !== undefined && isOtherBatch(last, there);
   };
-  const forms = [original('x'), compact(original('x'), 0), compact(original('x'), 1)];
+  const forms = [original('x'), compact(original('x'), 0), compact(original('x'), 1), committedBatchOf(original('x'))];
   expect(await isOther(original('x'), original('y'))).toBe(true);
   for (const here of forms) {
     for (const there of forms) expect(await isOther(here, there)).toBe(false);

@@ -4,6 +4,7 @@ import {
   batchCrc,
   batchDeleteHorizon,
   batchHeaderBytes,
+  batchIsTransactional,
   batchLastOffset,
   batchMaxTimestamp,
   batchPartitionLeaderEpoch,
@@ -19,7 +20,7 @@ export interface LastBatch {
   readonly crc: number;
   readonly timestampMs: number;
   /** Set if compaction may have changed the batch in one of the clusters. */
-  readonly compacted?: { readonly origin: string; readonly isOriginal: boolean };
+  readonly compacted?: { readonly origin: string; readonly isOriginal: boolean; readonly isTransactional: boolean };
 }
 
 /**
@@ -35,7 +36,11 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
     const [batch] = chunks;
     // An empty batch fills offsets that are absent in the source cluster.
     if (batch === undefined || batchRecordCount(batch) === 0) return undefined;
-    const compacted = { origin: originOf(batch), isOriginal: isOriginal(batch) };
+    const compacted = {
+      origin: originOf(batch),
+      isOriginal: isOriginal(batch),
+      isTransactional: batchIsTransactional(batch),
+    };
     return {
       offset,
       crc: batchCrc(batch),
@@ -52,7 +57,10 @@ export async function readLastBatch(partition: Partition): Promise<LastBatch | u
 /** Whether the source cluster has another batch at the same offset. */
 export function isOtherBatch({ offset, crc, compacted }: LastBatch, records: Uint8Array): boolean {
   if (records.length < batchHeaderBytes || batchBaseOffset(records) > offset) return false;
-  if (compacted === undefined || (compacted.isOriginal && isOriginal(records))) return batchCrc(records) !== crc;
+  if (compacted === undefined) return batchCrc(records) !== crc;
+  // Unlike Kafka's, StreamBus's compaction also clears the transactional flag of a committed batch.
+  const hasSameFlag = compacted.isTransactional === batchIsTransactional(records);
+  if (hasSameFlag && compacted.isOriginal && isOriginal(records)) return batchCrc(records) !== crc;
   return batchRecordCount(records) > 0 && originOf(records) !== compacted.origin;
 }
 
@@ -62,7 +70,7 @@ export function isSameBatch(last: LastBatch, records: Uint8Array): boolean {
   return batchRecordCount(records) > 0 && !isOtherBatch(last, records);
 }
 
-/** Compaction rewrites a batch only to remove records or to set its delete horizon. */
+/** Whether compaction has neither removed records of a batch nor set its delete horizon. */
 function isOriginal(batch: Uint8Array): boolean {
   const offsets = batchLastOffset(batch) - batchBaseOffset(batch) + 1;
   return batchRecordCount(batch) === offsets && batchDeleteHorizon(batch) === undefined;
