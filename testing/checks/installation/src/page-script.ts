@@ -10,6 +10,8 @@ export interface Treatment {
   readonly until?: string;
   /** For an excerpt of a program: the rest of it, with `EXCERPT` in its place. */
   readonly within?: string;
+  /** Values for the step's placeholders. In a command they may be shell expressions. */
+  readonly replace?: Readonly<Record<string, string>>;
   /** Why the step cannot run. */
   readonly skip?: string;
 }
@@ -27,6 +29,7 @@ export interface Step {
 
 /**
  * `serve TEXT COMMAND` leaves a command running once it has printed the text, `stop` ends the latest one as Ctrl-C would, and `broker` serves `streambus dev`.
+ * `bucket` serves `s3://bucket` from memory.
  */
 const functions = `
 set -Eemo pipefail
@@ -45,6 +48,15 @@ serve() {
 }
 stop() { kill -INT -- -$served; while kill -0 -- -$served 2> /dev/null; do sleep 0.1; done; }
 broker() { serve 'streambus ready' "streambus dev --data-dir $(mktemp -d -p ..) $*"; }
+bucket() {
+  serve listening "node --input-type=module -e \\"
+    import { writeFileSync } from 'node:fs';
+    import { startFakeS3 } from '@streambus/object-store/testing';
+    writeFileSync('../endpoint', (await startFakeS3()).endpoint);
+    console.log('listening');\\""
+  unset "\${!AWS_@}"
+  export AWS_ENDPOINT_URL=$(cat ../endpoint) AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_REGION=us-east-1 no_proxy=127.0.0.1 NO_PROXY=127.0.0.1
+}
 `;
 
 /** The commands of a page's `sh` blocks, and its `js` and `ts` blocks. */
@@ -64,13 +76,19 @@ export function scriptOf(
   { setUp = 'broker', steps: own = {} }: PagePlan,
   common: Readonly<Record<string, Treatment>>,
 ): string {
-  const treatments = Object.entries({ ...common, ...own });
   const commands = steps.flatMap((step, index) => {
-    const matching = treatments.filter(([text]) => step.text.includes(text)).map(([, treatment]) => treatment);
-    const treatment: Treatment = Object.assign({}, ...matching);
-    return treatment.skip === undefined ? [treatment.before ?? '', commandOf(step, index, treatment)] : [];
+    const ofPage = treatmentOf(step.text, own);
+    const text = Object.entries(ofPage.replace ?? {}).reduce((all, [from, to]) => all.split(from).join(to), step.text);
+    // A replacement can remove the reason for which other pages skip the step.
+    const treatment = { ...treatmentOf(text, common), ...ofPage };
+    return treatment.skip === undefined ? [treatment.before ?? '', commandOf({ ...step, text }, index, treatment)] : [];
   });
   return [functions, setUp, ...commands].join('\n');
+}
+
+function treatmentOf(text: string, treatments: Readonly<Record<string, Treatment>>): Treatment {
+  const matching = Object.entries(treatments).filter(([key]) => text.includes(key));
+  return Object.assign({}, ...matching.map(([, treatment]) => treatment));
 }
 
 function commandOf({ language, text }: Step, index: number, { input, until, within = 'EXCERPT' }: Treatment): string {

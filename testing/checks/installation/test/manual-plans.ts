@@ -1,10 +1,10 @@
 /** What each page of the manual assumes, and which of its examples cannot run on one machine without a network. */
 import type { PagePlan, Treatment } from '../src/index.ts';
+import { packagePlans } from './package-plans.ts';
 
 const installs = { skip: 'the packages are installed beforehand' };
 const ofRepository = { skip: 'needs a clone; CI itself runs it' };
 const ofServer = { skip: 'needs systemd, or a machine with /etc/streambus' };
-const ofBucket = { skip: 'needs a bucket' };
 
 export const common: Readonly<Record<string, Treatment>> = {
   'npm install': installs,
@@ -16,7 +16,6 @@ export const common: Readonly<Record<string, Treatment>> = {
   'ssh ': { skip: 'needs another machine' },
   'docker ': { skip: 'needs Docker' },
   kubectl: { skip: 'needs Kubernetes' },
-  's3://': ofBucket,
 };
 
 /** Names of other clusters in the manual. They resolve to 127.0.0.2. */
@@ -46,9 +45,15 @@ const testBroker = (code: string): string => `
   ${code}
   await cluster.close();
   await broker.close();`;
+const ownConfig = `echo '{ "data.dir": "data", "kafka.listen": "127.0.0.1:9192", "admin.listen": "127.0.0.1:9744" }' > broker.json`;
+const configFile = { '/etc/streambus/broker.json': 'broker.json' };
+const bucket = { 's3://backups/main': 's3://bucket/main' };
+const backedUp = 'until streambus backup status; do sleep 0.2; done';
+const pendingId = { '3-1042': "$(streambus delayed list mails | grep -oE -m 1 '^[0-9]+-[0-9]+')" };
 const parcel = { until: '2 coffee for customer-7', before: 'stop; broker' };
 
 export const plans: Readonly<Record<string, PagePlan>> = {
+  ...packagePlans,
   'README.md': {
     steps: {
       'npm start': ofRepository,
@@ -59,8 +64,14 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'apps/broker/README.md': { setUp: '', steps: { '--brokers 3': { before: 'stop' } } },
   'docs/backup.md': {
-    setUp: 'mkdir backup; broker --backup-location file:$PWD/backup',
-    steps: { 'backup status': { before: 'until streambus backup status; do sleep 0.2; done' } },
+    setUp: 'bucket; broker --backup-location s3://bucket/main',
+    steps: {
+      'backup status': { before: backedUp, replace: bucket },
+      'backup move': {
+        before: `stop; mkdir backup; broker --backup-location file:$PWD/backup; ${backedUp}`,
+        replace: { '/mnt/backup': '$PWD/backup', 's3://backups/main': 's3://bucket/moved' },
+      },
+    },
   },
   'docs/broker-settings.md': { setUp: 'broker --brokers 2' },
   'docs/clients.md': {
@@ -84,7 +95,9 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       'value.total > 100': { until: 'ann' },
       '--last 10': { until: 'ann' },
-      '--json-values': { skip: 'waits for new records, and jq buffers them' },
+      // Without a terminal, jq prints only at the end of its input.
+      '--json-values': { replace: { '--json-values': '--json-values --from-beginning --max-messages 1' } },
+      'doctor --config': { before: ownConfig, replace: configFile },
       'value.count > 1': { until: 'coffee' },
       'schemas types': { before: 'streambus schemas register orders-value order.avsc' },
       'broker-1:9092': { before: 'echo 127.0.0.1 broker-1 >> /etc/hosts' },
@@ -94,7 +107,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/delayed-records.md': {
     steps: {
       'welcome-ann': { within: client('EXCERPT') },
-      '3-1042': { skip: 'needs the id of a listed record' },
+      '3-1042': {
+        before: 'echo later | kcat -P -b localhost:9092 -t mails -H streambus.delay-ms=600000',
+        replace: pendingId,
+      },
     },
   },
   'docs/first-steps.md': { setUp: '', steps: { '--brokers 3': { before: 'stop' } } },
@@ -107,6 +123,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       },
     },
   },
+  'docs/from-kafka.md': {
+    setUp: String.raw`printf 'broker.id=1\nlisteners=PLAINTEXT://127.0.0.1:9092\nzookeeper.connect=localhost:2181\n' > server.properties`,
+    steps: { 'server.properties': { replace: { '/var/lib/streambus': 'data' } } },
+  },
   'docs/from-kafkajs.md': { steps: { bakery: parcel } },
   'docs/from-platformatic-kafka.md': { steps: { bakery: parcel } },
   'docs/groups.md': { setUp: `broker; ${orders}; streambus groups reset billing orders --to-beginning --yes` },
@@ -117,8 +137,8 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       'mirror status': { before: copied },
       'stop spare': { before: "streambus mirror create spare --from kafka-1:9092 --topics 'spare*'" },
-      'create back': { skip: 'runs in the other cluster' },
-      'create west': { skip: 'runs in the other cluster' },
+      'create back': { skip: 'needs a source cluster that was lost and has returned' },
+      'create west': { replace: { 'west-1:9092': 'localhost:9092 --bootstrap east-1:9092' } },
       'old.properties': { skip: 'needs a secured source cluster' },
     },
   },
@@ -130,7 +150,11 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/planning.md': { setUp: '' },
   'docs/production.md': {
     setUp: '',
-    steps: { 'deploy/compose': ofRepository, 'topics list': { skip: 'needs the containers' } },
+    steps: {
+      'doctor --config': { before: ownConfig, replace: configFile },
+      'deploy/compose': ofRepository,
+      'topics list': { skip: 'needs the containers' },
+    },
   },
   'docs/queues.md': {
     steps: {
@@ -143,7 +167,18 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     setUp:
       'mkdir backup; broker --brokers 3 --backup-location file:$PWD/backup --set remote.log.storage.system.enable=true',
   },
-  'docs/restore.md': { setUp: '' },
+  'docs/restore.md': {
+    setUp: '',
+    steps: {
+      '--until 2026': {
+        before: `unset STREAMBUS_BOOTSTRAP; bucket; broker --backup-location s3://bucket/main; ${orders}
+          ${backedUp}; stop; until=$(date -u +%FT%T.%3NZ)`,
+        replace: { ...bucket, '/var/lib/streambus': 'restored', '2026-03-31T08:00Z': '$until' },
+      },
+      '--until 2h': { before: 'broker', replace: { ...bucket, '2h': '$until' } },
+      'backup verify': { replace: bucket },
+    },
+  },
   'docs/schemas.md': {
     setUp: `${oldRegistry}; ${withAcls}; ${schemaInGit('order.avsc')}`,
     steps: { '--decode': { until: 'tea' } },
@@ -181,7 +216,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/troubleshooting.md': {
     setUp: 'broker; echo {} > broker.json; echo 127.0.0.1 HOST >> /etc/hosts',
-    steps: { 'HOST:PORT': { skip: 'has a placeholder' } },
+    steps: { 'HOST:PORT': { replace: { PORT: '9092' } } },
   },
   'docs/work-queues.md': {
     setUp: `broker; echo '{"to":"ann","text":"hello"}' | streambus produce mails`,

@@ -9,7 +9,12 @@ import { common, otherHosts, plans } from './manual-plans.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const manual = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
-const pages = ['README.md', 'apps/broker/README.md', ...manual.map((name) => `docs/${name}`)]
+const libraries = readdirSync(join(root, 'packages'));
+/** `pnpm verify` runs only complete programs; excerpts are `js` blocks. */
+const withExcerpts = libraries
+  .map((name) => `packages/${name}/README.md`)
+  .filter((path) => stepsOf(read(path)).some(({ language }) => language === 'js'));
+const pages = ['README.md', 'apps/broker/README.md', ...withExcerpts, ...manual.map((name) => `docs/${name}`)]
   .map((path) => ({ path, steps: stepsOf(read(path)) }))
   .filter(({ steps }) => steps.length > 0);
 
@@ -25,10 +30,10 @@ beforeAll(async () => {
   const folder = project.path;
   await using registry = await startLocalRegistry(folder);
   await publishAll(registry);
-  const libraries = readdirSync(join(root, 'packages')).map((name) => `@streambus/${name}`);
-  expect(registry.published().toSorted()).toEqual([...libraries, 'streambus'].toSorted());
+  const scoped = libraries.map((name) => `@streambus/${name}`);
+  expect(registry.published().toSorted()).toEqual([...scoped, 'streambus'].toSorted());
   await writeFile(join(folder, 'package.json'), '{ "name": "user", "private": true, "type": "module" }');
-  const names = [...registry.published(), 'kafkajs@2', '@platformatic/kafka@2'];
+  const names = [...registry.published(), 'kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1'];
   await runIn({ folder, variables: registry.variables }, 'npm', 'install', '--no-audit', '--no-fund', ...names);
 }, 900_000);
 
