@@ -54,6 +54,13 @@ describe('every partition of the metadata', () => {
     expect(committedOf(report)).toEqual(['abc', 'xyz', '']);
   });
 
+  it('is not found after its topic was deleted, and the error says how to get it', async () => {
+    const { backup } = await backupWith(batchesOf('a'));
+    await backup.metadata(2 * minute, 6, { topics: [] });
+    await expect(backup.restore({ topic: 't' })).rejects.toThrow('if it was deleted, give --until a time before that');
+    expect(committedOf(await backup.restore({ topic: 't', untilMs: startMs + minute }))[0]).toBe('a');
+  });
+
   it('is named if it was never saved, and keeps the segments that it has', async () => {
     const backup = new WrittenBackup();
     await backup.metadata(0, 5);

@@ -219,7 +219,10 @@ function describeUnreplicated(
 function selectTopics(metadata: MetadataState, { topic, isAtRest = false }: BackupSelection): MetadataState {
   if (topic === undefined && !isAtRest) return metadata;
   if (topic !== undefined && !metadata.topics.has(topic)) {
-    throw new BackupError('BACKUP_NOT_FOUND', `the cluster had no topic ${JSON.stringify(topic)} at that time`);
+    throw new BackupError(
+      'BACKUP_NOT_FOUND',
+      `the cluster had no topic ${JSON.stringify(topic)} at that time; if it was deleted, give --until a time before that`,
+    );
   }
   const isWanted = (name: string): boolean =>
     name === delaysTopicName ? !isAtRest : topic === undefined || name === topic || isInternalTopic(name);
