@@ -24,3 +24,15 @@ it('counts a version as present if only the target spells out the defaults of it
     failed: [{ ...other, reason: 'target has this version with other rules' }],
   });
 });
+
+it('counts a version as present if the target has its tags in another order', async () => {
+  const tagged = (...tags: string[]) => ({ ...withRule({ tags }), metadata: { tags: { 'Order.name': tags } } });
+  const find = (path: string) => Promise.resolve(path.startsWith('/mode/') ? undefined : tagged('PII', 'SECRET'));
+  const target = { url: 'target', find } as unknown as RegistryClient;
+  const [same, other] = [tagged('SECRET', 'PII'), tagged('PII')];
+  expect(await compareVersions(target, nodeClock, [same, other])).toEqual({
+    imported: [],
+    present: [same],
+    failed: [{ ...other, reason: 'target has this version with other rules' }],
+  });
+});

@@ -81,16 +81,20 @@ async function findDifference(
 /** What decides, beside the text, how serializers write and read records. Registries may leave out defaults. */
 function partsOf(version: RegisteredVersion): Readonly<Record<'references' | 'rules' | 'tags', unknown>> {
   const { migrationRules, domainRules, encodingRules } = version.ruleSet ?? {};
-  const withDefaults = (rule: object): object => ({
-    kind: 'TRANSFORM',
-    mode: 'WRITEREAD',
-    ...Object.fromEntries(Object.entries(rule).filter(([, value]) => value !== null && value !== false)),
-  });
+  const withDefaults = (rule: object): object => ({ kind: 'TRANSFORM', mode: 'WRITEREAD', ...withSets(rule) });
   return {
     references: new Set(referencesOf(version)),
     rules: [migrationRules, domainRules, encodingRules].map((rules) => (rules ?? []).map(withDefaults)),
-    tags: version.metadata?.tags ?? {},
+    tags: withSets(version.metadata?.tags ?? {}),
   };
+}
+
+/** Leaves out unset values. The arrays are tags, which Confluent's registry stores as sets and returns sorted. */
+function withSets(values: object): object {
+  const entries = Object.entries(values)
+    .filter(([, value]) => value !== null && value !== false && !isDeepStrictEqual(value, []))
+    .map(([name, value]) => [name, Array.isArray(value) ? new Set(value) : value]);
+  return Object.fromEntries(entries);
 }
 
 /** Whether a registry has a schema with its id, perhaps written in another way. */
