@@ -141,13 +141,15 @@ describe('a partition with remote storage', () => {
     await write(partition, 40);
     await remote.copy(partition);
     const maintained = partition.maintain();
-    const reads: Promise<object>[] = [];
+    const reads: ReturnType<typeof read>[] = [];
     while (partition.logStartOffset === 0) {
       reads.push(read(partition));
       await (reads.length % 200 === 0 ? new Promise<void>((resolve) => nodeClock.nextTurn(resolve)) : undefined);
     }
     await maintained;
-    const firstOffsets = (await Promise.all(reads)).map((found) => batchBaseOffset(found.chunks[0]));
+    const firstOffsets = (await Promise.all(reads)).map((found) =>
+      'chunks' in found ? batchBaseOffset(Buffer.concat(found.chunks)) : found,
+    );
     expect(new Set(firstOffsets)).toEqual(new Set([0]));
   });
 
