@@ -5,6 +5,12 @@ import { isOutdated } from '../groups/group-offsets.ts';
 import type { GroupWork } from '../groups/group-work.ts';
 import type { HeldPartition } from '../groups/held-partition.ts';
 
+/** What decides whether a record lies before the target of a seek. */
+export interface RecordPlace {
+  readonly offset: number;
+  readonly timestamp: number;
+}
+
 /** The records of a partition whose handlers have finished, but whose results are not committed. */
 interface Uncommitted {
   readonly topicId: string | undefined;
@@ -106,15 +112,11 @@ export class DeferredSeeks {
     }
   }
 
-  /**
-   * Whether a seek may lead past a failed record. The abort has replaced the target of a seek that preceded the record
-   * by its offset, so a timestamp belongs to a later one.
-   */
-  maySkip(held: HeldPartition, offset: number): boolean {
+  /** Whether a seek may lead past a failed record. */
+  maySkip(held: HeldPartition, record: RecordPlace): boolean {
     const state = this.#partitions.get(held);
     const target = state?.target ?? held.sought;
-    if (target === undefined || state?.aborted.has(offset)) return false;
-    return 'offset' in target ? target.offset > offset : target.timestamp !== edges.beginning;
+    return target !== undefined && !state?.aborted.has(record.offset) && isBefore(record, target);
   }
 
   /** @param position - aborted records before it will not be redelivered: they were committed after all, or deleted */
@@ -144,7 +146,11 @@ function mustWait({ aborted, open }: Uncommitted, target: StartAt): boolean {
   let first = Infinity;
   for (const offset of aborted.keys()) if (offset < first && !open.has(offset)) first = offset;
   const record = aborted.get(first);
-  if (record === undefined) return false;
-  if ('offset' in target) return first < target.offset;
+  return record !== undefined && isBefore({ offset: first, timestamp: record.timestamp }, target);
+}
+
+/** Timestamps need not ascend, so a seek to a later time can still lead to an earlier record. */
+function isBefore(record: RecordPlace, target: StartAt): boolean {
+  if ('offset' in target) return record.offset < target.offset;
   return target.timestamp === edges.end || (target.timestamp >= 0 && record.timestamp < target.timestamp);
 }

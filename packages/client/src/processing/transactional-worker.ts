@@ -14,7 +14,7 @@ import { callSafely } from '../options/callbacks.ts';
 import type { DecodedRecord, RecordOf } from '../reading/received-record.ts';
 import type { AnyCodec } from '../topics/codec.ts';
 import type { Transaction } from '../transactions/transactional-producer.ts';
-import { DeferredSeeks } from './deferred-seeks.ts';
+import { DeferredSeeks, type RecordPlace } from './deferred-seeks.ts';
 import { maxTransactionRecords, type TransactionInputs } from './transaction-inputs.ts';
 import type { TransactionalRunOptions } from './transactional-run.ts';
 
@@ -37,8 +37,7 @@ export interface TransactionalWorkerDependencies {
 }
 
 /** The retry state of a record whose handler threw. It outlives the aborted transactions. */
-interface Retry {
-  readonly offset: number;
+interface Retry extends RecordPlace {
   attempts: number;
   failures: number;
   /** Set when the next transaction writes a dead letter instead of calling the handler. */
@@ -52,8 +51,8 @@ export class TransactionalWorker {
   readonly #dependencies: TransactionalWorkerDependencies;
   /** By {@link GroupWork.id}. */
   readonly #retries = new WeakMap<HeldPartition, Map<string, Retry>>();
-  /** The partitions that wait for the retry of the record at `offset`. */
-  readonly #backoffs = new Map<HeldPartition, { readonly offset: number; readonly timer: Timer }>();
+  /** The partitions that wait for the retry of a record. */
+  readonly #backoffs = new Map<HeldPartition, { readonly retry: Retry; readonly timer: Timer }>();
   readonly #seeks: DeferredSeeks;
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
@@ -76,8 +75,8 @@ export class TransactionalWorker {
       this.#seeks.update();
       const held = this.#current?.work.held;
       if (held?.isAbandoned) this.#current?.attempt.abort(abandonedError(held));
-      for (const [waiting, { offset }] of this.#backoffs)
-        if (this.#seeks.maySkip(waiting, offset)) this.#endBackoff(waiting);
+      for (const [waiting, { retry }] of this.#backoffs)
+        if (this.#seeks.maySkip(waiting, retry)) this.#endBackoff(waiting);
       this.#forgetSkipped();
     };
     dependencies.consumer.defersSeek = (held, start) => this.#seeks.defer(held, start);
@@ -200,7 +199,8 @@ export class TransactionalWorker {
     if (held.isAbandoned) return;
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
-    const retry = retries.get(id) ?? { offset: record.offset, attempts: 0, failures: 0, final: undefined, omission: 0 };
+    const { offset, timestamp } = record;
+    const retry = retries.get(id) ?? { offset, timestamp, attempts: 0, failures: 0, final: undefined, omission: 0 };
     this.#retries.set(held, retries.set(id, retry));
     if (retry.final === undefined) retry.attempts++;
     else if (isTooLarge(thrown) && retry.omission < omissions.length - 1) {
@@ -208,13 +208,13 @@ export class TransactionalWorker {
       return;
     }
     if (thrown instanceof RetryAfter) {
-      this.#postpone(held, record.offset, thrown.delayMs);
+      this.#postpone(held, retry, thrown.delayMs);
       return;
     }
     this.#report(thrown, record);
     retry.failures++;
     if (retry.final === undefined && isFinalFailure(options, thrown, retry.failures)) retry.final = { cause: thrown };
-    else this.#postpone(held, record.offset, retryBackoffMs(options, retry.failures));
+    else this.#postpone(held, retry, retryBackoffMs(options, retry.failures));
   }
 
   /** Otherwise, a later seek back to a record that has failed for good would pass it without calling the handler. */
@@ -222,15 +222,15 @@ export class TransactionalWorker {
     for (const held of this.#dependencies.consumer.partitions) {
       const retries = this.#retries.get(held);
       if (retries === undefined) continue;
-      for (const [id, { offset }] of retries) if (this.#seeks.maySkip(held, offset)) retries.delete(id);
+      for (const [id, retry] of retries) if (this.#seeks.maySkip(held, retry)) retries.delete(id);
     }
   }
 
-  #postpone(held: HeldPartition, offset: number, delayMs: number): void {
+  #postpone(held: HeldPartition, retry: Retry, delayMs: number): void {
     const { link, consumer } = this.#dependencies;
-    if (consumer.isOver || this.#seeks.maySkip(held, offset)) return;
+    if (consumer.isOver || this.#seeks.maySkip(held, retry)) return;
     consumer.partitions.throttle(held, true);
-    this.#backoffs.set(held, { offset, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
+    this.#backoffs.set(held, { retry, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
   }
 
   #endBackoff(held: HeldPartition): void {

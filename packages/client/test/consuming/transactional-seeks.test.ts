@@ -221,6 +221,27 @@ it.each([
   expect(await real.values(results)).toEqual(expected);
 });
 
+it.each(['handler', 'onError'])('counts the attempts of a record if %s seeks back to its time', async (caller) => {
+  const [name, deadLetterTopic, group] = [await real.topic(), await real.topic(), unique('g')];
+  const cluster = real.connect();
+  const { timestamp } = await cluster.send(name, { value: 'invalid' });
+  const seek = (): void => consumer.seek({ topic: name, partition: 0 }, new Date(timestamp));
+  const attempts: number[] = [];
+  const consumer = cluster.runInTransactions(
+    unique('id'),
+    name,
+    { group, deadLetterTopic, maxAttempts: 3, retryDelayMs: 1, onError: () => void (caller === 'onError' && seek()) },
+    (_, __, { attempt }) => {
+      attempts.push(attempt);
+      if (caller === 'handler') seek();
+      failIf(true);
+    },
+  );
+  await expect.poll(() => attempts.length).toBeGreaterThanOrEqual(3);
+  expect(attempts).toEqual([1, 2, 3]);
+  await expect.poll(() => real.values(deadLetterTopic)).toEqual(['invalid']);
+});
+
 it.each([1, 2, 3])('writes each finished record under random seeks and failures, seed %i', async (seed) => {
   const [random, count] = [createSeededRandom(seed), 30];
   const below = (limit: number): number => random.below(limit);
