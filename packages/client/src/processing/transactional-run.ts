@@ -14,8 +14,8 @@ export interface TransactionalRunOptions extends GroupReadOptions, RetryPolicy {
   /** The transaction timeout, after which the cluster aborts a transaction, in milliseconds. Default 60,000. */
   readonly timeoutMs?: number | undefined;
   /**
-   * Receives the cause of each abort, and the record if its handler threw. Default: it is emitted as a process warning,
-   * which Node.js prints.
+   * Receives the cause of each abort, and the record if its handler threw or used its transaction too late. Default: it
+   * is emitted as a process warning, which Node.js prints.
    */
   readonly onError?: ((error: unknown, record?: ReceivedRecord<unknown, unknown>) => void) | undefined;
 }

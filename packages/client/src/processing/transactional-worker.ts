@@ -54,6 +54,8 @@ export class TransactionalWorker {
   /** The partitions that wait for the retry of a record. */
   readonly #backoffs = new Map<HeldPartition, { readonly retry: Retry; readonly timer: Timer }>();
   readonly #seeks: DeferredSeeks;
+  /** The transactions whose handlers have all succeeded. */
+  readonly #completed = new WeakSet<Transaction>();
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
   /** The record that the current transaction is processing, or on which it failed. */
@@ -153,6 +155,7 @@ export class TransactionalWorker {
         this.#arrival = consumer.wait();
       },
     });
+    this.#completed.add(transaction);
   }
 
   async #handle(work: GroupWork, transaction: Transaction): Promise<void> {
@@ -183,7 +186,10 @@ export class TransactionalWorker {
   #attributeTo(work: GroupWork, transaction: Transaction): Transaction {
     const failedCalls = this.#failedCalls;
     const watch = <T>(result: Promise<T>): Promise<T> => {
+      const isLate = this.#completed.has(transaction);
       result.catch((thrown) => {
+        // No abort can report this failure, and the record counts as processed.
+        if (isLate) this.#report(lateCallError(thrown), work.record);
         if (!failedCalls.has(thrown)) failedCalls.set(thrown, work);
       });
       return result;
@@ -246,6 +252,11 @@ export class TransactionalWorker {
     record?.markReported();
     callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
   }
+}
+
+function lateCallError(cause: unknown): ClientError {
+  const message = 'a handler used its transaction after it had returned, and the call has no effect; await that work';
+  return new ClientError('CLIENT_INVALID', message, { cause });
 }
 
 /** Whatever a handler throws is retried, unless another process has taken over the transactional id. */

@@ -280,3 +280,21 @@ it.each([
   await expect.poll(() => real.committed(group, name)).toEqual({ 0: count });
   await expect.poll(() => real.values(results)).toEqual(expected.map(String));
 });
+
+it('reports a send that a handler makes after its transaction was committed, but not after an abort', async () => {
+  const [name, results, group] = [await real.topic(), await real.topic(), unique('g')];
+  const cluster = real.connect();
+  await cluster.send(name, { value: 'order' });
+  const errors: unknown[] = [];
+  const lateSends: (() => Promise<unknown>)[] = [];
+  const onError = (error: unknown, record?: { offset: number }): void => void errors.push([error, record?.offset]);
+  cluster.runInTransactions(unique('id'), name, { group, retryDelayMs: 1, onError }, ({ value }, transaction) => {
+    if (lateSends.push(() => transaction.send(results, { value })) === 1) throw new Error('invalid');
+  });
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 1 });
+  for (const send of lateSends) await expect(send()).rejects.toMatchObject({ code: 'CLIENT_ABORTED' });
+  expect(errors).toMatchObject([
+    [{ message: 'invalid' }, 0],
+    [{ code: 'CLIENT_INVALID' }, 0],
+  ]);
+});
