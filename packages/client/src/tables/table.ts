@@ -294,6 +294,9 @@ function idOf(key: unknown): unknown {
 
 function canonical(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') return `${value}n`;
+  // JSON would make all of them `{}`.
+  if (value instanceof Map || value instanceof Set)
+    return Array.from<unknown, string>(value, (entry) => JSON.stringify(entry, canonical)).sort();
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }

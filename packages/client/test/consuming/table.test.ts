@@ -169,3 +169,17 @@ it.for([
   await cluster.send(prices, { ...older, key: 'coffee', value: 'live' });
   await expect.poll(() => table.get('coffee')).toBe('live');
 });
+
+it.each([
+  ['Set', (names: string[]) => new Set(names)],
+  ['Map', (names: string[]) => new Map(names.map((name) => [name, 1]))],
+])('compares keys that decode to a %s by content', async (_type, collect) => {
+  const [name, cluster] = [await real.topic(1, compact), real.connect()];
+  await cluster.sendAll(
+    name,
+    ['a,b', 'c', 'b,a'].map((key, index) => ({ key, value: `${index}` })),
+  );
+  const key: Codec<unknown> = { ...json(), decode: (bytes) => collect(String(bytes).split(',')) };
+  const table = await cluster.table(topic(name, { key, value: json() }));
+  expect([table.size, table.get(collect(['a', 'b'])), table.get(collect(['c']))]).toEqual([2, 2, 1]);
+});
