@@ -7,9 +7,9 @@ import type {
   TransactionCoordinator,
 } from '@streambus/coordinator';
 import { offsetsTopicName, transactionsTopicName } from '@streambus/kafka';
-import type { MetadataStore } from '@streambus/metadata';
+import { type MetadataStore, metadataLevel, transactionsFromLevel } from '@streambus/metadata';
 import type { PartitionManager } from '@streambus/partitions';
-import type { Closers } from '@streambus/runtime';
+import { type Closers, fallbackTo } from '@streambus/runtime';
 import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
 import { GroupHandover } from './groups/group-handover.ts';
 import { createGroupSettings } from './groups/group-settings.ts';
@@ -83,6 +83,10 @@ export async function startCoordinators(
   const transactionVerifier = createTransactionVerifier({
     ...dependencies,
     coordinatorOf(transactionalId) {
+      const { state } = dependencies.store;
+      // A producer from before the cluster was replaced never asks for a coordinator, and would be told to retry forever.
+      if (!state.topics.has(transactionsTopicName) && metadataLevel(state) >= transactionsFromLevel)
+        transactionsTopic.ensure().catch(fallbackTo(undefined));
       const leader = transactionsTopic.leaderOf(transactions.partitionFor(transactionalId));
       return leader === nodeId ? transactions : leader;
     },
