@@ -68,6 +68,8 @@ export class BrokerConnection {
       clientId: settings.clientId,
       clock: ports.clock,
       timeoutMs: settings.requestTimeoutMs,
+      // On a slow link, every retry would time out on the same records.
+      mayArriveSlowly: ({ name }) => name === apis.fetch.name || name === apis.shareFetch.name,
       throttledUntilMs: () => this.#throttle.untilMs,
     });
     void this.#client.closed.then(() => this.#throttle.end());

@@ -61,3 +61,27 @@ it('closes when a response takes too long, and refuses calls from then on', asyn
   await expect(client.call(apis.apiVersions, 0, {})).rejects.toMatchObject({ code: 'NETWORK_TIMEOUT' });
   await client.closed;
 });
+
+it.each([
+  ['waits for a slow response if its API may have one', true, 0, 'received'],
+  ['times out on a slow response of any other API', false, 0, 'NETWORK_TIMEOUT'],
+  ['times out on a slow response that stops', true, 1, 'NETWORK_TIMEOUT'],
+])('%s', async (_name, mayArriveSlowly, missingBytes, outcome) => {
+  const clock = createManualClock();
+  const network = createMemoryNetwork({ clock });
+  const response = Buffer.concat(encodeResponse(apis.apiVersions, 0, 1, { errorCode: 0, apiKeys: [] }));
+  const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
+    const onData = (): void => {
+      for (let at = 0; at < response.length - missingBytes; at++)
+        clock.setTimer(900 * at, () => connection.write([response.subarray(at, at + 1)]));
+    };
+    connection.start({ onData, onClose() {} });
+  });
+  const connection = await clock.until(network.connect(listener.address, { timeoutMs: 1000 }));
+  const client = createProtocolClient(connection, { clock, timeoutMs: 1000, mayArriveSlowly: () => mayArriveSlowly });
+  const result = client.call(apis.apiVersions, 0, {}).then(
+    () => 'received',
+    ({ code }) => code,
+  );
+  expect(await clock.until(result)).toBe(outcome);
+});

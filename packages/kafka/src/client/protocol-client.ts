@@ -15,6 +15,8 @@ export interface ProtocolClientOptions {
   readonly clock: Clock;
   /** The monotonic time until which a quota throttles this connection. Timeouts start counting from then. */
   throttledUntilMs?(): number;
+  /** Whether the timeout of a call restarts whenever a part of an incomplete response arrives. Default: for no API. */
+  mayArriveSlowly?(api: Api): boolean;
   /** Receives frames that match no call, such as responses to raw `write`s. Default: the connection is closed. */
   onUnexpected?(frame: Uint8Array): void;
 }
@@ -55,6 +57,8 @@ class Client implements ProtocolClient {
   readonly #closed = Promise.withResolvers<void>();
   readonly #cutter = createFrameCutter({ copies: true, firstPieceBytes });
   #lastCorrelationId = 0;
+  /** When the last part of the response that is still incomplete has arrived. */
+  #partAtMs = Number.NEGATIVE_INFINITY;
   #reason: Error | undefined;
 
   constructor(connection: Connection, options: ProtocolClientOptions) {
@@ -114,15 +118,16 @@ class Client implements ProtocolClient {
     return encodeRequest(api, version, { correlationId: this.#lastCorrelationId, clientId }, request);
   }
 
-  #startTimer({ name }: Api, timeoutMs: number | undefined): Timer | undefined {
+  #startTimer(api: Api, timeoutMs: number | undefined): Timer | undefined {
     if (timeoutMs === undefined) return undefined;
-    const { clock, throttledUntilMs } = this.#options;
+    const { clock, throttledUntilMs, mayArriveSlowly } = this.#options;
     const expire = (): void => {
-      const restMs = (throttledUntilMs?.() ?? Number.NEGATIVE_INFINITY) + timeoutMs - clock.monotonicMs();
+      const partAtMs = mayArriveSlowly?.(api) ? this.#partAtMs : Number.NEGATIVE_INFINITY;
+      const restMs = Math.max(throttledUntilMs?.() ?? partAtMs, partAtMs) + timeoutMs - clock.monotonicMs();
       if (restMs > 0) timer = clock.setTimer(restMs, expire);
       else
         this.#close(
-          new NetworkError('NETWORK_TIMEOUT', `the broker did not respond to ${name} within ${timeoutMs} ms`),
+          new NetworkError('NETWORK_TIMEOUT', `the broker did not respond to ${api.name} within ${timeoutMs} ms`),
         );
     };
     let timer = clock.setTimer(timeoutMs, expire);
@@ -130,6 +135,7 @@ class Client implements ProtocolClient {
   }
 
   #receive(chunk: Uint8Array): void {
+    this.#partAtMs = this.#options.clock.monotonicMs();
     try {
       for (const frame of this.#cutter.push(chunk)) this.#take(frame);
     } catch (thrown) {
@@ -138,6 +144,7 @@ class Client implements ProtocolClient {
   }
 
   #take(frame: Uint8Array): void {
+    this.#partAtMs = Number.NEGATIVE_INFINITY;
     const correlationId = readCorrelationId(frame);
     const call = this.#calls.get(correlationId);
     this.#calls.delete(correlationId);
