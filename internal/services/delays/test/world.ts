@@ -144,6 +144,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting 
 
   return {
     clock,
+    disk,
     random,
     faults,
     peerView,

@@ -190,12 +190,21 @@ export class DelayQueue {
       const [found] = await this.#find(1, (source, loggedAt) => source.topicId === topicId && loggedAt === offset);
       await this.#advancing;
       if (!found?.record || this.#takenOut.has(offset)) return false;
-      if (!this.#waiting.remove({ offset, dueMs: found.record.dueMs })) return false;
+      const due = { offset, dueMs: found.record.dueMs };
+      if (!this.#waiting.remove(due)) return false;
       this.#takenOut.add(offset);
       const source = { topicId, partition: found.partition };
       const tombstone = waitingRecord(source, found.record, false);
-      if (action === 'deliver') this.#outbox(source).add([offset]);
-      else await this.#seen.free(source, found.record, (ids) => this.#dependencies.log.append([tombstone, ...ids]));
+      try {
+        if (action === 'deliver') this.#outbox(source).add([offset]);
+        else await this.#seen.free(source, found.record, (ids) => this.#dependencies.log.append([tombstone, ...ids]));
+      } catch (thrown) {
+        // Without its tombstone the record still waits.
+        this.#takenOut.delete(offset);
+        this.#waiting.putBack(due);
+        this.#schedule();
+        throw thrown;
+      }
       return true;
     });
   }

@@ -96,7 +96,12 @@ export class SeenIds {
     // After its window, a later record may have taken the id.
     const isOwn = seen?.offset === offset;
     if (isOwn) ids?.delete(seen.id);
-    await append(isOwn ? [seenRecord(source, seen, false)] : []);
+    try {
+      await append(isOwn ? [seenRecord(source, seen, false)] : []);
+    } catch (thrown) {
+      if (isOwn && !this.#of(source).ids.has(seen.id)) this.add(source, [seen]);
+      throw thrown;
+    }
   }
 
   /** Forgets expired ids, and those whose records are gone. */

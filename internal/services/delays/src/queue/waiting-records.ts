@@ -69,6 +69,12 @@ export class WaitingRecords {
     return true;
   }
 
+  /** Undoes {@link remove}. A scan may have found the record again meanwhile. */
+  putBack(record: DueRecord): void {
+    this.#times.remove(record.offset);
+    this.add(record);
+  }
+
   /** Takes up to `maxCount` records that are due, in the order of their times. */
   take(maxCount: number): readonly DueRecord[] {
     return this.#times.take(this.#dependencies.clock.wallTimeMs(), maxCount);

@@ -50,7 +50,7 @@ export class Collector {
   readonly #dependencies: CollectorDependencies;
   readonly #ending = new AbortController();
   readonly #stopWatching: () => void;
-  /** The offsets of batches that hold records back. */
+  /** The offsets of batches that hold records back, ascending. A full disk may have dropped some of these batches. */
   readonly #expected: number[] = [];
   readonly #waiting = new Set<{ readonly endOffset: number; resolve(): void }>();
   /** For a batch of one duplicate, the offset of the first record with the same id. */
@@ -124,6 +124,8 @@ export class Collector {
 
   /** A batch that holds records back was appended. */
   expect(offset: number): void {
+    // Offsets are used again after the disk has rejected a write, in the same leader epoch.
+    while ((this.#expected.at(-1) ?? -1) >= offset) this.#expected.pop();
     this.#expected.push(offset);
     this.#wake();
   }
@@ -224,7 +226,7 @@ export class Collector {
     this.#skipDeleted();
     while ((this.#expected[0] ?? Number.POSITIVE_INFINITY) < this.#readTo) this.#expected.shift();
     const from = this.#readTo < this.#searchedTo ? this.#readTo : this.#expected[0];
-    if (from === undefined) {
+    if (from === undefined || from >= partition.logEndOffset) {
       const offset = partition.lastStableOffset;
       this.#readTo = Math.max(this.#readTo, offset);
       this.#resolveWaiters();

@@ -1,0 +1,89 @@
+import { delayedRecordActions } from '@streambus/broker-api';
+import { delaysTopicName, encodeRecordBatch, errorCodes } from '@streambus/kafka';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createWorld } from './world.ts';
+
+const hourMs = 3_600_000;
+const signal = new AbortController().signal;
+
+async function start() {
+  const world = await createWorld(1);
+  const { clock, disk, delays } = world;
+  onTestFinished(() => clock.until(world.close()));
+  await clock.advance(100);
+  return {
+    clock,
+    rejectWrite: (topic: string) =>
+      disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: `${topic}/0` }),
+    send(value: string, delayMs?: number): Promise<boolean> {
+      const headers = [
+        { key: 'streambus.delay-ms', value: String(delayMs) },
+        { key: 'streambus.deduplicate', value },
+        { key: 'streambus.deduplicate-ms', value: String(10 * hourMs) },
+      ];
+      const record = delayMs === undefined ? { value } : { value, headers };
+      return world.produce(encodeRecordBatch([record], { timestamp: clock.wallTimeMs() }));
+    },
+    ask(action: 'list' | 'delete', place: object = {}) {
+      const request = { action: delayedRecordActions.indexOf(action), topic: 'jobs', limit: 9, queue: -1, offset: -1 };
+      return clock.until(delays.records.answer({ ...request, ...place }, signal));
+    },
+    async valuesAfter(ms: number): Promise<readonly string[]> {
+      await clock.advance(ms);
+      return (await clock.until(world.read())).map(({ value }) => value);
+    },
+  };
+}
+
+describe('after the disk has rejected a delayed record', () => {
+  async function startAndReject() {
+    const started = await start();
+    const { clock, rejectWrite, send } = started;
+    await clock.until(send('first'));
+    rejectWrite('jobs');
+    const results = await clock.until(Promise.allSettled([send('rejected'), send('rejected', 1000)]));
+    expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
+    await clock.advance(100);
+    return started;
+  }
+
+  it('delivers a delayed record that gets a lower offset', async () => {
+    const { clock, send, valuesAfter } = await startAndReject();
+    const sent = send('delayed', 1000);
+    await clock.advance(100);
+    await clock.until(Promise.all([sent, send('plain')]));
+    expect(await valuesAfter(2000)).toEqual(['first', 'plain', 'delayed']);
+  });
+
+  it('lists the waiting records before the log reaches its offset', async () => {
+    const { clock, send, ask } = await startAndReject();
+    await clock.until(send('plain'));
+    expect(await ask('list')).toMatchObject({ errorCode: errorCodes.NONE, records: [] });
+  });
+});
+
+describe.each([60_000, 3 * hourMs])('a record that is due in %i ms, and whose deletion the disk rejects', (delayMs) => {
+  async function startAndReject() {
+    const started = await start();
+    const { clock, rejectWrite, send, ask } = started;
+    await clock.until(send('delayed', delayMs));
+    const [record] = (await ask('list')).records;
+    rejectWrite(delaysTopicName);
+    expect((await ask('delete', record)).errorCode).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
+    await clock.advance(100);
+    return { ...started, record };
+  }
+
+  it('is delivered, and keeps its deduplication id', async () => {
+    const { clock, send, valuesAfter } = await startAndReject();
+    expect(await valuesAfter(delayMs)).toEqual(['delayed']);
+    await clock.until(send('delayed', 1000));
+    expect(await valuesAfter(2000)).toEqual(['delayed']);
+  });
+
+  it('is deleted by a retry', async () => {
+    const { ask, record, valuesAfter } = await startAndReject();
+    expect((await ask('delete', record)).errorCode).toBe(errorCodes.NONE);
+    expect(await valuesAfter(delayMs)).toEqual([]);
+  });
+});
