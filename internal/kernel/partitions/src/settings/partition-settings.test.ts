@@ -5,10 +5,10 @@ import { createTopicConfigs } from './topic-configs.ts';
 
 type Overrides = Parameters<typeof makeBrokerConfig>[0];
 
-function settings(own: Record<string, string>, started: Overrides = {}) {
+function settings(own: Record<string, string>, started: Overrides = {}, name = 't') {
   const config = makeBrokerConfig(started);
   const configs = createTopicConfigs(config, createBrokerConfigs(config).topicDefaults);
-  const topic = { name: 't', topicId: 'id', configs: new Map(Object.entries(own)), partitions: [] };
+  const topic = { name, topicId: 'id', configs: new Map(Object.entries(own)), partitions: [] };
   return configs.settingsOf(emptyState(), topic);
 }
 
@@ -65,4 +65,13 @@ it('max.message.bytes limits producers, and not the batches that a follower copi
   const { maxMessageBytes, log } = settings({ 'max.message.bytes': '5000' });
   expect(maxMessageBytes).toBe(5000);
   expect(log.maxFrameBytes).toBe(2 ** 31 - 1);
+});
+
+it('does not compress the records of internal topics', () => {
+  const compressionOf = (topic: string) => settings({ 'compression.type': 'gzip' }, {}, topic).compression?.type;
+  expect(['orders', '__consumer_offsets', '__streambus_delays'].map(compressionOf)).toEqual([
+    'gzip',
+    undefined,
+    undefined,
+  ]);
 });

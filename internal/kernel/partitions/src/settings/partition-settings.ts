@@ -1,15 +1,15 @@
-import { compressionTypes } from '@streambus/kafka';
+import { compressionTypes, isInternalTopic } from '@streambus/kafka';
 import type { SyncPolicy } from '@streambus/log';
 import {
   type ConfigLayers,
   type ConfigValue,
-  type ConfigValues,
   effectiveTopicConfig,
   isBeforeTruncation,
   isQueue,
   type MetadataState,
   metadataLevel,
   remoteStorageFromLevel,
+  type Topic,
 } from '@streambus/metadata';
 import type { LocalRetention, PartitionSettings } from '@streambus/replication';
 import { assert } from '@streambus/runtime';
@@ -39,7 +39,7 @@ export type PartitionSettingsConfig = Pick<
 /** Settings of a topic's partitions. The topic's own settings override those of the cluster, the broker and the defaults. */
 export function partitionSettings(
   state: MetadataState,
-  configs: ConfigValues,
+  { name: topic, configs }: Pick<Topic, 'name' | 'configs'>,
   layers: ConfigLayers,
   config: PartitionSettingsConfig,
 ): PartitionSettings {
@@ -70,7 +70,8 @@ export function partitionSettings(
     },
     maxMessageBytes: count('max.message.bytes'),
     maxRecordBytes: count('max.decompressed.message.bytes'),
-    ...compressionSetting(get),
+    // The brokers read their own records without a codec.
+    ...(!isInternalTopic(topic) && compressionSetting(get)),
     // The delay of a job starts at its timestamp.
     timestampType:
       isQueue(configs) || get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',

@@ -47,7 +47,7 @@ export function createTopicConfigs(
         // A mirror's internal settings are returned only on request, because tools that copy them would be refused.
         keys === undefined ? (!isHidden || source !== 'default') && !mirrorState.has(name) : keys.includes(name),
       ),
-    settingsOf: (state, topic) => partitionSettings(state, topic.configs, layers, config),
+    settingsOf: (state, topic) => partitionSettings(state, topic, layers, config),
     newWithoutEffect(configs) {
       const found = Array.from(configs, ([key, value]) => ({ value, definition: topicConfigs.get(key) })).flatMap(
         ({ value, definition }) =>
