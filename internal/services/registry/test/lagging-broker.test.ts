@@ -112,3 +112,30 @@ it.each([
   expect(await send('DELETE', path)).toMatchObject({ status: 200 });
   expect(log.records.map(({ value }) => value === null)).toEqual([false, true]);
 });
+
+it('does not confirm a registration as a new leader that has yet to read the deletion of that version', async () => {
+  const leader = await startTestRegistry();
+  await leader.register('orders-value', 'int');
+  const isReadable = defer<void>();
+  const log = leader.log.follower();
+  const { read, endOffset } = log;
+  log.read = async function* (signal) {
+    for await (const chunk of read(signal)) {
+      if (chunk.nextOffset > 1) await isReadable.promise;
+      yield chunk;
+    }
+  };
+  const { send, registry } = await startTestRegistry({ log });
+  onTestFinished(() => isReadable.resolve());
+  await send('GET', '/subjects');
+  await leader.send('DELETE', '/subjects/orders-value');
+  log.isLeader = true;
+  log.endOffset = () => Promise.reject(new Error('the high watermark is not known yet'));
+  const request = toRequest('POST', '/subjects/orders-value/versions', { schema: '"int"' });
+  const { body } = await registry.handle(request, { allows: () => true, isForwarded: true });
+  expect(JSON.parse(body)).toMatchObject({ error_code: 50004 });
+
+  log.endOffset = endOffset;
+  isReadable.resolve();
+  expect((await send('POST', request.path, request.body)).body).toMatchObject({ version: 2 });
+});

@@ -273,7 +273,8 @@ export class Registry implements Startable {
       }
     }
     if (await this.#reader.catchUp()) return route.run(details);
-    if (route.needsLatest?.(details)) refuseStale();
+    // A write that seems to change nothing appends nothing, so the log cannot reveal that the state is stale.
+    if (route.isWrite || route.needsLatest?.(details)) refuseStale();
     try {
       return await route.run(details);
     } catch (error) {

@@ -39,7 +39,11 @@ export function createSchemaLog(context: RegistryContext, compression: Compressi
       return partitions.lookup(schemasTopicName, 0).kind === 'leading';
     },
     async endOffset() {
-      if (!store.state.topics.has(schemasTopicName)) return 0;
+      if (!store.state.topics.has(schemasTopicName)) {
+        // Another broker may have created the topic, and acknowledged a schema, before this one has heard of it.
+        const { topics: existing } = await store.read({ barrier: true, timeoutMs: leaderTimeoutMs });
+        if (!existing.has(schemasTopicName)) return 0;
+      }
       const range = { fromOffset: -1, waitMs: leaderTimeoutMs };
       const part = await withTimeout(clock, { timeoutMs: leaderTimeoutMs }, (signal) =>
         readFromLeader(context, range, signal),
@@ -55,13 +59,23 @@ export function createSchemaLog(context: RegistryContext, compression: Compressi
         throw new SchemaLogError('NOT_LEADER', `this broker does not lead ${schemasTopicName}`);
       await append(lookup.partition, records, nextOffset, clock.wallTimeMs());
     },
-    skipDeletedIds() {
+    skipLostIds(hasSkippedIds) {
       const lookup = partitions.lookup(schemasTopicName, 0);
-      if (lookup.kind !== 'leading' || lookup.partition.logStartOffset === 0) return undefined;
+      if (lookup.kind !== 'leading') return undefined;
+      // Deletion removes the oldest records first, so a skip that is still in the log covers all deleted ids.
+      const hasLostHead = lookup.partition.logStartOffset > 0 && !hasSkippedIds;
+      if (!hasLostHead && !mayHaveLostTail(store, lookup.partition)) return undefined;
       const { key, value } = skipSchemaIdsRecord(context.random);
       return { key: Buffer.from(key), value: Buffer.from(value) };
     },
   };
+}
+
+/** Whether nothing was appended since an unclean election. The first append after one skips the ids that it lost. */
+function mayHaveLostTail({ state }: Pick<MetadataStore, 'state'>, partition: Partition): boolean {
+  const uncleanEpoch = state.topics.get(schemasTopicName)?.partitions[0]?.uncleanEpoch;
+  if (uncleanEpoch === undefined || partition.leaderEpoch < uncleanEpoch) return false;
+  return partition.epochOf(partition.logEndOffset - 1) < uncleanEpoch;
 }
 
 async function append(

@@ -116,8 +116,7 @@ export class LogReader {
 
   /** @returns false if ids had to be skipped instead, so that the records must be computed again */
   async #append(records: readonly SchemaRecord[]): Promise<boolean> {
-    // Deletion removes the oldest records first, so a skip that is still in the log covers all deleted ids.
-    const skip = this.state.hasSkippedIds ? undefined : this.#log.skipDeletedIds?.();
+    const skip = this.#log.skipLostIds?.(this.state.hasSkippedIds);
     const batch = skip === undefined ? records : [skip];
     const nextOffset = this.#nextOffset;
     await this.#log.append(batch, nextOffset);

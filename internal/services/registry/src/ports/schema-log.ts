@@ -58,8 +58,12 @@ export interface SchemaLog {
    * @throws SchemaLogError
    */
   append(records: readonly SchemaRecord[], nextOffset: number): Promise<void>;
-  /** On the leader of a log whose first records were deleted, a record that makes the registry skip their ids. */
-  skipDeletedIds?(): SchemaRecord | undefined;
+  /**
+   * On the leader of a log that lost records by deletion or an unclean election, a record that skips their ids.
+   *
+   * @param hasSkippedIds - whether the log already has such a record
+   */
+  skipLostIds?(hasSkippedIds: boolean): SchemaRecord | undefined;
 }
 
 /** The largest record that the registry writes. `max.message.bytes` of the topic has to allow it. */

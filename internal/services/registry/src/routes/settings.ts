@@ -187,16 +187,7 @@ function withAndWithoutSubject(
   return [path, `${path}/:subject`].flatMap((place): Route[] => [
     { method: 'GET', path: place, operation: 'DESCRIBE_CONFIGS', acceptsContext: true, run: get },
     { method: 'PUT', path: place, operation: 'ALTER_CONFIGS', isWrite: true, acceptsContext: true, run: put },
-    {
-      method: 'DELETE',
-      path: place,
-      operation: 'ALTER_CONFIGS',
-      isWrite: true,
-      acceptsContext: true,
-      // Without a known setting nothing is appended, so the log cannot reveal that the state is stale.
-      needsLatest: () => true,
-      run: remove,
-    },
+    { method: 'DELETE', path: place, operation: 'ALTER_CONFIGS', isWrite: true, acceptsContext: true, run: remove },
   ]);
 }
 
