@@ -22,6 +22,7 @@ const validName = /^[A-Za-z_][A-Za-z0-9_]*$/;
 /** Java's parser allows the letters and digits of all scripts, so other registries have stored them. */
 const storedName = /^[\p{L}_][\p{L}\p{Nd}_]*$/u;
 const orders = ['ascending', 'descending', 'ignore'];
+const tagsOnRecord = '"confluent:tags" on a record instead of its fields';
 
 /** The attributes that Avro defines for each kind of type. All others, including `logicalType`, go to `properties`. */
 const attributes = {
@@ -78,6 +79,13 @@ function allowsFractions(type: AvroType): boolean {
   return type.kind === 'union' ? type.branches.some(allowsFractions) : type.kind === 'float' || type.kind === 'double';
 }
 
+/** The tags of a field reach the values in its unions, arrays and maps, but not the fields of a record there. */
+function holdsRecord(type: AvroType): boolean {
+  if (type.kind === 'union') return type.branches.some(holdsRecord);
+  if (type.kind === 'array') return holdsRecord(type.items);
+  return type.kind === 'map' ? holdsRecord(type.values) : type.kind === 'record';
+}
+
 /** Java's parser allows comments. They become spaces, so that positions in error messages stay right. */
 function withoutComments(text: string): string {
   if (!/\/[*/]/.test(text)) return text;
@@ -126,9 +134,10 @@ class Parser {
     this.#noteUnenforced(describeUnenforced(type), place.path);
     if (!isObject(json)) return type;
     this.#noteIgnoredAttributes(json, type, place.path);
-    // Rules select fields by their own tags. Only the definition of a record can also have tags.
-    if (Object.hasOwn(json, 'confluent:tags') && json['type'] !== 'record' && json['type'] !== 'error')
-      this.#noteUnenforced('"confluent:tags" on a type instead of its field', place.path);
+    // Rules select fields by their own tags.
+    if (!Object.hasOwn(json, 'confluent:tags')) return type;
+    if (type.kind === 'record') this.#noteUnenforced(tagsOnRecord, place.path);
+    else this.#noteUnenforced('"confluent:tags" on a type instead of its field', place.path);
     return type;
   }
 
@@ -238,6 +247,7 @@ class Parser {
     const value = own(json, 'default');
     const type = this.#parseType(attribute(json, 'type', { path }), { ...place, path });
     this.#noteIgnoredAttributes(json, type, path);
+    if (Object.hasOwn(json, 'confluent:tags') && holdsRecord(type)) this.#noteUnenforced(tagsOnRecord, path);
     const field: Field = {
       name,
       type,

@@ -32,6 +32,7 @@ export function findRoundedNumbers(text: string): string[] {
 export function isMultiple(value: number | bigint, of: number | bigint): boolean {
   // JSON.parse turns 1e400 into Infinity.
   if (of === Number.POSITIVE_INFINITY) return value === 0 || value === of;
+  if (typeof value === 'number' && !Number.isFinite(value)) return false;
   if (Number.isSafeInteger(value) && Number.isSafeInteger(of)) return (value as number) % (of as number) === 0;
   const [one, other] = [toDecimal(value), toDecimal(of)];
   const exponent = Math.min(one.exponent, other.exponent);

@@ -212,6 +212,8 @@ class Parser {
       this.#noteUnenforced('"additionalItems" without an array of "items"', path);
     if (Object.hasOwn(json, 'prefixItems') && Array.isArray(own(json, 'items')))
       this.#noteUnenforced('"prefixItems" beside an array of "items"', path);
+    if (Object.hasOwn(json, 'confluent:tags') && [own(json, 'type')].flat().includes('object'))
+      this.#noteUnenforced('"confluent:tags" on an object instead of its properties', path);
     if (own(json, 'nullable') === true) this.#noteUnenforced('"nullable" of OpenAPI', path);
     if (Object.hasOwn(json, 'discriminator')) this.#noteUnenforced('"discriminator" of OpenAPI', path);
     const unique = own(json, 'uniqueItems');

@@ -57,11 +57,10 @@ describe('Avro schemas', () => {
     expect(new AvroSchema(text, [], { lenient: true }).decode(Uint8Array.of(84))).toEqual({ größe: 42 });
   });
 
-  it.each([[['null', 'string']], [{ type: 'string' }], ['string'], ['Shoe']])('warn of tags on the type %j', (type) => {
+  it.each([[['null', 'string']], [{ type: 'string' }], ['string']])('warn of tags on the type %j', (type) => {
     const tags = { 'confluent:tags': ['PII'] };
     const warningsOf = (field: object) =>
-      new AvroSchema(JSON.stringify({ type: 'record', name: 'Shoe', fields: [{ name: 'owner', ...field }], ...tags }))
-        .warnings;
+      new AvroSchema(JSON.stringify({ type: 'record', name: 'Shoe', fields: [{ name: 'owner', ...field }] })).warnings;
     expect(warningsOf({ type: { type, ...tags } })).toEqual([
       'Shoe.owner: "confluent:tags" on a type instead of its field is not enforced',
     ]);

@@ -182,6 +182,10 @@ it('opens the stored text of a schema with a limit beyond the range of a double'
   expect(problemOf(() => stored.decode(Buffer.from('-1')))).toContain('less than 0');
 });
 
+it.each(['1e400', '-1e400'])('does not take %s for a multiple', (text) => {
+  expect(() => new JsonSchema('{"multipleOf":3}').validate(Buffer.from(text))).toThrow('not a multiple');
+});
+
 it('checks a multipleOf beyond the range of a double', () => {
   const schema = new JsonSchema('{"multipleOf":1e400}');
   expect(schema.decode(Buffer.from('0'))).toBe(0);

@@ -42,7 +42,7 @@ export function fuzzSchemas(seed: number, report: SchemaReport): void {
     const example = attempt('example', () => schema.encode(schema.createExample()));
     const records = [...(example === undefined ? [] : [example]), randomRecord(dice, type), randomRecord(dice, type)];
     for (const record of records) {
-      const isValid = attempt('validate', () => [validateUnlessIncomplete(schema, record)]) !== undefined;
+      const isValid = attempt('validate', () => [validateLikeDecode(schema, record)]) !== undefined;
       const isDecoded = attempt('decode', () => [decodeUnlessTooLarge(schema, record)]) !== undefined;
       if (isValid !== isDecoded)
         report.problems.push(`seed ${seed}: ${type} validate says ${isValid}, decode ${isDecoded}`);
@@ -51,12 +51,14 @@ export function fuzzSchemas(seed: number, report: SchemaReport): void {
   }
 }
 
-/** Only validation checks that a Protobuf record has its required fields. */
-function validateUnlessIncomplete(schema: Schema, record: Uint8Array): void {
+/** Only validation rejects a byte order mark in JSON, and a Protobuf record that lacks a required field. */
+function validateLikeDecode(schema: Schema, record: Uint8Array): void {
   try {
     schema.validate(record);
   } catch (thrown) {
-    if (!(thrown instanceof SchemaError && /^the required field \S+ is missing$/.test(thrown.message))) throw thrown;
+    if (!(thrown instanceof SchemaError)) throw thrown;
+    if (thrown.message.endsWith('byte order mark')) schema.validate(record.subarray(3));
+    else if (!/^the required field \S+ is missing$/.test(thrown.message)) throw thrown;
   }
 }
 

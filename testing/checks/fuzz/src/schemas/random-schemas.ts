@@ -187,7 +187,8 @@ export function randomRecord(dice: Dice, type: SchemaType): Uint8Array {
       '7'.repeat(count),
       `[${'[],'.repeat(count)}1]`,
     ]);
-    return Buffer.from(open.repeat(depth) + value + close.repeat(depth));
+    const mark = dice.chance(10) ? '\ufeff' : '';
+    return Buffer.from(mark + open.repeat(depth) + value + close.repeat(depth));
   }
   const part = Buffer.from(times(dice.between(1, 4), () => dice.pick([0, 0, 1, 2, 8, 10, 11, 12, 0x7f, 0xfe, 0xff])));
   return Buffer.concat([dice.bytes(dice.below(2)), Buffer.alloc(count * part.length, part)]);
