@@ -27,7 +27,7 @@ it('encodes records by the codecs of their topic, and names what does not fit', 
   const wrong = { item: 'tea', count: 'many' } as unknown as Order;
   await expect(clock.until(cluster.send(orders, { key: 'a', value: wrong }))).rejects.toMatchObject({
     code: 'CLIENT_SCHEMA',
-    message: 'the value of a record for orders is not valid: count: expected a number',
+    message: 'the value of a record for orders cannot be encoded: count: expected a number',
   });
   // @ts-expect-error The key is not optional.
   await expect(clock.until(cluster.send(orders, { value: null }))).rejects.toMatchObject({ code: 'CLIENT_SCHEMA' });

@@ -43,7 +43,8 @@ function encodePart(
   link: Waiting,
 ): Content | null | Promise<Content | null> {
   const explain = (thrown: unknown): never => {
-    const message = `the ${part} of a record for ${topic.name} is not valid: ${toError(thrown).message}`;
+    // The value may be valid: a codec also fails if it cannot get its schema.
+    const message = `the ${part} of a record for ${topic.name} cannot be encoded: ${toError(thrown).message}`;
     throw new ClientError('CLIENT_SCHEMA', message, { cause: thrown });
   };
   try {
