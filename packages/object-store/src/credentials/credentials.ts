@@ -1,4 +1,4 @@
-import type { Clock, Disk } from '@streambus/runtime';
+import { type Clock, type Disk, reportIfProgrammingError } from '@streambus/runtime';
 import type { SendRequest } from '../http/http.ts';
 
 export interface Credentials {
@@ -25,14 +25,15 @@ export interface CredentialPorts {
 
 /** Credentials are renewed this long before they expire, so that no request is signed with old ones. */
 const renewBeforeMs = 5 * 60_000;
-/** After an access-denied error, credentials are reloaded at most this often. */
+/** Credentials that have not expired are reloaded at most this often. */
 const minReloadIntervalMs = 10_000;
 
-/** Caches the credentials of a source until shortly before they expire. */
+/** Caches the credentials of a source. Temporary ones stay in use until they are replaced, expire or are rejected. */
 export class CachedCredentials {
   readonly #source: CredentialSource;
   readonly #clock: Clock;
-  #current: Promise<Credentials | undefined> | undefined;
+  #cached: { readonly credentials: Credentials | undefined } | undefined;
+  #loading: Promise<Credentials | undefined> | undefined;
   #renewAtMs = Number.POSITIVE_INFINITY;
   #loadedMs = 0;
 
@@ -42,39 +43,45 @@ export class CachedCredentials {
   }
 
   get(): Promise<Credentials | undefined> {
-    if (this.#current === undefined || this.#clock.wallTimeMs() >= this.#renewAtMs) this.#renew();
-    return this.#current ?? Promise.resolve(undefined);
+    if (this.#cached !== undefined && this.#clock.wallTimeMs() < this.#renewAtMs)
+      return Promise.resolve(this.#cached.credentials);
+    this.#loading ??= this.#load().finally(() => {
+      this.#loading = undefined;
+    });
+    const unexpired = this.#unexpired();
+    if (unexpired === undefined) return this.#loading;
+    // The renewal is early, so requests neither wait for it nor fail with it.
+    this.#loading.catch(reportIfProgrammingError);
+    return Promise.resolve(unexpired);
   }
 
   /** Called when the store has rejected these credentials as expired or unknown. */
   refuse(credentials: Credentials | undefined): void {
-    void this.#current?.then(
-      (current) => {
-        if (current === credentials) this.#current = undefined;
-      },
-      // A pending renewal may fail. The requests that wait for it get the error.
-      () => {},
-    );
+    if (this.#cached?.credentials === credentials) this.#cached = undefined;
   }
 
   /** Called when the store has denied a request, since the source may have new credentials by now. */
   doubt(credentials: Credentials | undefined): void {
-    if (this.#clock.monotonicMs() - this.#loadedMs >= minReloadIntervalMs) this.refuse(credentials);
+    const isDue = this.#clock.monotonicMs() - this.#loadedMs >= minReloadIntervalMs;
+    if (isDue && this.#cached?.credentials === credentials) this.#renewAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  #renew(): void {
+  #unexpired(): Credentials | undefined {
+    const credentials = this.#cached?.credentials;
+    return this.#clock.wallTimeMs() < (credentials?.expiresMs ?? 0) ? credentials : undefined;
+  }
+
+  async #load(): Promise<Credentials | undefined> {
     this.#loadedMs = this.#clock.monotonicMs();
-    const renewal = this.#source();
-    this.#current = renewal;
-    this.#renewAtMs = Number.POSITIVE_INFINITY;
-    renewal.then(
-      (credentials) => {
-        if (this.#current !== renewal || credentials?.expiresMs === undefined) return;
-        this.#renewAtMs = Math.max(credentials.expiresMs - renewBeforeMs, this.#clock.wallTimeMs() + 10_000);
-      },
-      () => {
-        if (this.#current === renewal) this.#current = undefined;
-      },
-    );
+    const retryAtMs = (): number => this.#clock.wallTimeMs() + minReloadIntervalMs;
+    try {
+      const credentials = (await this.#source()) ?? this.#unexpired();
+      this.#cached = { credentials };
+      this.#renewAtMs = Math.max((credentials?.expiresMs ?? Number.POSITIVE_INFINITY) - renewBeforeMs, retryAtMs());
+      return credentials;
+    } catch (thrown) {
+      this.#renewAtMs = Math.min(this.#unexpired()?.expiresMs ?? 0, retryAtMs());
+      throw thrown;
+    }
   }
 }
