@@ -74,6 +74,13 @@ describe('a process that is killed while it creates an object', () => {
   });
 });
 
+it('does not mistake the backup copies of other programs for its temporary files', async () => {
+  const disk = createMemoryDisk({ directories: ['/backup', '/backup/database.2026-02~'] });
+  await (await disk.open('/backup/dump.2026-03~', 'create')).close();
+  expect(await keysOf(open(disk))).toEqual([]);
+  expect(await disk.list('/backup')).toHaveLength(2);
+});
+
 describe('a folder on a file system without hard links', () => {
   it.each(objectStoreCompliance)('$name', async ({ run }) => {
     const disk = createMemoryDisk(folder);

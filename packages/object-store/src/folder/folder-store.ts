@@ -187,7 +187,7 @@ class FolderStore implements ObjectStore {
       const key = keyOf(name);
       if (key === undefined) {
         // The process may have read-only access.
-        if (this.#isLeftover(name)) await disk.remove(`${path}/${name}`).catch(() => {});
+        if (kind === 'file' && this.#isLeftover(name)) await disk.remove(`${path}/${name}`).catch(() => {});
         continue;
       }
       const whole = `${folder}${key}`;

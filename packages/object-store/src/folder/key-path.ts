@@ -12,14 +12,14 @@ export function pathOf(folder: string, key: string): string {
   return [folder, ...names].join('/');
 }
 
-/** The temporary name of a file while it is written. */
+/** The temporary name of a file while it is written. @param unique - 8 random bytes */
 export function unfinishedPath(path: string, nowMs: number, unique: Uint8Array): string {
   return `${path}.${nowMs}-${Buffer.from(unique).toString('hex')}${ownMark}`;
 }
 
-/** The creation time of a temporary file. Undefined for any other file. */
+/** The creation time of a temporary file. Undefined for any other file, such as an editor's `dump.2026-03~`. */
 export function beganMs(name: string): number | undefined {
-  const time = /\.(\d+)-[0-9a-f]+~$/.exec(name)?.[1];
+  const time = /\.(\d+)-[0-9a-f]{16}~$/.exec(name)?.[1];
   return time === undefined ? undefined : Number(time);
 }
 
