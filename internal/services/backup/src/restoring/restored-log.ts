@@ -230,8 +230,11 @@ export class RestoredLog {
     return this.#missing;
   }
 
+  /** @throws LogError unless all records are durable */
   async close(): Promise<void> {
-    await this.#log?.close();
+    await using log = this.#log;
+    // Closing a log does not report a background sync that has failed.
+    await log?.flush();
   }
 
   /**
