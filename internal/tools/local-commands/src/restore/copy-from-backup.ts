@@ -1,6 +1,6 @@
 import type { BackupSelection, RestoreReport } from '@streambus/backup';
 import { CliError, type ClientConnection } from '@streambus/cli';
-import { createCompression } from '@streambus/kafka';
+import { createCompression, isInternalTopic } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import { type Clock, createLimiter, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
@@ -58,7 +58,7 @@ const maxCopies = 8;
  * Copies topics of a backup into a running cluster. The saved cluster is restored into a private temporary directory, and a broker in this process serves
  * it meanwhile. A topic is copied whole, or deleted again unless other producers have written to it.
  *
- * @throws CliError if a topic exists, a copy fails, or the signal is aborted
+ * @throws CliError if there is nothing to copy, a topic exists, a copy fails, or the signal is aborted
  */
 export async function copyFromBackup(
   store: ObjectStore,
@@ -67,6 +67,12 @@ export async function copyFromBackup(
   context: RestoreContext & Pick<BrokerLauncher, 'runBroker'>,
 ): Promise<Copy> {
   const { clock, runBroker, random = nodeRandom, signal = new AbortController().signal } = context;
+  if (selection.topic !== undefined && isInternalTopic(selection.topic)) {
+    throw new CliError(
+      'CLI_USAGE',
+      `${selection.topic} is an internal topic and cannot be copied. Group offsets are copied with their topics; --data-dir restores all internal topics`,
+    );
+  }
   const directory = await createTemporaryDirectory();
   try {
     await using target = openTarget(connection);
@@ -77,8 +83,12 @@ export async function copyFromBackup(
     const report = await restoreDirectory(store, dataDir, { ...selection, isAtRest: true }, context);
     if (report.problems.length > 0 && !selection.acceptLoss) return { report, copied: [], notes: [] };
     signal.throwIfAborted();
+    const topics = Object.keys(report.replicas).sort();
+    if (topics.length === 0) {
+      const message = `the cluster had no topics to copy at ${new Date(report.savedMs).toISOString()}; if they were deleted, give --until a time before that`;
+      throw new CliError('CLI_FAILED', message);
+    }
     await using source = await openSaved(dataDir, selection.nodeId, { clock, random, runBroker });
-    const topics = (await source.admin.topics()).map(({ name }) => name);
     requireNew(
       existing,
       topics.map((topic) => selection.as ?? topic),

@@ -58,15 +58,25 @@ export async function restoreDirectory(
   return report;
 }
 
+/** The names that a restore creates. The identity file is moved last, so only a complete restore has it at the top. */
+const ownName = /^(topics|raft|lock(\..+)?)$/;
+
 async function makeRoom(disk: Disk, dataDir: string, unfinished: string): Promise<void> {
-  const names = (await disk.list(dataDir)).map(({ name }) => name).filter((name) => name !== 'lost+found');
+  const namesIn = async (path: string) => (await disk.list(path)).map(({ name }) => name);
+  const names = (await namesIn(dataDir)).filter((name) => name !== 'lost+found');
   const others = names.filter((name) => name !== unfinishedRestoreName);
   const hasUnfinished = others.length < names.length;
-  // The identity file is moved last. Without it, the other files are left over from an interrupted attempt.
-  if (others.length > 0 && (!hasUnfinished || others.includes(identityName))) {
+  const inner = hasUnfinished ? await namesIn(unfinished) : [];
+  const [foreign] = [
+    ...others.filter((name) => !hasUnfinished || !ownName.test(name)),
+    ...inner
+      .filter((name) => !ownName.test(name) && !name.startsWith(identityName))
+      .map((name) => `${unfinishedRestoreName}/${name}`),
+  ];
+  if (foreign !== undefined) {
     throw new CliError(
       'CLI_FAILED',
-      `${dataDir} is not empty; restore into a new directory, or remove its files first`,
+      `${dataDir} is not empty: it contains ${foreign}; restore into a new directory, or remove its files first`,
     );
   }
   if (hasUnfinished) await requireUnused(disk, dataDir, unfinished);
