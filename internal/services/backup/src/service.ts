@@ -2,6 +2,7 @@ import { describeBackup } from '@streambus/broker-api';
 import { errorCode } from '@streambus/kafka';
 import { clusterResource } from '@streambus/security';
 import { defineApi, type ServiceApi, type ServiceDefinition } from '@streambus/service';
+import { nameSome } from './restoring/describe-losses.ts';
 import { backupMetrics } from './service/backup-metrics.ts';
 import type { RemoteStorageLink } from './service/open-remote-storage.ts';
 import { remoteStorageMetrics } from './service/remote-storage-metrics.ts';
@@ -19,7 +20,10 @@ const describeBackupApi: ServiceApi<RunningBackup> = defineApi({
       return { ...noBackup, errorCode: errorCode('CLUSTER_AUTHORIZATION_FAILED') };
     if (running === undefined) return { ...noBackup, errorCode: errorCode('NONE') };
     const { lagMs, failure, isStarting } = running.service.status;
-    const unchecked = isStarting ? 'has not finished checking the location yet' : null;
+    const unopened = running.service.findUnopened();
+    const offline =
+      unopened.length > 0 ? `cannot save partitions whose logs are not open: ${nameSome(unopened)}` : null;
+    const unchecked = isStarting ? 'has not finished checking the location yet' : offline;
     return {
       errorCode: errorCode('NONE'),
       location: running.address(),

@@ -15,7 +15,7 @@ export const describeBackup = {
     problem: { type: 'string', versions: '0+', nullable: '0+' },
     /**
      * The wall time at which the problem began; -1 if there is no problem, or while the broker is still checking the
-     * location.
+     * location or has logs that are not open.
      */
     sinceMs: { type: 'int64', versions: '0+' },
   },

@@ -126,6 +126,16 @@ export class BackupService {
     };
   }
 
+  /** The names of the partitions that this broker leads but cannot save, because their logs are offline or still opening. */
+  findUnopened(): readonly string[] {
+    const open = new Set(this.#allLed().map(keyOf));
+    return Array.from(this.#dependencies.metadata().topics.values()).flatMap(({ name, topicId, partitions }) =>
+      partitions.flatMap(({ leader }, partition) =>
+        leader === this.#options.brokerId && !open.has(partitionKey(topicId, partition)) ? `${name}-${partition}` : [],
+      ),
+    );
+  }
+
   /**
    * The offsets that segments cover for a partition; undefined unless this broker knows them as leader in this epoch.
    */

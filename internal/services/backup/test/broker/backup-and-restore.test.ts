@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { describeBackup } from '@streambus/broker-api';
 import { apis } from '@streambus/kafka';
 import {
   connectClient,
@@ -98,6 +99,10 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   });
   expect(await valuesFrom(target.client, 'old-orders')).toEqual(['a', 'b', 'c']);
   expect(await committed(target.client, 'billing')).toEqual([['old-orders', 2]]);
+  expect(await runCommand([...copy.slice(0, -1), '__consumer_offsets'])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('__consumer_offsets is an internal topic'),
+  });
   await target.close();
 
   const unknown = join(folder.path, 'unknown');
@@ -114,4 +119,55 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
 
   const again = await runCommand(['restore', '--from', `file:${backup}`, '--data-dir', data]);
   expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining(`${data} is not empty`) });
+});
+
+it.each(['backup', 'restoring/backup'])(
+  'deletes no other files with the remains of an interrupted restore: %s',
+  async (name) => {
+    using folder = makeFolder();
+    const backup = join(folder.path, name);
+    for (const path of [join(folder.path, 'restoring/topics'), backup]) mkdirSync(path, { recursive: true });
+    const { code, stderr } = await runCommand(['restore', '--from', `file:${backup}`, '--data-dir', folder.path]);
+    expect(existsSync(backup)).toBe(true);
+    expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining(`it contains ${name};`) });
+  },
+);
+
+it('fails to copy from a state without topics', async () => {
+  using folder = makeFolder();
+  const backup = join(folder.path, 'backup');
+  mkdirSync(backup);
+  const broker = await start(join(folder.path, 'data'), { backupLocation: `file:${backup}` });
+  try {
+    await expect.poll(() => runCommand(['backup', 'verify', '--from', `file:${backup}`])).toMatchObject({ code: 0 });
+    expect(await runCommand(['restore', '--from', `file:${backup}`, '--bootstrap', broker.bootstrap])).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('had no topics to copy'),
+    });
+  } finally {
+    await broker.close();
+  }
+});
+
+it.skipIf(process.platform === 'win32')('reports a partition whose leader cannot open its log', async () => {
+  using folder = makeFolder();
+  const [backup, data] = [join(folder.path, 'backup'), join(folder.path, 'data')];
+  mkdirSync(backup);
+  const first = await start(data);
+  const topicId = await createTopic(first.client, 'orders');
+  await produceValues(first.client, 'orders', ['never saved']);
+  await first.close();
+  // A link to itself cannot be opened, even by the superuser.
+  const directory = join(data, 'topics/orders', topicId, '0');
+  rmSync(directory, { recursive: true });
+  symlinkSync(directory, directory);
+
+  const second = await start(data, { backupLocation: `file:${backup}` });
+  try {
+    const problem = async () => (await second.client.call(describeBackup, 0, {})).problem;
+    await expect.poll(problem).not.toBe('has not finished checking the location yet');
+    expect(await problem()).toBe('cannot save partitions whose logs are not open: orders-0');
+  } finally {
+    await second.close();
+  }
 });

@@ -57,7 +57,7 @@ export async function describeStatus(options: ConnectionOptions, context: CliCon
   return { brokers, leaderless, hidden };
 }
 
-/** Whether a broker has neither confirmed its location nor failed yet. */
+/** Whether a broker is still checking its location or opening logs, and no upload has failed. */
 export function isStarting({ location, problem, since }: BrokerBackupStatus): boolean {
   return location !== null && problem !== null && since === null;
 }

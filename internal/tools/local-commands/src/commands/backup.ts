@@ -25,8 +25,8 @@ interface BackupStatusOptions extends StatusOptions {
 const help = `
 Without --from it asks the brokers of a running cluster how far they have backed
 it up, what fails, and since when. The exit code is 1 if a broker fails or has
-no backup, or a partition has no leader. With --from it lists what a location
-has.
+no backup, or a partition has no leader or cannot be opened. With --from it
+lists what a location has.
 
 Examples:
   streambus backup status
