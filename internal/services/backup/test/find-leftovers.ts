@@ -4,7 +4,7 @@ import { metadataPrefix, parseSegmentKey, recentPrefix, removedPrefix, timeOf } 
 import { neededSegments, type StoredSegment } from '../src/format/needed-segments.ts';
 import { partitionKey } from '../src/format/positions.ts';
 
-/** What a cluster still needs. */
+/** Describes the objects that a cluster still needs. */
 export interface NeededObjects {
   readonly clusterId: string;
   /** Everything that was saved before is old enough to be removed, unless the present state needs it. */

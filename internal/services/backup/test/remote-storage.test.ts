@@ -284,7 +284,7 @@ describe('old records', () => {
     await bucket.save(0, [batch(['a'])], 0, 10_000);
     expect(await kept(15_000)).toBe(0);
     expect(await kept(35_000)).toBe(1);
-    // What lies before an expired object has expired too. Nothing is known of what follows it.
+    // Records before an expired object have expired too. The age of later ones is unknown.
     expect(await kept(1e9)).toBe(3);
   });
 

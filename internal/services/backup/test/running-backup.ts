@@ -7,7 +7,7 @@ import { metadataOf, topicId } from './simulated-metadata.ts';
 
 export const maxDelayMs = 30_000;
 
-/** What outlives a broker's process: the clock, the metadata, the log of one partition, and what is mounted as the backup location. */
+/** The state that outlives a broker's process: the clock, the metadata, the log of one partition, and the mounted store. */
 export class World {
   readonly clock = createManualClock();
   readonly random = createSeededRandom(1);

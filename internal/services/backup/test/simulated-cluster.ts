@@ -101,7 +101,7 @@ export class SimulatedLog implements SavedLog {
   }
 }
 
-/** What the leaders had at some time. */
+/** A snapshot of the leaders' logs. */
 interface Moment {
   readonly timeMs: number;
   readonly logs: readonly { readonly batches: readonly Batch[]; readonly logStartOffset: number }[];
@@ -116,7 +116,7 @@ export class SimulatedCluster {
   readonly #clock: Clock;
   /** Every replica that was ever elected, by partition; the last one leads. */
   readonly #leaders: { readonly broker: number; readonly log: SimulatedLog }[][];
-  /** What each process knows. A restart begins without it. */
+  /** The in-memory state of each process. A restart discards it. */
   readonly #processes = new Map<number, SavedState>();
   /** Seconds or hours: the backup removes objects after days. */
   readonly #stepMs: number;

@@ -4,7 +4,7 @@ import type { SeededRandom } from '@streambus/runtime/testing';
 import type { RemoteStorageDependencies } from '../src/index.ts';
 import { metadataOf } from './simulated-metadata.ts';
 
-/** What the metadata has of the partition. */
+/** The partition's state in the metadata. */
 export interface Registered {
   readonly leader: number;
   readonly leaderEpoch: number;
@@ -42,7 +42,7 @@ export class SimulatedRegistry {
     if (next !== undefined) this.#change({ leader: next, leaderEpoch: epoch + 1, isr: rest });
   }
 
-  /** What the former process of a broker led has another leader, or begins a new epoch. */
+  /** If the restarted broker led the partition, it gets another leader or a new epoch. */
   restarted(brokerId: number): void {
     const { leader, leaderEpoch: epoch } = this.current;
     if (leader !== brokerId) return;
@@ -98,7 +98,7 @@ function stateOf(known: Registered): MetadataState {
   return metadataOf({ ...epochs, startOffset: known.startOffset });
 }
 
-/** What a leader is told. */
+/** Builds the registration that a leader receives. */
 export function registrationOf({ replicas }: SimulatedRegistry, known: Registered): PartitionRegistration {
   const { leaderEpoch: epoch, partitionEpoch: version, isr } = known;
   return { leaderEpoch: epoch, partitionEpoch: version, replicas, isr, minInsyncReplicas: 1 };

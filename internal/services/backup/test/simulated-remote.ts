@@ -61,7 +61,7 @@ interface Process {
 interface Broker {
   readonly id: number;
   readonly disk: MemoryDisk;
-  /** What it has heard of the metadata. */
+  /** Its copy of the metadata, which may be stale. */
   view: Registered;
   process: Process;
 }
@@ -181,7 +181,7 @@ export class SimulatedRemote {
     return findLeftovers(this.#bucket.store, { clusterId, beforeMs, startOffsets });
   }
 
-  /** What the run was about, for tests that nothing is idle. */
+  /** Lets tests check that the run has made progress. */
   get summary(): { readonly remoteStart: number; readonly leaderEpoch: number } {
     return { remoteStart: this.#registry.current.startOffset ?? -1, leaderEpoch: this.#registry.current.leaderEpoch };
   }
@@ -207,7 +207,7 @@ export class SimulatedRemote {
         const next = nextBatch(bytes, at);
         const first = batchBaseOffset(bytes, at);
         if (first > offset) say(`${offset} to ${first} is missing`);
-        // What was not seen on a disk has to be whole.
+        // A batch that was not seen on a disk must be complete.
         const epoch = this.#epochs.get(first) ?? batchPartitionLeaderEpoch(bytes, at);
         const expected = this.#appended.get(`${epoch}/${first}`);
         if (expected === undefined) say(`${first} is unknown`);

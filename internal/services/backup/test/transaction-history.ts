@@ -28,7 +28,7 @@ export interface Entry {
 /** The index of `__transaction_state`, which follows the three partitions of `t`. */
 export const coordinator = 3;
 
-/** What two producers and their coordinator write in about ten seconds. */
+/** The batches that two producers and their coordinator write in about ten seconds. */
 export class TransactionHistory {
   readonly logs: readonly Entry[][] = [[], [], [], []];
   readonly #draw: Draw;
@@ -57,7 +57,7 @@ export class TransactionHistory {
     for (const log of this.logs) log.sort((one, other) => one.atMs - other.atMs);
   }
 
-  /** What the clock of a log's leader shows at a true time. */
+  /** Converts a true time to the time on the clock of a log's leader. */
   clock(log: number, atMs: number = this.#nowMs): number {
     const error = log === coordinator ? this.#errors.findLast(({ sinceMs }) => sinceMs <= atMs) : undefined;
     return startMs + atMs + (this.#skews[log] ?? 0) + (error?.errorMs ?? 0);

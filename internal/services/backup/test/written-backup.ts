@@ -57,7 +57,7 @@ export function batchesOf(...entries: readonly string[]): Uint8Array[] {
   });
 }
 
-/** What a recent object says about a partition. */
+/** A partition's position and batches in a recent object. */
 export interface WrittenPartition extends Partial<SavedPosition> {
   readonly batches?: readonly Uint8Array[];
 }

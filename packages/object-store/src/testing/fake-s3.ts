@@ -12,7 +12,7 @@ export interface FakeS3Answer {
 }
 
 /**
- * What happens to a request: another response, or
+ * A fault is either a replacement response, or one of these:
  *
  * - `away`: the connection is closed without a response.
  * - `cut`: the response is truncated.

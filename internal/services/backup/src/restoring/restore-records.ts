@@ -24,7 +24,7 @@ export interface RestoreDependencies {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What a restore needs from the service that owns the format of delayed records. */
+/** The delays service provides these functions, because it owns the format of delayed records. */
 export interface DelayedRecordsFormat {
   readonly findLostDeliveries: FindLostDeliveries;
   /** Whether a batch of a partition has delayed records of a producer's transaction. */

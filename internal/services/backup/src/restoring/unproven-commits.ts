@@ -7,7 +7,7 @@ import { type FoundMarker, identifiesDecision } from './transaction-tail.ts';
 // Clocks choose the transactions that a restore keeps, but a wrong clock makes a late transaction look early. A partition
 // certainly has all records of a transaction only if it has its marker.
 
-/** What one partition has of a producer. */
+/** The markers of one producer in one partition. */
 interface Trace {
   readonly partition: SettledPartition;
   readonly ids: Set<string>;

@@ -15,7 +15,10 @@ const help = `
 Copies all objects, verifies the copy, and makes the old location read-only.
 Producers and consumers keep running. Afterwards, restart the brokers one at a
 time with the new backup.location: until then they save nothing and keep their
-segments. If the command is interrupted, run it again. It deletes nothing.
+segments. If the command is interrupted, run it again.
+
+It deletes no objects in the old location. In the new one, it replaces or
+deletes damaged copies that an interrupted run has left.
 
 Examples:
   streambus backup move --from file:/mnt/backup --to s3://backups/main`;
