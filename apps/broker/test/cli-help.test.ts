@@ -25,18 +25,20 @@ describe.each(all(program, 'streambus'))('help of %s', (path, command) => {
   });
 
   // Those with a setting for each option have them in sections.
-  it.skipIf(flags.includes('--node-id'))('has the options of the command before those that every command has', () => {
-    const common = ['--json', '--help', '--bootstrap', '--user', '--password-file', '--tls-ca', '--command-config'];
-    const own = flags.filter((flag) => flag !== undefined && !common.includes(flag));
-    expect(flags.filter((flag) => flag !== undefined && common.includes(flag))).toEqual(
-      common.filter((flag) => flags.includes(flag)),
-    );
-    expect(flags.slice(0, own.length)).toEqual(own);
-  });
+  if (!flags.includes('--node-id'))
+    it('has the options of the command before those that every command has', () => {
+      const common = ['--json', '--help', '--bootstrap', '--user', '--password-file', '--tls-ca', '--command-config'];
+      const own = flags.filter((flag) => flag !== undefined && !common.includes(flag));
+      expect(flags.filter((flag) => flag !== undefined && common.includes(flag))).toEqual(
+        common.filter((flag) => flags.includes(flag)),
+      );
+      expect(flags.slice(0, own.length)).toEqual(own);
+    });
 
-  it.skipIf(command.commands.length > 0)('has examples of the command', () => {
-    expect(text).toMatch(new RegExp(`\\nExamples:\\n(.*\\n)*.*${path}`));
-  });
+  if (command.commands.length === 0)
+    it('has examples of the command', () => {
+      expect(text).toMatch(new RegExp(`\\nExamples:\\n(.*\\n)*.*${path}`));
+    });
 
   it('says what the command does', () => {
     expect(command.description()).not.toBe('');
