@@ -28,10 +28,28 @@ it('encodes records by the codecs of their topic, and names what does not fit', 
   await expect(clock.until(cluster.send(orders, { key: 'a', value: wrong }))).rejects.toMatchObject({
     code: 'CLIENT_SCHEMA',
     message: 'the value of a record for orders cannot be encoded: count: expected a number',
+    retriable: false,
   });
   // @ts-expect-error The key is not optional.
   await expect(clock.until(cluster.send(orders, { value: null }))).rejects.toMatchObject({ code: 'CLIENT_SCHEMA' });
   expect(broker.partitions[0]).toEqual(['{"item":"tea","count":1}', '']);
+});
+
+it('reports a retriable error of a codec as retriable', async () => {
+  const { clock, cluster } = await startFake();
+  const outage = Object.assign(new Error('503'), { retriable: true });
+  const throwOutage = (): never => {
+    throw outage;
+  };
+  for (const encode of [throwOutage, () => Promise.reject(outage)]) {
+    const orders = topic('orders', { value: { encode, decode: String } });
+    await expect(clock.until(cluster.send(orders, { value: 'tea' }))).rejects.toMatchObject({
+      code: 'CLIENT_SCHEMA',
+      retriable: true,
+      outcome: 'rejected',
+      cause: outage,
+    });
+  }
 });
 
 it('keeps the order of records whose codec has to wait', async () => {

@@ -12,7 +12,7 @@ type Waiting = Pick<ClusterLink, 'awaitCallback'>;
  * Encodes the key and the value of a record.
  *
  * @returns a promise only if a codec is asynchronous
- * @throws ClientError `CLIENT_SCHEMA`; `CLIENT_TIMEOUT` if a codec takes too long
+ * @throws ClientError `CLIENT_SCHEMA`, retriable if the codec's error is; `CLIENT_TIMEOUT` if a codec takes too long
  */
 export function encodeRecord(
   topic: Topic<AnyCodec, AnyCodec>,
@@ -45,7 +45,8 @@ function encodePart(
   const explain = (thrown: unknown): never => {
     // The value may be valid: a codec also fails if it cannot get its schema.
     const message = `the ${part} of a record for ${topic.name} cannot be encoded: ${toError(thrown).message}`;
-    throw new ClientError('CLIENT_SCHEMA', message, { cause: thrown });
+    const retriable = (thrown as { readonly retriable?: unknown } | null | undefined)?.retriable === true;
+    throw new ClientError('CLIENT_SCHEMA', message, { cause: thrown, retriable });
   };
   try {
     const encoded = topic[part].encode(value, { topic: topic.name, part });
