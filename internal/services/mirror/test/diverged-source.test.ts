@@ -69,6 +69,47 @@ it('does not move a group past copied records that the source has replaced', asy
   expect(await here.admin.groupOffsets('moved')).toEqual([]);
 });
 
+it('does not move a group in a partition whose last batch did not fit into a response', async () => {
+  using folder = makeFolder();
+  const [data, snapshot] = [join(folder.path, 'data'), join(folder.path, 'snapshot')];
+  // More partitions than catch up at a time: the others are asked only for their end offsets.
+  const partitions = [0, 1, 2, 3, 4, 5];
+  const fill = async ({ client }: Awaited<ReturnType<typeof start>>, ...values: readonly string[]) => {
+    for (const value of values)
+      await Promise.all(partitions.map((partition) => client.send('wide', { partition, value })));
+  };
+  await using standby = await start(join(folder.path, 'standby'));
+  await using client = await connectClient(standby.bootstrap);
+  const mirror = mirrorCalls(client, 'wide');
+  {
+    await using source = await start(data);
+    await source.client.admin.createTopic('wide', { partitions: partitions.length });
+  }
+  cpSync(data, snapshot, { recursive: true });
+  {
+    await using source = await start(data);
+    await fill(source, 'lost');
+    await mirror.create(source.bootstrap, 'wide', { groups: 'wide' });
+    await mirror.whenMissing();
+  }
+  await mirror.succeed('pause');
+  await using source = await start(snapshot);
+  await fill(source, 'new 1', 'new 2');
+  await source.client.admin.setGroupOffsets(
+    'wide',
+    partitions.map((partition) => ({ topic: 'wide', partition, offset: 2 })),
+  );
+  // The first response uses up this limit for minutes.
+  const configs = [{ name: 'mirror.throttled.rate', configOperation: 0, value: '1' }];
+  const resources = [{ resourceType: 4, resourceName: '', configs }];
+  await client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+  await mirror.succeed('alter', { 'bootstrap.servers': source.bootstrap });
+  await mirror.succeed('resume');
+  await expect.poll(mirror.missing).toContainEqual(lostRecords);
+  await mirror.missing();
+  expect(await standby.client.admin.groupOffsets('wide')).toEqual([]);
+});
+
 it('does not resume when the source has deleted the records that differ', async () => {
   using folder = makeFolder();
   const { mirror, snapshot, port } = await copyBeyondSnapshot(folder.path, 'resumed');

@@ -236,3 +236,13 @@ it("accepts a gap only after it has read the source's settings, and copies other
   copier.close();
   expect(copies[0]).toMatchObject({ problem: '', partition: { logEndOffset: 3 } });
 });
+
+it('drops a late response if a new source leader has sent the records since the request', async () => {
+  using copying = mirror({ partitions: 1, limit: Number.POSITIVE_INFINITY, roundTripMs: 100 });
+  await copying.clock.advance(450);
+  const partition = copying.copies[0]?.partition ?? { logEndOffset: 0 };
+  const logEndOffset = partition.logEndOffset + 5000;
+  Object.assign(partition, { logEndOffset });
+  await copying.clock.advance(100);
+  expect(partition.logEndOffset).toBe(logEndOffset);
+});

@@ -187,12 +187,13 @@ export class Copier {
       });
       const { settings, problems } = await this.#readTombstoneSettings(withGaps);
       const steps = new Map<PartitionCopy, NextStep>();
+      const firstWithRecords = responses.findIndex((response) => response?.records?.length);
       await mapInTurns(clock, [...planned.entries()], ([index, one]) => {
         const response = responses[index];
         if (response === undefined || !this.#copies.has(one.copy)) return;
-        // A full disk has dropped appended records meanwhile. Appending now would fill their offsets as if they were
-        // compacted.
-        if ((wanted[index]?.fetchOffset ?? 0) > one.copy.fetchOffset) return;
+        // The log has changed meanwhile. After a full disk, the dropped offsets would be filled as if they were
+        // compacted. After a fetch from a new source leader, the old leader's epoch would look like a divergence.
+        if (wanted[index]?.fetchOffset !== one.copy.fetchOffset) return;
         const { topic } = one.copy.partition;
         const effective = settings.get(topic)?.effective;
         if (effective === undefined && withGaps.has(one.copy)) {
@@ -201,10 +202,8 @@ export class Copier {
           return;
         }
         const retentionMs = effective && tombstoneRetentionOf(effective);
-        steps.set(
-          one.copy,
-          this.#handlePartitionResponse(one, response, { askedMs, isFirst: index === 0, retentionMs }),
-        );
+        const isFirst = firstWithRecords < 0 || index <= firstWithRecords;
+        steps.set(one.copy, this.#handlePartitionResponse(one, response, { askedMs, isFirst, retentionMs }));
       });
       await this.#follow(steps);
       return true;

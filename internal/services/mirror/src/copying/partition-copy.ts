@@ -121,7 +121,7 @@ export class PartitionCopy {
     return this.fetchOffset === this.partition.logEndOffset ? this.#divergence.sourceEpoch : -1;
   }
 
-  /** The high watermark of the source, -1 before the first response. */
+  /** The high watermark of the source; -1 until the last batch was compared for the first time. */
   get sourceEndOffset(): number {
     return this.#sourceEndOffset;
   }
@@ -170,8 +170,8 @@ export class PartitionCopy {
    * Appends what was fetched.
    *
    * @param askedMs - when it was requested
-   * @param isFirst - whether it was the first partition of the request: for that partition, brokers send at least one
-   *   batch if there is any
+   * @param isFirst - whether no earlier partition of the response has records. Only then does a broker send a batch
+   *   regardless of the size limits (KIP-74)
    * @param retentionMs - if {@link needsRetention}: the result of `tombstoneRetentionOf` for the source topic, read
    *   after the response. If it is unknown, any skipped offset may have been a tombstone.
    */
@@ -186,8 +186,8 @@ export class PartitionCopy {
       this.#failAsOther(divergingEpoch.endOffset);
       return 'fetch';
     }
-    if (!this.#clearDoubt(records)) return 'fetch';
     this.#stableOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
+    if (!this.#clearDoubt(records, askedMs, isFirst)) return 'fetch';
     this.#sourceEndOffset = Math.max(highWatermark, lastStableOffset);
     this.inflow.noteEnd(this.#stableOffset, askedMs);
     const wasEmpty = this.partition.logEndOffset === 0;
@@ -213,7 +213,12 @@ export class PartitionCopy {
   }
 
   /** @returns whether the copy can continue; otherwise another fetch is needed first */
-  #clearDoubt(records: Uint8Array | null): boolean {
+  #clearDoubt(records: Uint8Array | null, askedMs: number, isFirst: boolean): boolean {
+    // The last batch may not fit into a response, or be late from remote storage. Its absence then proves no agreement.
+    if (this.#divergence.lastBatch !== undefined && !records?.length && !(isFirst && this.isCaughtUp)) {
+      if (isFirst) this.#noteSilence(askedMs);
+      return false;
+    }
     if (this.#divergence.startEpochCheck(records)) return false;
     if (this.#divergence.isDiverged && this.#notes.isDiverged) {
       void this.#writeNotes(() => this.#notes.setDiverged(false));

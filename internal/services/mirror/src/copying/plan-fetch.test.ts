@@ -24,3 +24,8 @@ it('leaves out what is behind while its limit is used up, and does not wait long
   expect(planFetch(ready, throttle, at(0))).toMatchObject({ planned: [{ copy: ready[0] }], waitMs: 250 });
   expect(planFetch(ready, throttle, at(250)).planned).toHaveLength(3);
 });
+
+it('gives an early turn to a partition whose last batch has to be compared again', () => {
+  const ready = [...copies(6, false), { ...copies(1, false)[0], isInterrupted: true } as PartitionCopy];
+  expect(planFetch(ready, new CatchUpLimit(1000, 0), at(0)).planned[0]?.copy).toBe(ready[6]);
+});

@@ -50,8 +50,9 @@ function planCatchUp(behind: readonly PartitionCopy[], requestBytes: number): re
   if (requestBytes === Number.POSITIVE_INFINITY) return behind.map(unthrottled);
   const count = Math.min(behind.length, Math.max(minCatchingUp, Math.ceil(requestBytes / partitionMaxBytes)));
   const share = Math.min(Math.max(minCatchUpBytes, Math.floor(requestBytes / count)), partitionMaxBytes);
-  // Each partition gets one early turn, because its growth rate is unknown until then.
-  const ordered = [...behind.filter(({ inflow }) => !inflow.hasSize), ...behind.filter(({ inflow }) => inflow.hasSize)];
+  // Each partition gets an early turn to learn its growth rate, and another to compare its last batch after an outage.
+  const isEarly = ({ inflow, isInterrupted }: PartitionCopy): boolean => !inflow.hasSize || isInterrupted;
+  const ordered = [...behind.filter(isEarly), ...behind.filter((copy) => !isEarly(copy))];
   // With a limit of one byte, a broker returns only the end offset.
   return ordered.map((copy, index) => ({ copy, isThrottled: true, partitionMaxBytes: index < count ? share : 1 }));
 }
