@@ -19,6 +19,8 @@ export interface CurrentMetadata {
   readonly brokers: readonly number[];
   /** Whether too few brokers have responded to reveal one that lags. */
   readonly isUnconfirmed: boolean;
+  /** Whether it is confirmed, and every broker that was asked has responded. */
+  readonly isComplete: boolean;
 }
 
 interface Report {
@@ -47,7 +49,7 @@ export async function readCurrentMetadata(link: ClusterLink): Promise<CurrentMet
   const [best] = ranked;
   if (best === undefined) {
     const metadata = requireUsable(await link.call('any', apis.metadata, allTopics), clusterId);
-    return { metadata, disputed: [], brokers: [], isUnconfirmed: metadata.brokers.length > 1 };
+    return { metadata, disputed: [], brokers: [], isUnconfirmed: metadata.brokers.length > 1, isComplete: false };
   }
   const topics: ListedTopic[] = [];
   const disputed: string[] = [];
@@ -59,7 +61,8 @@ export async function readCurrentMetadata(link: ClusterLink): Promise<CurrentMet
   }
   const brokers = ranked.map(({ broker }) => broker);
   const isUnconfirmed = !isMajority(reports, asked) || (asked.length === 1 && best.response.brokers.length > 1);
-  return { metadata: { ...best.response, topics }, disputed, brokers, isUnconfirmed };
+  const isComplete = !isUnconfirmed && reports.length === asked.length;
+  return { metadata: { ...best.response, topics }, disputed, brokers, isUnconfirmed, isComplete };
 }
 
 const isMajority = (some: readonly unknown[], all: readonly unknown[]): boolean => some.length > all.length / 2;

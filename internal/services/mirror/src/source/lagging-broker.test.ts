@@ -56,7 +56,7 @@ function respond(api: unknown, request: { readonly topics?: unknown }, knowledge
 }
 
 /** Broker 1 gets the requests for any broker, as it does when it is the bootstrap address. */
-function sourceOf(...brokers: Brokers) {
+function sourceWith(brokers: Brokers) {
   const clock = createManualClock();
   const ports = { ...nodePorts(undefined, silentLogger), clock, random: createSeededRandom(1) };
   const link = new ClusterLink([], readOptions({}), ports);
@@ -67,6 +67,8 @@ function sourceOf(...brokers: Brokers) {
   };
   return { source: new SourceCluster(Object.assign(link, { call })), clock };
 }
+
+const sourceOf = (...brokers: Brokers) => sourceWith(brokers);
 
 const definition = readDefinition('old', new Map([['topics', '*']]));
 const configs = new Map([
@@ -174,4 +176,18 @@ describe('with one current broker', () => {
     expect(source.isUnconfirmed).toBe(false);
     expect(await clock.until(source.accessRules())).toMatchObject([{ principal: 'User:guest' }]);
   });
+});
+
+it('follows leader epochs back after a restore of the source, but only if all brokers respond', async () => {
+  const before = { leaderId: 2, leaderEpoch: 5 };
+  const brokers: Brokers[number][] = [before, before, before];
+  const { source, clock } = sourceWith(brokers);
+  const leaderWith = async (...now: Brokers) => {
+    Object.assign(brokers, now);
+    await clock.until(source.refresh());
+    return source.leaderOf('orders', 0);
+  };
+  expect(await leaderWith()).toBe(2);
+  expect(await leaderWith({}, 'down', {})).toBe(2);
+  expect(await leaderWith({}, {}, {})).toBe(1);
 });

@@ -334,7 +334,9 @@ export class SourceCluster {
   }
 
   async #load(): Promise<void> {
-    const { metadata: response, disputed, brokers, isUnconfirmed } = await readCurrentMetadata(this.link);
+    const { metadata: response, disputed, brokers, isUnconfirmed, isComplete } = await readCurrentMetadata(this.link);
+    // The view keeps the leader with the highest epoch, but a restored cluster has its topic ids with earlier epochs.
+    if (isComplete) for (const { name } of response.topics) this.link.view.forget(name ?? '');
     this.link.view.apply(response);
     const topics = new Map<string, SourceTopic>();
     const unreadable = new Map(disputed.map((name) => [name, disputedProblem]));
