@@ -1,6 +1,6 @@
 import { callPeer, manageMirrors } from '@streambus/broker-api';
 import type { RequestOf, ResponseOf } from '@streambus/kafka';
-import { delay, reportIfProgrammingError } from '@streambus/runtime';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 
 /** Sends a mirror request to another broker. @returns undefined if it does not respond in time */
@@ -11,17 +11,13 @@ export async function callBroker(
   timeoutMs: number,
 ): Promise<ResponseOf<typeof manageMirrors> | undefined> {
   const late = new AbortController();
-  const ended = new AbortController();
-  delay(clock, timeoutMs, ended.signal).then(
-    () => late.abort(new Error(`no response within ${timeoutMs} ms`)),
-    () => {},
-  );
+  const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
   try {
     return await callPeer(peers, broker, { api: manageMirrors, version: 0 }, request, late.signal);
   } catch (thrown) {
     reportIfProgrammingError(thrown);
     return undefined;
   } finally {
-    ended.abort();
+    timer.cancel();
   }
 }

@@ -1,4 +1,4 @@
-import { ClientError } from '@streambus/client/parts';
+import { ClientError, withinDeadline } from '@streambus/client/parts';
 import { offsetsTopicName } from '@streambus/kafka';
 import { metadataFeature, safeguardsFromLevel, type Topic } from '@streambus/metadata';
 import { findDeleted } from '../comparison/find-deleted.ts';
@@ -31,6 +31,13 @@ type Reading = (SourceState & { readonly deleted: readonly Difference[] }) | Cli
 export const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
   `${topic}-${partition}`;
 
+interface ComparisonOptions {
+  /** Of topics; none for the whole mirror. */
+  readonly patterns?: readonly string[];
+  /** Limits each step that needs the source. Without it, the timeouts of all its requests can add up to minutes. */
+  readonly stepTimeoutMs?: number | undefined;
+}
+
 /**
  * Compares a mirror, or some of its topics, with the source cluster. It has its own connection, so a paused mirror can
  * be compared too.
@@ -40,12 +47,17 @@ export class Comparison implements Disposable {
   readonly #mirror: MirrorDefinition;
   readonly #isWhole: boolean;
   readonly #isSelected: (topic: string) => boolean;
+  readonly #stepTimeoutMs: number | undefined;
   #source: SourceCluster | undefined;
   /** After one failure that is not temporary, a stop in a disaster does not wait for the source again. */
   #failure: ClientError | undefined;
 
-  /** @param patterns - of topics; none for the whole mirror */
-  constructor(dependencies: ComparisonDependencies, mirror: MirrorDefinition, patterns: readonly string[] = []) {
+  constructor(
+    dependencies: ComparisonDependencies,
+    mirror: MirrorDefinition,
+    { patterns = [], stepTimeoutMs }: ComparisonOptions = {},
+  ) {
+    this.#stepTimeoutMs = stepTimeoutMs;
     this.#dependencies = dependencies;
     this.#mirror = mirror;
     this.#isWhole = patterns.length === 0;
@@ -82,7 +94,8 @@ export class Comparison implements Disposable {
   /** Lets the controller copy new topics, settings and ACLs without waiting for its next turn. */
   async refresh(): Promise<void> {
     const { reports, store } = this.#dependencies;
-    if (!((await this.#read()) instanceof ClientError)) await reports.ask('refresh', this.#mirror.name);
+    if (!((await this.#read()) instanceof ClientError))
+      await this.#step(() => reports.ask('refresh', this.#mirror.name));
     await store.read({ barrier: true });
   }
 
@@ -98,18 +111,28 @@ export class Comparison implements Disposable {
     return this.#isWhole ? [] : this.topics.map(({ name }) => name);
   }
 
-  async #read(): Promise<Reading> {
-    if (this.#failure !== undefined) return this.#failure;
+  #read(): Promise<Reading> {
     const { name, topics } = this.#mirror;
     const { store } = this.#dependencies;
     const isNamed = createTopicFilter(topics);
     const isWanted = (topic: string): boolean =>
       this.#isSelected(topic) &&
       (isNamed(topic) || store.state.topics.get(topic)?.configs.get(topicMarks.name) === name);
-    try {
+    return this.#step(async () => {
       this.#source ??= openSource(this.#mirror, this.#dependencies);
       const state = await readSource(this.#source, this.#mirror, isWanted);
       return { ...state, deleted: await findDeleted(this.#source, state, this.topics, this.#dependencies) };
+    });
+  }
+
+  /** Runs work that needs the source cluster. @returns its result, or why there is none */
+  async #step<Result>(work: () => Promise<Result>): Promise<Result | ClientError> {
+    if (this.#failure !== undefined) return this.#failure;
+    const timeoutMs = this.#stepTimeoutMs;
+    try {
+      if (timeoutMs === undefined) return await work();
+      const timeoutError = () => new ClientError('CLIENT_TIMEOUT', `the comparison timed out after ${timeoutMs} ms`);
+      return await withinDeadline(work(), { clock: this.#dependencies.clock, timeoutMs, timeoutError });
     } catch (thrown) {
       if (!(thrown instanceof ClientError)) throw thrown;
       if (!isTemporary(thrown)) this.#failure = thrown;
@@ -119,11 +142,18 @@ export class Comparison implements Disposable {
 
   /** Each coordinator copies its groups now, and names those that it cannot. */
   async #copyGroups(reading: Reading, isThorough: boolean): Promise<readonly Difference[]> {
-    const { name, groups, state } = this.#mirror;
-    const { reports, store } = this.#dependencies;
+    const { groups, state } = this.#mirror;
     if (groups === '' || state === 'paused' || reading instanceof ClientError) return [];
+    const result = await this.#step(() => this.#commitGroups(isThorough));
+    const reason = result instanceof ClientError ? result.message : result;
+    return reason === '' ? [] : [difference('groups', `groups are not copied: ${reason}`, { isTemporary: true })];
+  }
+
+  /** @returns why some groups are not copied; empty if all are */
+  async #commitGroups(isThorough: boolean): Promise<string> {
+    const { reports, store } = this.#dependencies;
     const coordinators = coordinatorsIn(store);
-    const { problem } = await reports.ask('commit', name, this.#names);
+    const { problem } = await reports.ask('commit', this.#mirror.name, this.#names);
     const isCovered =
       coordinators === coordinatorsIn(store) &&
       store.state.topics.get(offsetsTopicName)?.partitions.every(({ leader }) => leader !== undefined);
@@ -132,12 +162,10 @@ export class Comparison implements Disposable {
       ({ supportedFeatures }) =>
         !supportedFeatures.some((one) => one.name === metadataFeature && one.maxLevel >= safeguardsFromLevel),
     );
-    const reason =
-      problem ||
-      (older !== undefined && `broker ${older.brokerId} must be upgraded to verify them`) ||
-      (!isCovered && 'a group coordinator of this cluster is not available') ||
-      (isThorough && (await this.#describeUnserved()));
-    return reason ? [difference('groups', `groups are not copied: ${reason}`, { isTemporary: true })] : [];
+    if (problem !== '') return problem;
+    if (older !== undefined) return `broker ${older.brokerId} must be upgraded to verify them`;
+    if (!isCovered) return 'a group coordinator of this cluster is not available';
+    return isThorough ? this.#describeUnserved() : '';
   }
 
   async #describeUnserved(): Promise<string> {

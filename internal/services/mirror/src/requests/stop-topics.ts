@@ -26,6 +26,8 @@ const catchUpTimeoutMs = 10_000;
 const stallTimeoutMs = 3000;
 const minAttempts = 3;
 const backoffMs = 100;
+/** A failover must not wait for a source that hangs. A healthy one behind a slow link needs several seconds. */
+const failoverStepTimeoutMs = 20_000;
 
 export interface StopOptions {
   /** None for the whole mirror. */
@@ -62,7 +64,8 @@ export async function stopTopics(
   const { store, topicsOf, logger } = dependencies;
   const { name } = mirror;
   const isWhole = patterns.length === 0;
-  using comparison = new Comparison(dependencies, mirror, patterns);
+  const stepTimeoutMs = acceptLoss ? failoverStepTimeoutMs : undefined;
+  using comparison = new Comparison(dependencies, mirror, { patterns, stepTimeoutMs });
   await comparison.refresh();
   const unknown = comparison.topics.length === 0 ? patterns : unmatched(dependencies, name, patterns);
   if (unknown.length > 0) throw new Refusal('UNKNOWN_TOPIC_OR_PARTITION', `${name} has no topic ${unknown.join(', ')}`);
@@ -75,7 +78,7 @@ export async function stopTopics(
     return { ...verdict, isStopped: false, isCatchingUp };
   };
 
-  const { verdict: before, isCatchingUp } = await catchUp(dependencies, comparison);
+  const { verdict: before, isCatchingUp } = await catchUp(dependencies, comparison, acceptLoss);
   if (before.missing.length > 0 && !acceptLoss) return refuse(before, isCatchingUp);
 
   const unfinished = comparison.topics.filter(({ configs }) => isReturning(configs)).map(unfinishedFailback);
@@ -118,6 +121,7 @@ function unfinishedFailback({ name: topic }: Topic): Difference {
 async function catchUp(
   { clock }: Dependencies,
   comparison: Comparison,
+  acceptLoss: boolean,
 ): Promise<{ readonly verdict: Verdict; readonly isCatchingUp: boolean }> {
   const startedMs = clock.monotonicMs();
   let best = { backlog: Number.POSITIVE_INFINITY, atMs: startedMs, attempt: 0 };
@@ -133,7 +137,7 @@ async function catchUp(
     if (backlog < best.backlog) best = { backlog, atMs: nowMs, attempt };
     if (nowMs - best.atMs > stallTimeoutMs && attempt - best.attempt >= minAttempts)
       return { verdict, isCatchingUp: false };
-    if (nowMs - startedMs > catchUpTimeoutMs && best.attempt > 0)
+    if (nowMs - startedMs > catchUpTimeoutMs && (acceptLoss || best.attempt > 0))
       return { verdict, isCatchingUp: temporary.length === verdict.missing.length };
     await delay(clock, backoffMs * Math.min(attempt + 1, 10));
   }
