@@ -5,7 +5,7 @@ import { StreamBusError, type StreamBusErrorOptions, toError } from '@streambus/
  * Error codes of the client.
  *
  * - `CLIENT_INVALID`: an option, a record or an argument is invalid. Nothing was sent.
- * - `CLIENT_SCHEMA`: a value does not fit the schema of its topic. Nothing was sent.
+ * - `CLIENT_SCHEMA`: a value does not fit its topic's schema or, if retriable, the schema is unavailable. Nothing was sent.
  * - `CLIENT_UNREACHABLE`: no broker responds, or not the one that is needed.
  * - `CLIENT_TLS`: the connection cannot be secured: the port has no TLS, or the certificate is not trusted.
  * - `CLIENT_LOGIN`: the broker requires authentication, or refused it.

@@ -19,7 +19,7 @@ export interface FailureCounts {
 }
 
 /**
- * Whether a handler failed because a codec cannot decode its record for now, as when a schema registry is down. That
+ * Whether a handler failed because a codec cannot decode or encode for now, as when a schema registry is down. That
  * says nothing about the record, so it uses no attempt. The handler may have wrapped the error.
  */
 export function isCodecOutage(thrown: unknown): boolean {
