@@ -60,8 +60,16 @@ export interface DeliveredBatch {
  * @returns records to append to it, which make it redeliver the records that partitions lack
  */
 export type FindLostDeliveries = (
-  records: AsyncIterable<{ readonly key: Uint8Array | null; readonly value: Uint8Array | null }>,
+  records: AsyncIterable<{
+    readonly key: Uint8Array | null;
+    readonly value: Uint8Array | null;
+    readonly timestampMs: number;
+  }>,
   isThere: (batch: DeliveredBatch) => boolean,
+  /** Deliveries that had ended before this time are in their partitions. */
+  sinceMs: number,
+  /** Called when a later delivery begins or ends. */
+  onChange: (target: Pick<DeliveredBatch, 'partition' | 'topicId'>, timestampMs: number) => void,
 ) => Promise<readonly RecordInput[]>;
 
 export interface RestoreProgress {

@@ -27,7 +27,7 @@ type Origin = Parameters<Parameters<DelayedRecordsFormat['findAbortedRecords']>[
  */
 async function settle(
   queued: readonly (readonly [number, Origin])[],
-  { savedMs = completeMs, isDelivered = false } = {},
+  { savedMs = completeMs, isDelivered = false, compacted = 0, savedEnd = 0, deliveredMs = 0 } = {},
 ) {
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/topics'] });
@@ -65,6 +65,7 @@ async function settle(
     encodeRecordBatch([{ value: 'last' }]),
   ];
   for (const batch of batches) await clock.until(jobs.log.appendBatch(batch));
+  if (compacted > 0) await clock.until(queue.log.fillTo(compacted));
   await clock.until(queue.log.appendBatch(encodeRecordBatch([{ key: 'k', value: 'v' }], { timestamp: completeMs })));
   let aborted: readonly number[] = [];
   const settled = settleCluster([jobs, queue, coordinator], emptyState(), completeMs, {
@@ -72,9 +73,12 @@ async function settle(
     findDeliveredRecords: async (_batches, offsets) => (isDelivered && offsets.has(3) ? [8] : []),
     compression,
     correctTime: async (_key, _offset, timeMs) => timeMs,
-    savedEnd: async () => 0,
+    savedEnd: async () => savedEnd,
     clockSkewMs: 1,
-    findLostDeliveries: async () => [],
+    async findLostDeliveries(records, _isThere, _sinceMs, onChange) {
+      for await (const _record of records) onChange(jobs, deliveredMs);
+      return [];
+    },
     holdsRecordsOf: (batch, producerId) => batchIsControl(batch) && producerId === 7,
     async findAbortedRecords(_records, isAborted) {
       aborted = queued.filter(([offset, origin]) => isAborted(jobs, offset, origin)).map(([offset]) => offset);
@@ -82,7 +86,7 @@ async function settle(
     },
   });
   const { problems } = await clock.until(settled);
-  expect(queue.log.endOffset).toBe(1 + aborted.length);
+  expect(queue.log.endOffset).toBe(compacted + 1 + aborted.length);
   await clock.until(Promise.all([jobs, queue, coordinator].map(({ log }) => log.close())));
   return { aborted, problems };
 }
@@ -110,4 +114,11 @@ it('keeps and names delayed records beyond the saved end whose transaction may h
 it('names the delivered records of an aborted transaction', async () => {
   const { problems } = await settle([], { isDelivered: true });
   expect(problems).toEqual([expect.stringMatching(/^jobs-0: an aborted transaction is not atomic.* offsets 8$/)]);
+});
+
+it('names a partition whose unsaved deliveries compaction may have removed from the queue', async () => {
+  const lost = { compacted: 2, savedEnd: 1, deliveredMs: completeMs + 1 };
+  expect((await settle([], lost)).problems).toEqual([expect.stringMatching(/^jobs-0: delayed records may be missing/)]);
+  for (const safe of [{ compacted: 0 }, { savedEnd: 2 }, { deliveredMs: completeMs - 1 }])
+    expect((await settle([], { ...lost, ...safe })).problems).toEqual([]);
 });

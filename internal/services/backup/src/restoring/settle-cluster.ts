@@ -25,7 +25,7 @@ import {
   type SavedTransaction,
   type SettledPartition,
 } from './match-decisions.ts';
-import type { CorrectTime, SavedEnd } from './record-times.ts';
+import type { CorrectTime } from './record-times.ts';
 import type { RestoredPartition } from './restore-records.ts';
 import { type AbortedDelays, type DelaysDependencies, findAbortedDelays, settleDelays } from './settle-delays.ts';
 import { type Settlement, settleTransactions } from './settle-transactions.ts';
@@ -35,8 +35,6 @@ import { describeUnproven } from './unproven-commits.ts';
 
 interface SettleDependencies extends DelaysDependencies {
   readonly correctTime: CorrectTime;
-  readonly savedEnd: SavedEnd;
-  readonly clockSkewMs: number;
 }
 
 interface SettledCluster {

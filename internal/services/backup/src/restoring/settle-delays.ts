@@ -6,10 +6,12 @@ import { assert } from '@streambus/runtime';
 import { partitionKey } from '../format/positions.ts';
 import { appendRecords, coordinatorBatches } from './coordinator-batches.ts';
 import { nameSome } from './describe-losses.ts';
+import type { SavedEnd } from './record-times.ts';
 import type { DelayedRecordsFormat, RestoreDependencies, RestoredPartition } from './restore-records.ts';
 import type { Settlement } from './settle-transactions.ts';
 
-export type DelaysDependencies = Pick<RestoreDependencies, 'clock' | 'compression'> & DelayedRecordsFormat;
+export type DelaysDependencies = Pick<RestoreDependencies, 'clock' | 'compression'> &
+  DelayedRecordsFormat & { readonly savedEnd: SavedEnd; readonly clockSkewMs: number };
 
 /** How the transactions that a restore aborts affect the delayed records of a partition. */
 export interface AbortedDelays {
@@ -22,8 +24,8 @@ export interface AbortedDelays {
   readonly open: ReadonlySet<number>;
 }
 
-/** A delivery may reach its partition this much later than it was stored. */
-const slowDeliveryMs = 30_000;
+/** Deliveries are checked from this long before the common time, to allow for wrong clocks. */
+const marginMs = 30_000;
 const readBytes = 1024 * 1024;
 
 /** Examines a partition before the restore appends the markers that end its open transactions. */
@@ -59,7 +61,7 @@ export async function findAbortedDelays(
  * records of transactions that the restore aborts.
  *
  * @param aborted - {@link findAbortedDelays} by partition key
- * @returns a sentence for each partition with delayed records that outlive their transaction, or may
+ * @returns a sentence for each partition with delayed records that outlive their transaction or are lost, or may be
  */
 export async function settleDelays(
   partitions: readonly RestoredPartition[],
@@ -67,8 +69,9 @@ export async function settleDelays(
   completeMs: number,
   dependencies: DelaysDependencies,
 ): Promise<readonly string[]> {
-  const { compression, findAbortedRecords, findLostDeliveries } = dependencies;
-  const producers = new Map(partitions.map(({ key, log }) => [key, log.transactions]));
+  const { compression, findAbortedRecords, findLostDeliveries, savedEnd, clockSkewMs } = dependencies;
+  const byKey = new Map(partitions.map((partition) => [partition.key, partition]));
+  const unproven: RestoredPartition[] = [];
   const hasTransactions = partitions.some(({ topic, log }) => topic === transactionsTopicName && !log.isEmpty);
   const undecided = new Set<RestoredPartition>();
   const isAborted: Parameters<typeof findAbortedRecords>[1] = ({ topicId, partition }, offset, origin) => {
@@ -86,16 +89,34 @@ export async function settleDelays(
   for (const partition of partitions) {
     if (partition.topic !== delaysTopicName || partition.log.isEmpty) continue;
     const log = await partition.log.open();
-    const latest = async function* (): AsyncGenerator<StoredOffsetsRecord> {
+    const sinceMs = completeMs - marginMs;
+    let gapOffset = -1;
+    const read = async function* (fromMs: number): AsyncGenerator<StoredOffsetsRecord & { timestampMs: number }> {
+      let nextOffset = log.startOffset;
       for await (const { timestampMs, records } of coordinatorBatches(log, compression, new Set())) {
-        if (timestampMs >= completeMs - slowDeliveryMs) yield* records;
+        for (const record of records) {
+          if (record.offset > nextOffset) gapOffset = record.offset - 1;
+          nextOffset = record.offset + 1;
+          if (timestampMs >= fromMs) yield { ...record, timestampMs };
+        }
       }
     };
-    const records = await findLostDeliveries(latest(), ({ topicId, partition: index, producerId, firstSequence }) => {
-      const tail = producers.get(partitionKey(topicId, index));
-      return tail === undefined || tail.lastSequence(producerId) >= firstSequence;
-    });
-    const tombstones = await findAbortedRecords(latest(), isAborted);
+    const behind = new Set<RestoredPartition>();
+    const records = await findLostDeliveries(
+      read(Number.NEGATIVE_INFINITY),
+      ({ topicId, partition: index, producerId, firstSequence }) => {
+        const tail = byKey.get(partitionKey(topicId, index))?.log.transactions;
+        return tail === undefined || tail.lastSequence(producerId) >= firstSequence;
+      },
+      sinceMs,
+      ({ topicId, partition: index }, timestampMs) => {
+        const target = byKey.get(partitionKey(topicId, index));
+        if (target !== undefined && timestampMs + clockSkewMs > (target.position?.completeMs ?? 0)) behind.add(target);
+      },
+    );
+    // Compaction removes a delivery that has ended, and its records, whether or not their partition is saved.
+    if (behind.size > 0 && gapOffset >= 0 && gapOffset >= (await savedEnd(partition.key))) unproven.push(...behind);
+    const tombstones = await findAbortedRecords(read(sinceMs), isAborted);
     // The tombstones come last, so that they also remove the records that were just requeued.
     await appendRecords(partition, [...records, ...tombstones], completeMs);
   }
@@ -104,6 +125,11 @@ export async function settleDelays(
     ({ topic, partition }) =>
       `${topic}-${partition}: kept delayed records from beyond its saved end, whose transaction may be absent`,
   );
+  for (const { topic, partition } of unproven) {
+    problems.push(
+      `${topic}-${partition}: delayed records may be missing, because ${delaysTopicName} was compacted after it had delivered records beyond the saved end`,
+    );
+  }
   for (const source of aborted.values()) problems.push(...(await describeDelivered(source, dependencies)));
   return problems;
 }

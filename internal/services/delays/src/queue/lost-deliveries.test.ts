@@ -20,9 +20,14 @@ it('records wait again whose delivery has not reached a partition', async () => 
   records.push(delivery(2, 2, 3), waiting(2, false), waiting(3, false), delivery(4, 4), waiting(4, false));
   const read = records.map(({ key, value }) => ({ key: key as Uint8Array, value: value as Uint8Array | null }));
   async function* log() {
-    yield* read;
+    yield* read.map((record) => ({ ...record, timestampMs: 0 }));
   }
-  for (const { key, value } of await findLostDeliveries(log(), ({ firstSequence }) => firstSequence < 2))
+  for (const { key, value } of await findLostDeliveries(
+    log(),
+    ({ firstSequence }) => firstSequence < 2,
+    0,
+    () => {},
+  ))
     read.push({ key: key as Uint8Array, value: value as Uint8Array });
   const restored = {
     endOffset: read.length,
@@ -35,4 +40,26 @@ it('records wait again whose delivery has not reached a partition', async () => 
   const { due, open } = await scanQueue(restored, { signal, fromMs: 0, toMs: 9 });
   expect(due.take(9, 9).map(({ offset }) => offset)).toEqual([2, 3, 4]);
   expect(open.flatMap((one) => one.delivery.offsets)).toEqual([]);
+});
+
+it.each([
+  { endedMs: 99, returned: [], changes: [] },
+  { endedMs: 100, returned: [0], changes: [100] },
+])('checks an old delivery only if it has ended recently: %o', async ({ endedMs, returned, changes }) => {
+  const stored = ({ key, value }: RecordInput, timestampMs: number) => {
+    return { key: key as Uint8Array, value: value as Uint8Array | null, timestampMs };
+  };
+  async function* log() {
+    yield* [stored(delivery(0, 5), 1), stored(delivery(1, 0), 2), stored(deliveryRecord(target, null), endedMs)];
+  }
+  const seen: number[] = [];
+  const records = await findLostDeliveries(
+    log(),
+    () => false,
+    100,
+    (_target, timeMs) => seen.push(timeMs),
+  );
+  const none = { producerId: -1, producerEpoch: -1, firstSequence: -1, offsets: [] };
+  expect(records).toEqual(returned.map((offset) => deliveryRecord(target, { ...none, returned: [offset] })));
+  expect(seen).toEqual(changes);
 });
