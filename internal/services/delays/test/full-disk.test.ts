@@ -11,10 +11,16 @@ async function start() {
   const { clock, disk, delays } = world;
   onTestFinished(() => clock.until(world.close()));
   await clock.advance(100);
+  const request = (action: (typeof delayedRecordActions)[number], place: object = {}) => {
+    const fields = { action: delayedRecordActions.indexOf(action), topic: 'jobs', limit: 9, queue: -1, offset: -1 };
+    return delays.records.answer({ ...fields, ...place }, signal);
+  };
   return {
     clock,
-    rejectWrite: (topic: string) =>
-      disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: `${topic}/0` }),
+    request,
+    crash: world.crash,
+    rejectWrite: (topic: string, times = 1) =>
+      disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: `${topic}/0`, times }),
     send(value: string, delayMs?: number): Promise<boolean> {
       const headers = [
         { key: 'streambus.delay-ms', value: String(delayMs) },
@@ -24,10 +30,7 @@ async function start() {
       const record = delayMs === undefined ? { value } : { value, headers };
       return world.produce(encodeRecordBatch([record], { timestamp: clock.wallTimeMs() }));
     },
-    ask(action: 'list' | 'delete', place: object = {}) {
-      const request = { action: delayedRecordActions.indexOf(action), topic: 'jobs', limit: 9, queue: -1, offset: -1 };
-      return clock.until(delays.records.answer({ ...request, ...place }, signal));
-    },
+    ask: (action: 'list' | 'delete', place?: object) => clock.until(request(action, place)),
     async valuesAfter(ms: number): Promise<readonly string[]> {
       await clock.advance(ms);
       return (await clock.until(world.read())).map(({ value }) => value);
@@ -85,5 +88,34 @@ describe.each([60_000, 3 * hourMs])('a record that is due in %i ms, and whose de
     const { ask, record, valuesAfter } = await startAndReject();
     expect((await ask('delete', record)).errorCode).toBe(errorCodes.NONE);
     expect(await valuesAfter(delayMs)).toEqual([]);
+  });
+});
+
+describe('an early delivery that the disk rejects', () => {
+  async function startAndDeliver() {
+    const started = await start();
+    const { clock, rejectWrite, send, ask, request } = started;
+    await clock.until(send('delayed', 3 * hourMs));
+    const [record] = (await ask('list')).records;
+    rejectWrite(delaysTopicName, 3);
+    const responses = [request('deliver', record), request('deliver', record)];
+    return { ...started, responses };
+  }
+
+  it('succeeds once it is stored, also for a retry, and survives a crash', async () => {
+    const { clock, crash, responses, valuesAfter } = await startAndDeliver();
+    await clock.until(Promise.race(responses));
+    await clock.until(crash());
+    expect(await Promise.all(responses)).toMatchObject([{ errorCode: 0 }, { errorCode: 0 }]);
+    expect(await valuesAfter(5000)).toEqual(['delayed']);
+  });
+
+  it('fails if the leader changes first', async () => {
+    const { clock, crash, responses, valuesAfter } = await startAndDeliver();
+    await clock.advance(10);
+    await clock.until(crash());
+    const failure = { errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE };
+    expect(await clock.until(Promise.all(responses))).toMatchObject([failure, failure]);
+    expect(await valuesAfter(4 * hourMs)).toEqual(['delayed']);
   });
 });

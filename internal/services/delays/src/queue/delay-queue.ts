@@ -184,19 +184,29 @@ export class DelayQueue {
     return { next, total };
   }
 
-  /** Delivers or deletes a record before it is due. @returns whether it was still waiting */
-  takeOut(topicId: string, offset: number, action: 'deliver' | 'delete'): Promise<boolean> {
-    return this.#manual.run(async () => {
+  /**
+   * Delivers or deletes a record before it is due, and resolves when that is stored.
+   *
+   * @returns whether it was still waiting
+   */
+  async takeOut(topicId: string, offset: number, action: 'deliver' | 'delete'): Promise<boolean> {
+    // An unavailable partition blocks its outbox, so a delivery is awaited outside of the serial queue.
+    let delivery: Promise<void> | undefined;
+    const isTaken = await this.#manual.run(async () => {
       const [found] = await this.#find(1, (source, loggedAt) => source.topicId === topicId && loggedAt === offset);
       await this.#advancing;
-      if (!found?.record || this.#takenOut.has(offset)) return false;
+      if (!found?.record) return false;
+      const source = { topicId, partition: found.partition };
+      if (this.#takenOut.has(offset)) {
+        if (action === 'deliver') delivery = this.#outbox(source).pendingEarly(offset);
+        return delivery !== undefined;
+      }
       const due = { offset, dueMs: found.record.dueMs };
       if (!this.#waiting.remove(due)) return false;
       this.#takenOut.add(offset);
-      const source = { topicId, partition: found.partition };
       const tombstone = waitingRecord(source, found.record, false);
       try {
-        if (action === 'deliver') this.#outbox(source).add([offset]);
+        if (action === 'deliver') delivery = this.#outbox(source).addEarly(offset);
         else await this.#seen.free(source, found.record, (ids) => this.#dependencies.log.append([tombstone, ...ids]));
       } catch (thrown) {
         // Without its tombstone the record still waits.
@@ -207,6 +217,8 @@ export class DelayQueue {
       }
       return true;
     });
+    await delivery;
+    return isTaken;
   }
 
   /**

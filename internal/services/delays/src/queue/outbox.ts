@@ -1,5 +1,14 @@
 import { type ErrorName, encodeRecordBatch } from '@streambus/kafka';
-import { Backoff, type Clock, delay, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
+import {
+  Backoff,
+  type Clock,
+  type Deferred,
+  defer,
+  delay,
+  type Logger,
+  type Random,
+  reportIfProgrammingError,
+} from '@streambus/runtime';
 import {
   deliveryRecord,
   type StoredDelivery,
@@ -9,7 +18,7 @@ import {
 } from '../records/stored-records.ts';
 import { withinBytes } from '../records/within-bytes.ts';
 import { deliveredRecord } from './delivered-record.ts';
-import type { QueueLog } from './queue-log.ts';
+import { type QueueLog, RefusedAppend } from './queue-log.ts';
 
 /** The maximum records and bytes of one delivery. A single record may exceed the byte limit. */
 const maxRecords = 1000;
@@ -75,6 +84,8 @@ export class Outbox {
   #nextSequence = 0;
   #batchRecords = maxRecords;
   #running: Promise<void> | undefined;
+  /** The records that are to be delivered early and are in no stored delivery yet, by offset. */
+  readonly #early = new Map<number, Deferred<void>>();
 
   /** @param stored - a delivery of an earlier leader that may not be complete */
   constructor(target: TargetPartition, dependencies: OutboxDependencies, stored?: StoredDelivery) {
@@ -90,10 +101,29 @@ export class Outbox {
     this.start();
   }
 
+  /**
+   * Delivers a record before it is due. Resolves when its delivery is stored; until then, the next leader would wait for
+   * its due time. @throws RefusedAppend
+   */
+  addEarly(offset: number): Promise<void> {
+    const stored = defer<void>();
+    this.#early.set(offset, stored);
+    this.add([offset]);
+    return stored.promise;
+  }
+
+  /** The result of an {@link addEarly} that is still pending. */
+  pendingEarly(offset: number): Promise<void> | undefined {
+    return this.#early.get(offset)?.promise;
+  }
+
   start(): void {
     this.#running ??= this.#run().finally(() => {
       this.#running = undefined;
-      if (this.#hasNext && !this.#dependencies.signal.aborted) this.start();
+      if (this.#dependencies.signal.aborted) {
+        for (const stored of this.#early.values())
+          stored.reject(new RefusedAppend('NOT_LEADER_OR_FOLLOWER', 'the leader has changed'));
+      } else if (this.#hasNext) this.start();
     });
   }
 
@@ -151,6 +181,10 @@ export class Outbox {
       this.#stored = stored;
       this.#isNamed = true;
       this.#delivered = [];
+    }
+    for (const offset of chosen.slice(0, last)) {
+      this.#early.get(offset)?.resolve();
+      this.#early.delete(offset);
     }
     this.#next += last;
     // The array is not compacted every time, because that copies all offsets.
