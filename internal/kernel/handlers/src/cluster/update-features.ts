@@ -1,4 +1,5 @@
 import { apis, errorCode, type UpdateFeaturesRequest } from '@streambus/kafka';
+import { isLevelHeld } from '@streambus/metadata';
 import type { Handler } from '@streambus/server';
 import { clusterRefusal } from '../responses/cluster-refusal.ts';
 import type { BrokerServices } from '../services/services.ts';
@@ -11,7 +12,7 @@ const upgradeTypes = { upgrade: 1, safeDowngrade: 2, unsafeDowngrade: 3 } as con
 
 /**
  * Handles requests to change feature levels (KIP-584). All levels follow from the metadata level, which rises
- * automatically, so only the current level is accepted.
+ * automatically or when an upgrade is finalized, so only the current level is accepted.
  */
 export function updateFeaturesHandler(
   services: Pick<BrokerServices, 'authorizer' | 'store'>,
@@ -22,8 +23,9 @@ export function updateFeaturesHandler(
       const refusal = clusterRefusal(services, context, 'alter');
       if (refusal !== undefined) return { throttleTimeMs: 0, ...refusal, results: [] };
       const features = clusterFeatures(services.store.state);
+      const isHeld = isLevelHeld(services.store.state);
       const problem = featureUpdates
-        .map((update) => updateProblem(features, update, upgradeTypeOf(update, context.apiVersion)))
+        .map((update) => updateProblem(features, update, upgradeTypeOf(update, context.apiVersion), isHeld))
         .find((found) => found !== undefined);
       if (problem !== undefined) {
         return {
@@ -52,6 +54,7 @@ function updateProblem(
   features: readonly ClusterFeature[],
   { feature: name, maxVersionLevel: wanted }: FeatureUpdate,
   upgradeType: number,
+  isHeld: boolean,
 ): string | undefined {
   const feature = features.find((known) => known.name === name);
   if (feature === undefined) {
@@ -66,5 +69,8 @@ function updateProblem(
   }
   if (wanted === level) return undefined;
   if (wanted < level) return `the level of ${name} is ${level}; it is never lowered`;
+  if (isHeld) {
+    return `the level of ${name} is ${level}; the metadata level is held: run "streambus cluster upgrade finalize" once no rollback is needed`;
+  }
   return `the level of ${name} is ${level}; it rises automatically as soon as every broker runs a version that supports the next one`;
 }
