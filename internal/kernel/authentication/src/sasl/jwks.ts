@@ -1,5 +1,12 @@
 import { fileURLToPath } from 'node:url';
-import { type Clock, type Disk, readWholeFile, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Disk,
+  inputError,
+  readWholeFile,
+  reportIfProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import type { createLocalJWKSet, FlattenedJWSInput, JSONWebKeySet, JWSHeaderParameters } from 'jose';
 
 type Keys = ReturnType<typeof createLocalJWKSet>;
@@ -64,7 +71,7 @@ export class KeySet {
 
   #use(header: JWSHeaderParameters, token: FlattenedJWSInput): ReturnType<Keys> {
     if (this.#keys === undefined) throw new Error(`cannot read the keys in ${this.#options.url}: ${this.#problem}`);
-    return this.#keys(header, token);
+    return this.#keys(header, token).catch(rethrowAsInputError);
   }
 
   /** Keeps the earlier keys if it fails, or if the last attempt was a moment ago. */
@@ -88,6 +95,7 @@ export class KeySet {
       this.#keys = parse(JSON.parse(text));
       this.#readMs = clock.monotonicMs();
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       this.#problem = toError(thrown).message;
     }
   }
@@ -102,13 +110,18 @@ export class KeySet {
       abort.abort(new Error(`no response within ${timeoutMs} ms`)),
     );
     try {
-      const response = await fetch(url, { signal: abort.signal });
+      const response = await fetch(url, { signal: abort.signal }).catch(rethrowAsInputError);
       if (!response.ok) throw new Error(`the response is ${response.status}`);
-      return await response.text();
+      return await response.text().catch(rethrowAsInputError);
     } finally {
       timer.cancel();
     }
   }
+}
+
+/** jose and `fetch` throw TypeError for an unusable token, key or URL, and `fetch` also for a network failure. */
+export function rethrowAsInputError(thrown: unknown): never {
+  throw inputError(thrown);
 }
 
 function isUnknownKey(thrown: unknown): boolean {

@@ -1,6 +1,12 @@
+import { generateKeyPairSync } from 'node:crypto';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { createManualClock, createMemoryDisk, type ManualClock } from '@streambus/runtime/testing';
+import {
+  createManualClock,
+  createMemoryDisk,
+  expectProgrammingErrors,
+  type ManualClock,
+} from '@streambus/runtime/testing';
 import type { CheckedToken } from '@streambus/security';
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -68,7 +74,7 @@ const claims = () => ({
   exp: seconds(clock.wallTimeMs()) + 300,
 });
 
-function start(config: Partial<TokenConfig> = {}) {
+function start(config: Partial<TokenConfig> = {}, files = createMemoryDisk()) {
   const check = createTokenCheck(
     {
       saslOauthbearerJwksEndpointUrl: provider.url,
@@ -79,7 +85,7 @@ function start(config: Partial<TokenConfig> = {}) {
       saslOauthbearerSubClaimName: 'sub',
       ...config,
     },
-    { clock, files: createMemoryDisk() },
+    { clock, files },
   );
   return async (token: string): Promise<string> => {
     const result = await check(token);
@@ -122,6 +128,29 @@ describe('a token', () => {
     expect(await check(token)).toBe('alice');
     await clock.advance(20_000);
     expect(await check(token)).toMatch(/"exp"/);
+  });
+});
+
+describe('a TypeError', () => {
+  it('of the broker is reported as a programming error', async () => {
+    using expected = expectProgrammingErrors();
+    const bug = new TypeError('a bug');
+    const files = Object.assign(createMemoryDisk(), { open: () => Promise.reject(bug) });
+    const check = start({ saslOauthbearerJwksEndpointUrl: 'file:///keys.json' }, files);
+    expect(await check(await signer.sign(claims()))).toMatch(/not accepted/);
+    expect(expected.errors).toEqual([bug]);
+  });
+
+  it('for an unusable key or URL is not', async () => {
+    using expected = expectProgrammingErrors();
+    const token = await signer.sign(claims());
+    const withUser = start({ saslOauthbearerJwksEndpointUrl: provider.url.replace('//', '//user@') });
+    expect(await withUser(token)).toMatch(/includes credentials/);
+    const { publicKey } = generateKeyPairSync('rsa', { modulusLength: 1024 });
+    provider.keys = [publicKey.export({ format: 'jwk' })];
+    const header = Buffer.from('{"alg":"RS256"}').toString('base64url');
+    expect(await start()(token.replace(/^[^.]*/, header))).toMatch(/2048 bits/);
+    expect(expected.errors).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
-import { type Clock, type Disk, toError } from '@streambus/runtime';
+import { type Clock, type Disk, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { TokenCheck } from '@streambus/security';
 import type { BrokerConfig } from '@streambus/settings';
-import { KeySet } from './jwks.ts';
+import { KeySet, rethrowAsInputError } from './jwks.ts';
 
 export type TokenConfig = Pick<
   BrokerConfig,
@@ -49,20 +49,28 @@ export function createTokenCheck(
     loading ??= load();
     const { jose, keys } = await loading;
     const subject = config.saslOauthbearerSubClaimName;
+    // This reports a bug of the key set before it passes through jose, whose errors count as input errors.
+    const findKey: KeySet['find'] = (header, signed) =>
+      keys.find(header, signed).catch((thrown: unknown) => {
+        reportIfProgrammingError(thrown);
+        throw thrown;
+      });
     try {
-      const { payload } = await jose.jwtVerify(token, (header, signed) => keys.find(header, signed), {
+      const options = {
         algorithms,
         issuer: config.saslOauthbearerExpectedIssuer ?? '',
         audience: (config.saslOauthbearerExpectedAudience ?? '').split(','),
         clockTolerance: config.saslOauthbearerClockSkewSeconds,
         currentDate: new Date(dependencies.clock.wallTimeMs()),
         requiredClaims: ['exp', 'iat', subject],
-      });
+      };
+      const { payload } = await jose.jwtVerify(token, findKey, options).catch(rethrowAsInputError);
       const name = payload[subject];
       if (typeof name !== 'string' || name === '')
         return { problem: `the claim ${subject} of the token is not a name` };
       return { principal: { type: 'User', name }, expiresMs: (payload.exp ?? 0) * 1000 };
     } catch (thrown) {
+      reportIfProgrammingError(thrown);
       return { problem: `the token is not accepted: ${toError(thrown).message}` };
     }
   };

@@ -1,6 +1,6 @@
 import { createCompression } from '@streambus/kafka';
 import { type LogFields, silentLogger } from '@streambus/runtime';
-import { createManualClock } from '@streambus/runtime/testing';
+import { createManualClock, expectProgrammingErrors } from '@streambus/runtime/testing';
 import protobuf from 'protobufjs/minimal.js';
 import { describe, expect, it } from 'vitest';
 import { ClientTelemetry } from './client-telemetry.ts';
@@ -8,13 +8,13 @@ import type { ClientFacts } from './subscriptions.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
-function setUp(subscriptions: Readonly<Record<string, Settings>>) {
+function setUp(subscriptions: Readonly<Record<string, Settings>>, compression = createCompression()) {
   const clock = createManualClock();
   const warnings: LogFields[] = [];
   let wanted = subscriptionsOf(subscriptions);
   const telemetry = new ClientTelemetry({
     clock,
-    compression: createCompression(),
+    compression,
     subscriptions: () => wanted,
     logger: { ...silentLogger, warn: (fields) => void warnings.push(fields) },
   });
@@ -140,6 +140,15 @@ describe('what clients push', () => {
     expect(await pushed(telemetry, client('a'), Uint8Array.of(10, 200))).toBe('INVALID_RECORD');
     expect(warnings).toMatchObject([{ client: '10.0.0.1', clientId: 'a' }]);
     expect(await scrape(telemetry)).toEqual([noneDropped]);
+  });
+
+  it('that meets a bug reports it as a programming error', async () => {
+    using expected = expectProgrammingErrors();
+    const bug = new TypeError('a bug');
+    const compression = Object.assign(createCompression(), { load: () => Promise.reject(bug) });
+    const { telemetry } = setUp({ all: { metrics: '*' } }, compression);
+    await pushed(telemetry, client('a'), metricsData({ name, value: 1 }));
+    expect(expected.errors).toEqual([bug]);
   });
 
   it('is bounded: ten thousand series, the rest is counted', async () => {

@@ -1,7 +1,7 @@
 import { type Compression, type CompressionType, compressionTypes } from '@streambus/kafka';
 import type { ConfigValues } from '@streambus/metadata';
 import type { MetricFamily } from '@streambus/runtime';
-import { type Clock, createTurns, type Logger, toError } from '@streambus/runtime';
+import { type Clock, createTurns, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { ClientInstances, type TelemetryError } from './client-instances.ts';
 import { ClientSeries } from './client-series.ts';
 import { type ClientFacts, type Subscription, subscriptionOf, wants } from './subscriptions.ts';
@@ -111,6 +111,8 @@ export class ClientTelemetry {
       }
       return undefined;
     } catch (thrown) {
+      // protobufjs throws RangeError for a truncated message.
+      if (!(thrown instanceof RangeError)) reportIfProgrammingError(thrown);
       const { client_id: clientId, client_source_address: host } = client;
       const reason = toError(thrown).message;
       logger.warn({ client: host, clientId, reason }, 'cannot read metrics pushed by a client');
