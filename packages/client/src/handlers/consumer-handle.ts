@@ -37,7 +37,7 @@ export interface ConsumerStatus {
   readonly lastError: unknown;
 }
 
-/** A running consumer. As a promise, it resolves when it was closed, and rejects when it cannot continue. */
+/** A running consumer. As a promise, it resolves when it was closed, and rejects when it fails or abandons work. */
 export interface WorkHandle extends Promise<void>, AsyncDisposable {
   /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
   readonly ready: Promise<void>;
