@@ -16,7 +16,7 @@ const roundRobin: PartitionAssigner = ({ cluster }) => ({
     const readers = members
       .map((member) => ({
         id: member.memberId,
-        topics: topicsOf(member),
+        topics: topicsOf(member) ?? topics,
         assignment: Object.create(null) as Assignment,
       }))
       .sort((one, other) => (one.id < other.id ? -1 : 1));
@@ -42,8 +42,9 @@ const roundRobin: PartitionAssigner = ({ cluster }) => ({
   }),
 });
 
-function topicsOf({ memberMetadata }: GroupMember): readonly string[] {
-  return MemberMetadata.decode(memberMetadata)?.topics ?? [];
+/** kafkajs ignores subscriptions, so an assigner that wraps this one may leave them out. */
+function topicsOf({ memberMetadata }: Partial<GroupMember>): readonly string[] | undefined {
+  return memberMetadata?.length ? MemberMetadata.decode(memberMetadata)?.topics : undefined;
 }
 
 /** The built-in partition assigners. */
