@@ -31,7 +31,7 @@ export interface DelayedRecordsFormat {
   readonly holdsRecordsOf: (batch: Uint8Array, producerId: number) => boolean;
   /** Reads a queue. @returns records to append to it, which remove what it has stored for aborted batches */
   readonly findAbortedRecords: (
-    records: Parameters<FindLostDeliveries>[0],
+    records: ReturnType<Parameters<FindLostDeliveries>[0]>,
     isAborted: (
       source: Pick<DeliveredBatch, 'partition' | 'topicId'>,
       offset: number,
@@ -60,16 +60,17 @@ export interface DeliveredBatch {
  * @returns records to append to it, which make it redeliver the records that partitions lack
  */
 export type FindLostDeliveries = (
-  records: AsyncIterable<{
+  read: () => AsyncIterable<{
     readonly key: Uint8Array | null;
     readonly value: Uint8Array | null;
+    readonly offset: number;
     readonly timestampMs: number;
   }>,
   isThere: (batch: DeliveredBatch) => boolean,
   /** Deliveries that had ended before this time are in their partitions. */
   sinceMs: number,
-  /** Called when a later delivery begins or ends. */
-  onChange: (target: Pick<DeliveredBatch, 'partition' | 'topicId'>, timestampMs: number) => void,
+  /** Compaction may have removed a delivery, or its records. It had ended by `endedMs`, at or below `offset`. */
+  onCompacted: (target: Pick<DeliveredBatch, 'partition' | 'topicId'>, endedMs: number, offset: number) => void,
 ) => Promise<readonly RecordInput[]>;
 
 export interface RestoreProgress {

@@ -75,8 +75,8 @@ async function settle(
     correctTime: async (_key, _offset, timeMs) => timeMs,
     savedEnd: async () => savedEnd,
     clockSkewMs: 1,
-    async findLostDeliveries(records, _isThere, _sinceMs, onChange) {
-      for await (const _record of records) onChange(jobs, deliveredMs);
+    async findLostDeliveries(_read, _isThere, _sinceMs, onCompacted) {
+      if (compacted > 0) onCompacted(jobs, deliveredMs, compacted - 1);
       return [];
     },
     holdsRecordsOf: (batch, producerId) => batchIsControl(batch) && producerId === 7,

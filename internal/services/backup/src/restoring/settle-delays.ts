@@ -90,32 +90,27 @@ export async function settleDelays(
     if (partition.topic !== delaysTopicName || partition.log.isEmpty) continue;
     const log = await partition.log.open();
     const sinceMs = completeMs - marginMs;
-    let gapOffset = -1;
     const read = async function* (fromMs: number): AsyncGenerator<StoredOffsetsRecord & { timestampMs: number }> {
-      let nextOffset = log.startOffset;
       for await (const { timestampMs, records } of coordinatorBatches(log, compression, new Set())) {
-        for (const record of records) {
-          if (record.offset > nextOffset) gapOffset = record.offset - 1;
-          nextOffset = record.offset + 1;
-          if (timestampMs >= fromMs) yield { ...record, timestampMs };
-        }
+        if (timestampMs >= fromMs) for (const record of records) yield { ...record, timestampMs };
       }
     };
-    const behind = new Set<RestoredPartition>();
+    const behind = new Map<RestoredPartition, number>();
     const records = await findLostDeliveries(
-      read(Number.NEGATIVE_INFINITY),
+      () => read(Number.NEGATIVE_INFINITY),
       ({ topicId, partition: index, producerId, firstSequence }) => {
         const tail = byKey.get(partitionKey(topicId, index))?.log.transactions;
         return tail === undefined || tail.lastSequence(producerId) >= firstSequence;
       },
       sinceMs,
-      ({ topicId, partition: index }, timestampMs) => {
+      ({ topicId, partition: index }, endedMs, offset) => {
         const target = byKey.get(partitionKey(topicId, index));
-        if (target !== undefined && timestampMs + clockSkewMs > (target.position?.completeMs ?? 0)) behind.add(target);
+        if (target !== undefined && endedMs + clockSkewMs > (target.position?.completeMs ?? 0))
+          behind.set(target, offset);
       },
     );
     // Compaction removes a delivery that has ended, and its records, whether or not their partition is saved.
-    if (behind.size > 0 && gapOffset >= 0 && gapOffset >= (await savedEnd(partition.key))) unproven.push(...behind);
+    for (const [target, offset] of behind) if (offset >= (await savedEnd(partition.key))) unproven.push(target);
     const tombstones = await findAbortedRecords(read(sinceMs), isAborted);
     // The tombstones come last, so that they also remove the records that were just requeued.
     await appendRecords(partition, [...records, ...tombstones], completeMs);

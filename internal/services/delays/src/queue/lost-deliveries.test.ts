@@ -11,19 +11,21 @@ function delivery(firstSequence: number, ...offsets: readonly number[]): RecordI
   return deliveryRecord(target, { producerId: 7, producerEpoch: 0, firstSequence, offsets });
 }
 
+function waiting(offset: number, isThere = true): RecordInput {
+  return waitingRecord(target, { offset, index: 0, dueMs: 5, batch: new Uint8Array(1) }, isThere);
+}
+
 it('records wait again whose delivery has not reached a partition', async () => {
-  const waiting = (offset: number, isThere = true): RecordInput =>
-    waitingRecord(target, { offset, index: 0, dueMs: 5, batch: new Uint8Array(1) }, isThere);
   const records = [0, 1, 2, 3, 4].map((offset) => waiting(offset));
   // The partition has the sequence numbers below 2. One record was refused, and delivered again.
   records.push(delivery(9, 0), delivery(0, 0, 1), waiting(0, false), waiting(1, false));
   records.push(delivery(2, 2, 3), waiting(2, false), waiting(3, false), delivery(4, 4), waiting(4, false));
   const read = records.map(({ key, value }) => ({ key: key as Uint8Array, value: value as Uint8Array | null }));
   async function* log() {
-    yield* read.map((record) => ({ ...record, timestampMs: 0 }));
+    yield* read.map((record, offset) => ({ ...record, offset, timestampMs: 0 }));
   }
   for (const { key, value } of await findLostDeliveries(
-    log(),
+    log,
     ({ firstSequence }) => firstSequence < 2,
     0,
     () => {},
@@ -42,24 +44,73 @@ it('records wait again whose delivery has not reached a partition', async () => 
   expect(open.flatMap((one) => one.delivery.offsets)).toEqual([]);
 });
 
-it.each([
-  { endedMs: 99, returned: [], changes: [] },
-  { endedMs: 100, returned: [0], changes: [100] },
-])('checks an old delivery only if it has ended recently: %o', async ({ endedMs, returned, changes }) => {
-  const stored = ({ key, value }: RecordInput, timestampMs: number) => {
-    return { key: key as Uint8Array, value: value as Uint8Array | null, timestampMs };
-  };
-  async function* log() {
-    yield* [stored(delivery(0, 5), 1), stored(delivery(1, 0), 2), stored(deliveryRecord(target, null), endedMs)];
+/** Examines a queue from time 100 on. Deliveries with a sequence below `savedSequence` have arrived. */
+async function examine(records: readonly [offset: number, timestampMs: number, RecordInput][], savedSequence = 0) {
+  async function* read() {
+    for (const [offset, timestampMs, { key, value }] of records)
+      yield { key: key as Uint8Array, value: value as Uint8Array | null, offset, timestampMs };
   }
-  const seen: number[] = [];
-  const records = await findLostDeliveries(
-    log(),
-    () => false,
+  const compacted: (readonly number[])[] = [];
+  const appended = await findLostDeliveries(
+    read,
+    ({ firstSequence }) => firstSequence < savedSequence,
     100,
-    (_target, timeMs) => seen.push(timeMs),
+    (_target, ...doubt) => compacted.push(doubt),
   );
-  const none = { producerId: -1, producerEpoch: -1, firstSequence: -1, offsets: [] };
-  expect(records).toEqual(returned.map((offset) => deliveryRecord(target, { ...none, returned: [offset] })));
-  expect(seen).toEqual(changes);
+  return { appended, compacted };
+}
+
+const ended = deliveryRecord(target, null);
+const returns = (...returned: number[]): RecordInput =>
+  deliveryRecord(target, { producerId: -1, producerEpoch: -1, firstSequence: -1, offsets: [], returned });
+
+it.each([
+  { endedMs: 99, appended: [] },
+  { endedMs: 100, appended: [returns(0)] },
+])('checks an old delivery only if it has ended recently: $endedMs', async ({ endedMs, appended }) => {
+  const found = await examine([
+    [0, 0, waiting(0, true)],
+    [1, 1, delivery(0, 5)],
+    [2, 2, delivery(1, 0)],
+    [3, endedMs, ended],
+  ]);
+  expect(found).toEqual({ appended, compacted: [] });
+});
+
+it.each([
+  { savedSequence: 0, appended: [returns(5, 6)], compacted: [[101, 4]] },
+  { savedSequence: 1, appended: [returns(6)], compacted: [] },
+  { savedSequence: 2, appended: [], compacted: [] },
+])('reports a gap unless a later delivery has arrived: $savedSequence', async ({ savedSequence, ...expected }) => {
+  const found = await examine(
+    [
+      [5, 100, waiting(5, true)],
+      [6, 100, waiting(6, true)],
+      [7, 101, delivery(0, 5)],
+      [8, 102, delivery(1, 6)],
+      [9, 103, ended],
+    ],
+    savedSequence,
+  );
+  expect(found).toEqual(expected);
+});
+
+it('reports a gap between the last delivery that has arrived and its tombstone', async () => {
+  const found = await examine(
+    [
+      [0, 100, delivery(0, 0)],
+      [4, 101, ended],
+    ],
+    1,
+  );
+  expect(found).toEqual({ appended: [], compacted: [[101, 3]] });
+});
+
+it('reports a lost delivery whose records are gone, however old their offsets are', async () => {
+  const found = await examine([
+    [1, 0, ended],
+    [2, 100, delivery(0, 0)],
+    [3, 101, ended],
+  ]);
+  expect(found.compacted).toEqual([[101, Infinity]]);
 });
