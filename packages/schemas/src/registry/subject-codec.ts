@@ -290,10 +290,11 @@ function toFailure(url: string, { ok, status }: Response, body: unknown): Error 
 }
 
 function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: SubjectOptions): Ask {
-  const addresses = [registry ?? []].flat().map(splitCredentials);
+  const targets = new Set([registry ?? []].flat().map(splitCredentials));
   return async (path, isExpected = isSchemaResponse) => {
     const failures: Failure[] = [];
-    for (const { address, authorization } of addresses) {
+    for (const target of [...targets]) {
+      const { address, authorization } = target;
       const request = new AbortController();
       const timer = nodeClock.setTimer(timeoutMs, () => request.abort(new Error(`no response in ${timeoutMs} ms`)));
       try {
@@ -309,6 +310,9 @@ function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: S
         // Another address would return the same client error, but it may have a schema that this one has not read yet.
         if (body !== undefined && !response.ok && response.status < 500 && response.status !== 404) break;
       } catch (thrown) {
+        // Tried last from now on, so that a silent address costs one timeout instead of one per lookup.
+        targets.delete(target);
+        targets.add(target);
         const isUrl = URL.canParse(address) && /^https?:/i.test(address);
         const problem = isUrl ? 'does not respond' : 'is not a URL such as http://localhost:9092';
         failures.push(Object.assign(new Error(`${address} ${problem}`, { cause: thrown }), { retriable: true }));

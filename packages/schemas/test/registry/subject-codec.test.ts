@@ -40,6 +40,17 @@ it.each<[string, RequestListener]>([
   });
 });
 
+it('asks an address last once it has failed to respond', async () => {
+  let requests = 0;
+  const broken = await listen(({ socket }) => {
+    requests++;
+    socket.destroy();
+  });
+  const codec = fromSubject({ registry: [broken, await startRegistry()] });
+  for (const topic of ['orders', 'refunds']) await codec.encode({}, { topic, part: 'value' });
+  expect(requests).toBe(1);
+});
+
 it('authenticates with the credentials in the URL, and keeps them out of errors', async () => {
   const expected = `Basic ${Buffer.from('ann:sé@cret').toString('base64')}`;
   const address = await listen(({ headers }, response) => {
