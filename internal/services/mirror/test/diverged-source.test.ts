@@ -110,6 +110,44 @@ it('does not move a group in a partition whose last batch did not fit into a res
   expect(await standby.client.admin.groupOffsets('wide')).toEqual([]);
 });
 
+it('notices a source that was replaced while a throttled copy sent no requests', async () => {
+  using folder = makeFolder();
+  const [data, snapshot] = [join(folder.path, 'data'), join(folder.path, 'snapshot')];
+  await using standby = await start(join(folder.path, 'standby'));
+  await using client = await connectClient(standby.bootstrap);
+  const mirror = mirrorCalls(client, 'slow');
+  const throttle = (value: string) => {
+    const configs = [{ name: 'mirror.throttled.rate', configOperation: 0, value }];
+    const resources = [{ resourceType: 4, resourceName: '', configs }];
+    return client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
+  };
+  {
+    await using source = await start(data);
+    await source.client.admin.createTopic('slow', { partitions: 1 });
+  }
+  cpSync(data, snapshot, { recursive: true });
+  let port: number;
+  {
+    await using source = await start(data);
+    port = source.port;
+    // Each record fills a response, and the first one uses up this limit for days.
+    await source.send('slow', 'x'.repeat(600_000), 'x'.repeat(600_000));
+    await throttle('1');
+    await mirror.create(source.bootstrap, 'slow', { groups: 'slow' });
+    await mirror.whenMissing('slow-0: offsets 1 to 1 are not copied');
+  }
+  {
+    await using unreachable = await start(snapshot);
+    await unreachable.send('slow', 'new 1', 'new 2');
+    await unreachable.client.admin.setGroupOffsets('slow', [{ topic: 'slow', partition: 0, offset: 2 }]);
+  }
+  await using _ = await start(snapshot, port);
+  await expect.poll(mirror.missing).toContainEqual(expect.stringContaining('slow-0 may have other records'));
+  expect(await standby.client.admin.groupOffsets('slow')).toEqual([]);
+  await throttle('-1');
+  await expect.poll(mirror.missing).toContainEqual(lostRecords);
+});
+
 it('does not resume when the source has deleted the records that differ', async () => {
   using folder = makeFolder();
   const { mirror, snapshot, port } = await copyBeyondSnapshot(folder.path, 'resumed');

@@ -78,6 +78,8 @@ async function newCopy() {
       }
     },
   };
+  // A copy takes no response until it has read its last batch.
+  await clock.advance(0);
   return world;
 }
 

@@ -5,6 +5,7 @@ import {
   type MetadataState,
   type Topic,
 } from '@streambus/metadata';
+import { uncomparedProblem } from '../copying/divergence-check.ts';
 import { copiedRulesKey, type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
 import { uncoveredPatterns } from '../definition/name-patterns.ts';
 import type { DescribedPartition, MirrorDependencies, Missing } from '../ports/dependencies.ts';
@@ -109,6 +110,8 @@ function comparePartition(
     source === undefined
       ? compareEnds(where, endOffset, here.sourceEndOffset)
       : compareWithSource(where, endOffset, source);
+  // That is true of every partition while the source cannot be read.
+  if (source === undefined && here.problem === uncomparedProblem) return found;
   if (here.problem !== '') return [difference('partition', here.problem, where), ...found];
   const sourceEnd = source?.endOffsets.get(`${topic}-${partition}`) ?? endOffset;
   // The leader notices this only with its next fetch. The source may have got other records at the lost offsets.

@@ -4,6 +4,10 @@ import { isOtherBatch, isSameBatch, type LastBatch, readLastBatch } from './last
 /** Begins the problem of a partition whose offsets refer to other records in the source cluster. */
 export const divergedProblem = 'the source cluster has lost records';
 
+/** The problem of a partition that is behind, until it has compared its last batch after an outage. */
+export const uncomparedProblem =
+  'its last batch has not been compared again since the source partition was unavailable';
+
 /**
  * Detects that a source partition has lost records that were copied, by its leader epochs and by the last copied batch.
  * Leader epochs do not reveal every loss: a source that is restored from a disk snapshot repeats them, and so does a
@@ -43,16 +47,17 @@ export class DivergenceCheck {
 
   /** Sets {@link lastBatch}. @throws PartitionError */
   async loadLastBatch(): Promise<void> {
-    this.#lastBatch = await readLastBatch(this.#partition);
+    const partition = this.#partition;
+    // Only replicated records can be read, and an earlier batch proves nothing about later ones.
+    if (partition.highWatermark < partition.logEndOffset) await partition.whenAcknowledged(partition.logEndOffset);
+    this.#lastBatch = await readLastBatch(partition);
   }
 
   /** Whether fetched records, which start at the last batch if there is one, contradict the copy. */
   differs(records: Uint8Array | null): boolean {
     const last = this.#lastBatch;
     if (last === undefined || records === null) return this.isDiverged;
-    if (!this.isDiverged) return isOtherBatch(last, records);
-    // The high watermark of a new leader can lag, and a batch before the last one proves nothing.
-    return last.offset + 1 < this.#partition.logEndOffset || !isSameBatch(last, records);
+    return this.isDiverged ? !isSameBatch(last, records) : isOtherBatch(last, records);
   }
 
   /**

@@ -64,10 +64,12 @@ it('tells another batch of a compacted topic from one that compaction has change
   }
 });
 
-it('reads a last batch that is only in the remote storage, and does not take a failure there for its absence', async () => {
+it('reads a last batch that is only in the remote storage, and takes no failed read for its absence', async () => {
   const offsets = { earliestOffset: 0, logStartOffset: 1, highWatermark: 1, settings: {} };
   const remote = { ...offsets, read: async () => ({ chunks: [encodeRecordBatch([{ value: 'old' }])] }) };
   expect(await readLastBatch(remote as never)).toMatchObject({ offset: 0 });
   const error = new PartitionError('PARTITION_STORAGE_FAILED', 'the bucket is unavailable');
-  await expect(readLastBatch({ ...offsets, read: () => Promise.reject(error) } as never)).rejects.toBe(error);
+  const failing = { ...offsets, read: () => Promise.reject(error) };
+  await expect(readLastBatch(failing as never)).rejects.toBe(error);
+  await expect(readLastBatch({ ...failing, logStartOffset: 0 } as never)).rejects.toBe(error);
 });

@@ -11,7 +11,7 @@ import {
   batchProducerId,
   batchRecordCount,
 } from '@streambus/kafka';
-import { type Partition, PartitionError } from '@streambus/replication';
+import type { Partition } from '@streambus/replication';
 
 /** The last copied batch, used to detect that the source partition has lost records and received different ones. */
 export interface LastBatch {
@@ -25,33 +25,27 @@ export interface LastBatch {
 
 /**
  * Reads the last batch of a copy; undefined if there is none.
- * @throws PartitionError if it is only in the remote storage, and cannot be read there
+ * @throws PartitionError if it cannot be read
  */
 export async function readLastBatch(partition: Partition): Promise<LastBatch | undefined> {
   const { highWatermark: endOffset, earliestOffset, settings } = partition;
   if (endOffset <= earliestOffset) return undefined;
   const offset = endOffset - 1;
-  try {
-    const { chunks } = await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true });
-    const [batch] = chunks;
-    // An empty batch fills offsets that are absent in the source cluster.
-    if (batch === undefined || batchRecordCount(batch) === 0) return undefined;
-    const compacted = {
-      origin: originOf(batch),
-      isOriginal: isOriginal(batch),
-      isTransactional: batchIsTransactional(batch),
-    };
-    return {
-      offset,
-      crc: batchCrc(batch),
-      timestampMs: batchMaxTimestamp(batch),
-      ...(settings.compacted && { compacted }),
-    };
-  } catch (thrown) {
-    const isRemote = offset >= partition.earliestOffset && offset < partition.logStartOffset;
-    if (thrown instanceof PartitionError && !isRemote) return undefined;
-    throw thrown;
-  }
+  const { chunks } = await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true });
+  const [batch] = chunks;
+  // An empty batch fills offsets that are absent in the source cluster.
+  if (batch === undefined || batchRecordCount(batch) === 0) return undefined;
+  const compacted = {
+    origin: originOf(batch),
+    isOriginal: isOriginal(batch),
+    isTransactional: batchIsTransactional(batch),
+  };
+  return {
+    offset,
+    crc: batchCrc(batch),
+    timestampMs: batchMaxTimestamp(batch),
+    ...(settings.compacted && { compacted }),
+  };
 }
 
 /** Whether the source cluster has another batch at the same offset. */

@@ -56,6 +56,8 @@ export class PartitionCopy {
   /** The copy has passed the offsets of the markers of all transactions that begin before this one. */
   #endedBefore = 0;
   #isWritingNotes = false;
+  /** The connection of the last response. If it closes between two fetches, no request fails. */
+  #connection: FetchedPartition['connection'] | undefined;
   readonly #notes: PartitionNotes;
   readonly #divergence: DivergenceCheck;
   readonly #tombstones: TombstoneCheck;
@@ -102,6 +104,7 @@ export class PartitionCopy {
 
   /** Compares the last batch again, since the source partition may come back with another log. */
   noteOutage(): void {
+    this.#connection = undefined;
     if (this.#divergence.isDiverged) return;
     this.#divergence.noteOutage();
     if (this.#isOpen && this.#divergence.lastBatch === undefined) void this.#open();
@@ -153,8 +156,9 @@ export class PartitionCopy {
     return `the source cluster removed the marker of the transaction at offset ${firstOffset} before it was copied, so read_committed consumers wait there until the mirror is stopped; delete ${this.partition.topic} here to copy it again`;
   }
 
-  /** Also repeats a failed read of the last batch when its backoff has passed. */
+  /** Also notices a closed connection, and repeats a failed read of the last batch when its backoff has passed. */
   isReady(nowMs: number): boolean {
+    if (this.#connection?.isClosed) this.noteOutage();
     if (this.#hasOpenFailed && this.#retryAtMs <= nowMs) void this.#open();
     return this.#isOpen && !this.#isWritingNotes && this.#pendingBytes < maxPendingBytes && this.#retryAtMs <= nowMs;
   }
@@ -177,6 +181,9 @@ export class PartitionCopy {
    */
   take(response: FetchedPartition, askedMs: number, isFirst: boolean, retentionMs?: number): NextStep {
     const { errorCode, records, lastStableOffset, highWatermark, divergingEpoch } = response;
+    // The request is older than an outage, and the last batch is still being read.
+    if (!this.#isOpen) return 'fetch';
+    this.#connection = response.connection;
     if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) return 'find ends';
     if (errorCode !== 0) {
       this.#noteError(errorCode);
@@ -187,7 +194,7 @@ export class PartitionCopy {
       return 'fetch';
     }
     this.#stableOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
-    if (!this.#clearDoubt(records, askedMs, isFirst)) return 'fetch';
+    if (!this.#clearDoubt(response, askedMs, isFirst)) return 'fetch';
     this.#sourceEndOffset = Math.max(highWatermark, lastStableOffset);
     this.inflow.noteEnd(this.#stableOffset, askedMs);
     const wasEmpty = this.partition.logEndOffset === 0;
@@ -213,9 +220,11 @@ export class PartitionCopy {
   }
 
   /** @returns whether the copy can continue; otherwise another fetch is needed first */
-  #clearDoubt(records: Uint8Array | null, askedMs: number, isFirst: boolean): boolean {
-    // The last batch may not fit into a response, or be late from remote storage. Its absence then proves no agreement.
-    if (this.#divergence.lastBatch !== undefined && !records?.length && !(isFirst && this.isCaughtUp)) {
+  #clearDoubt({ records, highWatermark }: FetchedPartition, askedMs: number, isFirst: boolean): boolean {
+    // The last batch may not fit into a response, be late from remote storage, or lie after an open transaction. Its
+    // absence then proves no agreement.
+    const isHeldBack = this.#stableOffset < Math.min(highWatermark, this.partition.logEndOffset);
+    if (this.#divergence.lastBatch !== undefined && !records?.length && (!isFirst || !this.isCaughtUp || isHeldBack)) {
       if (isFirst) this.#noteSilence(askedMs);
       return false;
     }

@@ -1,7 +1,7 @@
 import { protocolError } from '@streambus/client/parts';
 import { isBeforeTruncation } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
-import { divergedProblem } from '../copying/divergence-check.ts';
+import { divergedProblem, uncomparedProblem } from '../copying/divergence-check.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
 import type { DescribedPartition, MirrorDependencies, MirrorReport, OffsetToCommit } from '../ports/dependencies.ts';
@@ -175,5 +175,6 @@ function offsetToCommit(there: OffsetToCommit, present: number, end: number): Of
 
 /** The leader of a running copy reports no end offset of the source until it has compared its last batch. */
 function matchesSource({ state, sourceEndOffset, problem }: DescribedPartition): boolean {
-  return !problem.includes(divergedProblem) && (sourceEndOffset >= 0 || state === 'paused');
+  const isInDoubt = problem.includes(divergedProblem) || problem.includes(uncomparedProblem);
+  return !isInDoubt && (sourceEndOffset >= 0 || state === 'paused');
 }

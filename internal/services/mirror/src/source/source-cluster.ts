@@ -59,7 +59,9 @@ export interface PartitionToFetch {
 }
 
 /** The response for one partition. */
-export type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
+export type FetchedPartition = FetchResponse['responses'][number]['partitions'][number] & {
+  readonly connection: { readonly isClosed: boolean };
+};
 
 /** The settings of a topic in the source cluster. */
 export interface SourceSettings {
@@ -220,12 +222,13 @@ export class SourceCluster {
     // Below the last stable offset every transaction is decided, so a stop knows how to end those that are open here.
     const request = { maxWaitMs, minBytes: 1, maxBytes, isolationLevel: 1, topics, forgottenTopicsData: [] };
     const limits = hasIds ? {} : { maxVersion: lastFetchWithNames };
+    const connection = await this.link.connect({ broker }, this.#lane);
     const response = await this.link.call({ broker }, apis.fetch, request, { lane: this.#lane, ...limits });
     if (response.errorCode !== 0) throw protocolError('cannot read records', response.errorCode);
     const found = new Map<string, FetchedPartition>();
     for (const { topic, topicId, partitions: responses } of response.responses) {
       const name = topic === '' ? this.link.view.nameOf(topicId) : topic;
-      for (const one of responses) found.set(`${one.partitionIndex} ${name}`, one);
+      for (const one of responses) found.set(`${one.partitionIndex} ${name}`, { ...one, connection });
     }
     return partitions.map(({ topic, partition }) => found.get(`${partition} ${topic}`));
   }
