@@ -324,6 +324,20 @@ describe('consume ends', () => {
     const { code, stdout } = await run(['consume', 'quiet', '--from-beginning', '--timeout-ms', '3000']);
     expect([code, stdout]).toEqual([0, 'one\n']);
   });
+
+  it('with an error when --timeout-ms expires before the end of --exit-on-end', async () => {
+    await send('unreached', 'one\n');
+    const { code, stderr } = await run([
+      'consume',
+      'unreached',
+      '--group',
+      'late',
+      '--exit-on-end',
+      '--timeout-ms',
+      '1',
+    ]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('the end was not reached')]);
+  });
 });
 
 describe('names', () => {

@@ -91,7 +91,11 @@ export function define(command: Command, context: CliContext): void {
     .option('--partition <N>', 'read one partition only', onlyOnce(countOption(0, 2_147_483_647)))
     .option('--group <GROUP>', 'read as a member of this consumer group', groupOption)
     .option('--max-messages <N>', 'exit after this many records', countOption(1))
-    .option('--timeout-ms <N>', 'exit when no record arrives for this many milliseconds', countOption(1, 2_147_483_647))
+    .option(
+      '--timeout-ms <N>',
+      'exit when no record arrives for this many milliseconds; a failure with --exit-on-end',
+      countOption(1, 2_147_483_647),
+    )
     .option('--exit-on-end', 'exit at the end of the topic as it was when the command started')
     .addOption(
       new Option('--isolation-level <LEVEL>', 'whether records of open and aborted transactions are printed')
@@ -255,7 +259,7 @@ function lastRecordsOf(topic: string, connection: ClientConnection): StartDepend
 async function copy(
   { source, decoder }: { readonly source: RecordSource; readonly decoder: RecordDecoder | undefined },
   output: RecordOutput,
-  { maxMessages = Number.POSITIVE_INFINITY, timeoutMs, filter = () => true }: ConsumeOptions,
+  { maxMessages = Number.POSITIVE_INFINITY, timeoutMs, exitOnEnd, filter = () => true }: ConsumeOptions,
   context: CliContext,
   onWritten: (records: number, bytes: number) => void,
 ): Promise<void> {
@@ -263,7 +267,9 @@ async function copy(
   while (left > 0) {
     const next = source.next();
     const records = await (timeoutMs === undefined ? next : within(next, timeoutMs, context));
-    if (records === undefined) return;
+    if (records === timedOut && exitOnEnd === true)
+      throw new Error(`no record arrived for ${timeoutMs} ms (--timeout-ms), and the end was not reached`);
+    if (records === undefined || records === timedOut) return;
     const shown = decoder === undefined ? records : await decoder.decode(records);
     const matching = shown.filter(filter).slice(0, left);
     const bytes = matching.length === 0 ? 0 : await output(matching);
@@ -276,14 +282,15 @@ async function copy(
   }
 }
 
-/** Resolves with undefined when it takes too long. */
+const timedOut = Symbol('timed out');
+
 async function within<Value>(
   value: Promise<Value>,
   timeoutMs: number,
   { clock }: CliContext,
-): Promise<Value | undefined> {
-  const late = Promise.withResolvers<undefined>();
-  const timer = clock.setTimer(timeoutMs, () => late.resolve(undefined));
+): Promise<Value | typeof timedOut> {
+  const late = Promise.withResolvers<typeof timedOut>();
+  const timer = clock.setTimer(timeoutMs, () => late.resolve(timedOut));
   try {
     return await Promise.race([value, late.promise]);
   } finally {
