@@ -169,5 +169,8 @@ export async function requireAbsent(
 }
 
 function inTheWay(reasons: readonly string[]): Refusal {
-  return new Refusal('TOPIC_ALREADY_EXISTS', `topics exist in this cluster: ${nameSome(reasons)}; name others`);
+  return new Refusal(
+    'TOPIC_ALREADY_EXISTS',
+    `topics exist in this cluster: ${nameSome(reasons)}. Other topics can be mirrored without them`,
+  );
 }
