@@ -86,7 +86,8 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   const cast = new Cast(stage);
   const busy = (): string => cast.busy.map(({ process, doing }) => `${process.name}: ${doing}`).join('; ');
   const nemeses = sites.map((site) => createNemesis(stage, site, cast));
-  await complete(stage, () => cast.ledger.topics.length > 0, busy);
+  // No deadline applies yet: an operator who keeps restarting all brokers can delay the first topic indefinitely.
+  await world.runUntil(() => cast.ledger.topics.length > 0, world.nowUs + completeWithinUs);
   for (const nemesis of nemeses) nemesis.start();
   for (let leftMs = traits.breakMs; leftMs > 0; ) {
     const stepMs = 1 + random.below(traits.faultEveryMs);
