@@ -1,7 +1,8 @@
-import { ClusterLink, nodePorts } from '@streambus/client/parts';
+import { nodePorts } from '@streambus/client/parts';
 import { connectionOf, type MirrorDefinition } from '../definition/mirror-definition.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import { SourceCluster } from './source-cluster.ts';
+import { SourceLink } from './source-link.ts';
 
 /** Connects to the cluster of a mirror. Returns at once. @throws ClientError `CLIENT_INVALID` */
 export function openSource(
@@ -9,5 +10,5 @@ export function openSource(
   { clock, random, logger }: Pick<MirrorDependencies, 'clock' | 'random' | 'logger'>,
 ): SourceCluster {
   const { brokers, client } = connectionOf(definition);
-  return new SourceCluster(new ClusterLink(brokers, client, { ...nodePorts(client.tls, logger), clock, random }));
+  return new SourceCluster(new SourceLink(brokers, client, { ...nodePorts(client.tls, logger), clock, random }));
 }
