@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import {
@@ -54,6 +54,8 @@ it('does not count records as copied that the remote storage of the target canno
     renameSync(bucket, `${bucket}-unmounted`);
     expect(await target.mirror.missing()).toEqual([unconfirmed]);
     expect(await target.mirror.stop()).toMatchObject({ isStopped: false });
+    // An upload that was in flight may have created the directory again. A mount would hide its files.
+    rmSync(bucket, { recursive: true, force: true });
     renameSync(`${bucket}-unmounted`, bucket);
   }
   {
