@@ -1,6 +1,6 @@
 import { connect } from '@streambus/client';
 import { apis, consumerProtocolAssignment, encodeMessage } from '@streambus/kafka';
-import { createTopic, produceValues, useBroker } from '@streambus-testing/broker';
+import { createTopic, produceValues, useBroker, valuesFrom } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { endOffsetOf, initProducer, mirrorCalls } from './mirror-calls.ts';
 
@@ -87,4 +87,17 @@ it('truncates nothing while consumers may have read the records, and ignores tho
   await leaveClassic();
   await expect.poll(() => back.stop()).toMatchObject({ isStopped: true });
   expect(await client.admin.groupOffsets('shop-new')).toMatchObject([{ offset: 1 }]);
+});
+
+it('says that a stop before the truncation has copied nothing', async () => {
+  await failOver('carts');
+  await produceValues(first.client, 'carts', ['a', 'b']);
+  await produceValues(second.client, 'carts', ['new']);
+  await joinConsumerGroup('carts');
+  const back = mirrorCalls(first.client, 'carts');
+  await back.create(second.broker.bootstrap, 'carts', { truncate: 'true' });
+  await back.succeed('pause');
+  const { missing } = await back.stop({ acceptLoss: true });
+  expect(missing?.at(-1)?.message).toContain('carts: its failback has not begun');
+  expect(await valuesFrom(first.client, 'carts')).toEqual(['copied', 'a', 'b']);
 });

@@ -4,6 +4,7 @@ import {
   type CopiedOffsets,
   copiedOffsetsOf,
   formatCopiedOffsets,
+  isBeforeTruncation,
   isReturning,
   submitEach,
   type Topic,
@@ -81,7 +82,7 @@ export async function stopTopics(
   const { verdict: before, isCatchingUp } = await catchUp(dependencies, comparison, acceptLoss);
   if (before.missing.length > 0 && !acceptLoss) return refuse(before, isCatchingUp);
 
-  const unfinished = comparison.topics.filter(({ configs }) => isReturning(configs)).map(unfinishedFailback);
+  const unfinished = comparison.topics.flatMap(unfinishedFailback);
   if (isWhole) await changeState(dependencies, name, 'active', 'stopping');
   await configure(dependencies, comparison.topics, () => [markStopping]);
   const { topics } = comparison;
@@ -112,9 +113,15 @@ function unmatched({ store }: Dependencies, mirror: string, patterns: readonly s
   return patterns.filter((pattern) => pattern !== '' && !names.some(createTopicFilter(pattern)));
 }
 
-function unfinishedFailback({ name: topic }: Topic): Difference {
+function unfinishedFailback({ name: topic, configs }: Topic): readonly Difference[] {
+  // Its own records stand at the offsets of the source's, so a comparison of end offsets understates the loss.
+  if (isBeforeTruncation(configs)) {
+    const text = 'its failback has not begun, so it keeps its own records and lacks all new ones of the source cluster';
+    return [difference('topic', text, { topic })];
+  }
+  if (!isReturning(configs)) return [];
   const text = 'its failback is not finished, so groups that have read truncated records may skip new ones; reset them';
-  return difference('groups', text, { topic });
+  return [difference('groups', text, { topic })];
 }
 
 /** Compares until nothing is missing, or waiting does not help. */

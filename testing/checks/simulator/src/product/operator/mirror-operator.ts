@@ -203,6 +203,8 @@ export class MirrorOperator {
   async #adopt(copy: Copy, report: string): Promise<void> {
     const program = this.#program;
     const { site, name, topicId, source, partitions } = copy;
+    // It was not truncated, so it is no copy.
+    if (report.includes(`${name}: its failback has not begun`)) return await deleteTopic(program, copy);
     const topic: Topic = {
       ...source,
       site,
