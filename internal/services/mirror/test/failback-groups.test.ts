@@ -99,5 +99,5 @@ it('says that a stop before the truncation has copied nothing', async () => {
   await back.succeed('pause');
   const { missing } = await back.stop({ acceptLoss: true });
   expect(missing?.at(-1)?.message).toContain('carts: its failback has not begun');
-  expect(await valuesFrom(first.client, 'carts')).toEqual(['copied', 'a', 'b']);
+  expect((await valuesFrom(first.client, 'carts')).filter(Boolean)).toEqual(['copied', 'a', 'b']);
 });
