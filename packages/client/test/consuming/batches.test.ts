@@ -39,6 +39,8 @@ it('waits for a batch to fill, and commits only what the handler has had', async
   for (const record of numbered(4)) await cluster.send(name, record);
   await expect.poll(() => consumer.status().partitions).toMatchObject([{ offset: 3, lag: 1 }]);
   expect(sizes).toEqual([3]);
+  // The skipped hour can end the membership, and the group would then read uncommitted records again.
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 3 });
   await expect.poll(clock.skipping(3_600_000, () => sizes)).toEqual([3, 1]);
   await cluster.send(name, { value: 'collected' });
   await expect.poll(() => consumer.status().lag).toBe(1);

@@ -125,7 +125,11 @@ it('does not repeat the seek of an aborted transaction in a new topic of the sam
   await other.sendAll(name, [{ value: 'old' }, { value: 'old' }, { value: 'old' }]);
   const [entered, recreated] = [defer<void>(), defer<void>()];
   const seen: string[] = [];
-  const onAssigned = (): void => consumer.seek({ topic: name, partition: 0 }, 2);
+  let assignments = 0;
+  // Apache Kafka assigns the recreated topic again.
+  const onAssigned = (): void => {
+    if (++assignments === 1) consumer.seek({ topic: name, partition: 0 }, 2);
+  };
   const aborted = defer<void>();
   const onError = (): void => {
     interceptor.off(apis.listOffsets);
