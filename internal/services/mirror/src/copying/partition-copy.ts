@@ -112,7 +112,8 @@ export class PartitionCopy {
 
   /** Whether {@link sourceEndOffset} is from before an outage of the source partition. */
   get isInterrupted(): boolean {
-    return this.#divergence.isInterrupted;
+    // A throttled fetch loop sleeps, and may not have noticed the closed connection yet.
+    return this.#divergence.isInterrupted || this.#connection?.isClosed === true;
   }
 
   get fetchOffset(): number {
