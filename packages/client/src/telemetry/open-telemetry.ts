@@ -110,11 +110,9 @@ export class OpenTelemetry {
   async process<Result>({ group, records, attempt }: HandlerCall, handler: () => Promise<Result>): Promise<Result> {
     const [first] = records;
     if (first === undefined) return handler();
-    const isSingle = records.length === 1;
-    // Extraction costs more than reading a small record, even without an SDK.
-    const carriers = isSingle ? records : records.slice(0, maxLinks).filter(hasHeaders);
-    const contexts = carriers.map((record) => this.#extract(record));
+    const contexts = records.slice(0, maxLinks).map((record) => this.#extract(record));
     const origins = contexts.flatMap((context) => this.#api.trace.getSpanContext(context) ?? []);
+    const isSingle = records.length === 1;
     const attributes = {
       'messaging.consumer.group.name': group,
       ...(records.every(({ topic }) => topic === first.topic) && destination(first.topic)),
@@ -207,11 +205,6 @@ export class OpenTelemetry {
     const byName = Object.fromEntries(listed.map(({ key, value }) => [key, value]));
     return this.#api.trace.getSpanContext(this.#extract({ header, headers: byName }));
   }
-}
-
-function hasHeaders({ headers }: HeaderSource): boolean {
-  for (const _name in headers) return true;
-  return false;
 }
 
 function destination(topic: string): Attributes {
