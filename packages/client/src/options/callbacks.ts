@@ -75,3 +75,8 @@ export function guardLogger(logger: Logger, bound?: LogFields): Logger {
     child: (fields) => guardLogger(logger, { ...bound, ...fields }),
   };
 }
+
+/** Whether a callback has thrown a value with `retriable: true`. It may throw anything. */
+export function isMarkedRetriable(thrown: unknown): boolean {
+  return (thrown as { readonly retriable?: unknown } | null | undefined)?.retriable === true;
+}

@@ -1,6 +1,6 @@
 import type { RecordHeader } from '@streambus/kafka';
 import { ClientError } from '../errors/client-error.ts';
-import { isThenable, messageOf } from '../options/callbacks.ts';
+import { isMarkedRetriable, isThenable, messageOf } from '../options/callbacks.ts';
 import type { AnyCodec, OutputOf } from '../topics/codec.ts';
 import { raw } from '../topics/codecs.ts';
 import type { TopicSelector } from '../topics/subscription.ts';
@@ -159,7 +159,7 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
     const place = `the record at offset ${this.offset} of partition ${this.partition} of ${this.topic}`;
     const error = new ClientError('CLIENT_SCHEMA', `the ${part} of ${place} is not valid: ${messageOf(cause)}`, {
       cause,
-      retriable: (cause as { readonly retriable?: unknown } | null | undefined)?.retriable === true,
+      retriable: isMarkedRetriable(cause),
     });
     this.#isDecoded = false;
     this.#errors ??= new Map();

@@ -1,7 +1,7 @@
 import { toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
-import { isThenable } from '../options/callbacks.ts';
+import { isMarkedRetriable, isThenable } from '../options/callbacks.ts';
 import { type Content, copyRecord, detachRecord, type OutgoingRecord } from '../records/outgoing-record.ts';
 import type { AnyCodec } from './codec.ts';
 import type { Topic } from './topic.ts';
@@ -45,8 +45,7 @@ function encodePart(
   const explain = (thrown: unknown): never => {
     // The value may be valid: a codec also fails if it cannot get its schema.
     const message = `the ${part} of a record for ${topic.name} cannot be encoded: ${toError(thrown).message}`;
-    const retriable = (thrown as { readonly retriable?: unknown } | null | undefined)?.retriable === true;
-    throw new ClientError('CLIENT_SCHEMA', message, { cause: thrown, retriable });
+    throw new ClientError('CLIENT_SCHEMA', message, { cause: thrown, retriable: isMarkedRetriable(thrown) });
   };
   try {
     const encoded = topic[part].encode(value, { topic: topic.name, part });
