@@ -18,7 +18,7 @@ interface ReadRecord {
 /** Identifies the batch of a delivery in its target partition. */
 export type DeliveredBatch = TargetPartition & Pick<StoredDelivery, 'firstSequence' | 'producerId'>;
 
-/** What a queue shows about its deliveries to one partition. */
+/** The deliveries of a queue to one partition. */
 interface History {
   readonly target: TargetPartition;
   /** The offsets of the records that the partition lacks. */
