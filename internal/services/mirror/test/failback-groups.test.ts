@@ -101,3 +101,19 @@ it('says that a stop before the truncation has copied nothing', async () => {
   expect(missing?.at(-1)?.message).toContain('carts: its failback has not begun');
   expect((await valuesFrom(first.client, 'carts')).filter(Boolean)).toEqual(['copied', 'a', 'b']);
 });
+
+it("moves no group past the topic's own records when a stop cancels the failback", async () => {
+  await failOver('offers');
+  await produceValues(first.client, 'offers', ['a', 'b', 'c']);
+  await produceValues(second.client, 'offers', ['new 1', 'new 2']);
+  await using here = connect(first.broker.bootstrap);
+  await using there = connect(second.broker.bootstrap);
+  await here.admin.setGroupOffsets('pricing', [{ topic: 'offers', partition: 0, offset: 1 }]);
+  await there.admin.setGroupOffsets('pricing', [{ topic: 'offers', partition: 0, offset: 4 }]);
+  await joinConsumerGroup('offers');
+  const back = mirrorCalls(first.client, 'offers');
+  await back.create(second.broker.bootstrap, 'offers', { truncate: 'true', groups: 'pricing' });
+  const { missing } = await back.stop({ acceptLoss: true });
+  expect(missing?.at(-1)?.message).toContain('offers: its failback has not begun');
+  expect(await here.admin.groupOffsets('pricing')).toMatchObject([{ offset: 1 }]);
+});

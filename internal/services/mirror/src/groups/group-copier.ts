@@ -1,5 +1,4 @@
 import { protocolError } from '@streambus/client/parts';
-import { isBeforeTruncation } from '@streambus/metadata';
 import { mapLimited } from '@streambus/runtime';
 import { divergedProblem, uncomparedProblem } from '../copying/divergence-check.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
@@ -8,7 +7,7 @@ import type { DescribedPartition, MirrorDependencies, MirrorReport, OffsetToComm
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { isGroupDenied, readGroups, type SourceGroup } from '../source/source-groups.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
-import { topicMarks } from '../topics/topic-marks.ts';
+import { isUntruncated, topicMarks } from '../topics/topic-marks.ts';
 
 const maxConcurrent = 20;
 /** A group id can be as long as the longest protocol string, so it is truncated in messages. */
@@ -74,7 +73,7 @@ export class GroupCopier {
       const topic = store.state.topics.get(name);
       if (topic?.configs.get(topicMarks.name) !== this.#definition.name) return false;
       // The offsets refer to other records if the topic was recreated there, or still has its own records here.
-      if (isBeforeTruncation(topic.configs)) return false;
+      if (isUntruncated(topic.configs)) return false;
       const id = topic.configs.get(topicMarks.topicId) ?? '';
       if (identityProblem({ name, id }, this.#source.topics.get(name)) !== undefined) return false;
       return topic.partitions[partition] !== undefined && (selected.size === 0 || selected.has(name));

@@ -4,7 +4,6 @@ import {
   type CopiedOffsets,
   copiedOffsetsOf,
   formatCopiedOffsets,
-  isBeforeTruncation,
   isReturning,
   submitEach,
   type Topic,
@@ -14,7 +13,7 @@ import { type Difference, difference } from '../comparison/find-missing.ts';
 import { type MirrorDefinition, type MirrorState, mirrorSettings } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { DescribedPartition } from '../ports/dependencies.ts';
-import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
+import { isUntruncated, topicMarks, unknownTopicId, untruncatedNote } from '../topics/topic-marks.ts';
 import { Comparison, type ComparisonDependencies, nameOf, type Verdict } from './comparison.ts';
 import type { ReportOptions } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
@@ -46,6 +45,8 @@ type Dependencies = ComparisonDependencies;
 type Partitions = ReadonlyMap<string, DescribedPartition>;
 
 const markStopping = { operation: 'set', key: topicMarks.state, value: 'stopping' } as const;
+/** The mark of the stop replaces the state of a failback. */
+const markUntruncated = { operation: 'append', key: topicMarks.gaps, value: untruncatedNote } as const;
 
 /**
  * Ends the copy of topics, so that producers can write to them. May be repeated after any step:
@@ -84,7 +85,9 @@ export async function stopTopics(
 
   const unfinished = comparison.topics.flatMap(unfinishedFailback);
   if (isWhole) await changeState(dependencies, name, 'active', 'stopping');
-  await configure(dependencies, comparison.topics, () => [markStopping]);
+  await configure(dependencies, comparison.topics, ({ configs }) =>
+    isUntruncated(configs) ? [markStopping, markUntruncated] : [markStopping],
+  );
   const { topics } = comparison;
   const drained = await collect(dependencies, 'drain', name, topics, { checkRemote: true });
   const after = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
@@ -115,7 +118,7 @@ function unmatched({ store }: Dependencies, mirror: string, patterns: readonly s
 
 function unfinishedFailback({ name: topic, configs }: Topic): readonly Difference[] {
   // Its own records stand at the offsets of the source's, so a comparison of end offsets understates the loss.
-  if (isBeforeTruncation(configs)) {
+  if (isUntruncated(configs)) {
     const text = 'its failback has not begun, so it keeps its own records and lacks all new ones of the source cluster';
     return [difference('topic', text, { topic })];
   }

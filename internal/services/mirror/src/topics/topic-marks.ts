@@ -1,3 +1,5 @@
+import { type ConfigValues, isBeforeTruncation } from '@streambus/metadata';
+
 /** The topic settings with which a mirror marks its topics. */
 export const topicMarks = {
   name: 'mirror.name',
@@ -14,3 +16,12 @@ export const unknownTopicId = 'unknown';
 
 /** The member of {@link topicMarks.gaps} with the time at which all partitions of a new copy were still empty. */
 export const createdNote = (timeMs: number): string => `created:${Math.floor(timeMs)}`;
+
+/** The member of {@link topicMarks.gaps} for a failback that a stop cancels before its truncation. */
+export const untruncatedNote = 'untruncated';
+
+/** Whether a topic that fails back still has its own records at the offsets of the source's, also during a stop. */
+export function isUntruncated(configs: ConfigValues): boolean {
+  if (configs.get(topicMarks.state) !== 'stopping') return isBeforeTruncation(configs);
+  return configs.get(topicMarks.gaps)?.split(',').includes(untruncatedNote) ?? false;
+}
