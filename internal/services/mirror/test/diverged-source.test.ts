@@ -69,6 +69,21 @@ it('does not move a group past copied records that the source has replaced', asy
   expect(await here.admin.groupOffsets('moved')).toEqual([]);
 });
 
+it('does not take a source that ends at the last copied offset for a compared one', async () => {
+  using folder = makeFolder();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(folder.path, 'short');
+  {
+    await using unreachable = await start(snapshot);
+    await unreachable.send('short', 'new 1');
+    await unreachable.client.admin.setGroupOffsets('short', [{ topic: 'short', partition: 0, offset: 2 }]);
+  }
+  await using _ = await start(snapshot, port);
+  await expect.poll(mirror.missing).toContainEqual(expect.stringContaining('may have lost records that were copied'));
+  await mirror.missing();
+  await using here = connect(target.broker.bootstrap);
+  expect(await here.admin.groupOffsets('short')).toEqual([]);
+});
+
 it('does not move a group in a partition whose last batch did not fit into a response', async () => {
   using folder = makeFolder();
   const [data, snapshot] = [join(folder.path, 'data'), join(folder.path, 'snapshot')];

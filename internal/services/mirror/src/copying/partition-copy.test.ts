@@ -55,6 +55,7 @@ async function openCopy(highWatermark: number) {
     logEndOffset: 3,
     earliestOffset: 0,
     highWatermark,
+    lastStableOffset: 3,
     settings: {},
     read: async ({ fromOffset = 0 }) => ({ chunks: [encodeRecordBatch([{ value: 'v' }], { baseOffset: fromOffset })] }),
     whenAcknowledged: () => replicated.promise,
@@ -78,6 +79,16 @@ it.each([0, 1])('compares the last batch of a new leader whose high watermark is
   await replicate();
   expect(copy.isReady(0)).toBe(true);
   expect(copy.fetchOffset).toBe(2);
+});
+
+it('continues when the high watermark of the source has reached the last batch again', async () => {
+  const { copy } = await openCopy(3);
+  const response = { errorCode: 0, records: null, divergingEpoch: { endOffset: -1 } };
+  copy.take({ ...response, highWatermark: 2, lastStableOffset: 2 } as never, 0, true);
+  expect(copy.sourceEndOffset).toBe(-1);
+  copy.take({ ...response, highWatermark: 3, lastStableOffset: 3 } as never, 0, true);
+  expect(copy.sourceEndOffset).toBe(3);
+  expect(copy.problem).toBe('');
 });
 
 it('does not take a last batch that an open transaction holds back for a compared one', async () => {

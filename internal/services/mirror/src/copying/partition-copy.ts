@@ -222,11 +222,15 @@ export class PartitionCopy {
 
   /** @returns whether the copy can continue; otherwise another fetch is needed first */
   #clearDoubt({ records, highWatermark }: FetchedPartition, askedMs: number, isFirst: boolean): boolean {
-    // The last batch may not fit into a response, be late from remote storage, or lie after an open transaction. Its
-    // absence then proves no agreement.
-    const isHeldBack = this.#stableOffset < Math.min(highWatermark, this.partition.logEndOffset);
+    // The last batch may not fit into a response, be late from remote storage, or lie after an open transaction or the
+    // high watermark. Its absence then proves no agreement.
+    const { logEndOffset } = this.partition;
+    const isHeldBack = this.#stableOffset < logEndOffset;
     if (this.#divergence.lastBatch !== undefined && !records?.length && (!isFirst || !this.isCaughtUp || isHeldBack)) {
-      if (isFirst) this.#noteSilence(askedMs);
+      // Only an offset beyond the log end is out of range. This is no divergence yet: a new leader's high watermark lags.
+      if (highWatermark < logEndOffset)
+        this.fail(`the source cluster may have lost records that were copied: it ends at offset ${highWatermark}`);
+      else if (isFirst) this.#noteSilence(askedMs);
       return false;
     }
     if (this.#divergence.startEpochCheck(records)) return false;
