@@ -9,6 +9,9 @@ overrides:
 
 pnpmfileChecksum: sha256-L+S+D2TZdMKbQcnqKlOZlkVDrTtPlQB4DEAR83dHbpY=
 
+patchedDependencies:
+  kafkajs@2.2.4: 4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064
+
 importers:
 
   .:
@@ -180,7 +183,7 @@ importers:
         version: 30.5.2(@types/node@24.19.2)(supports-color@8.1.1)
       kafkajs:
         specifier: ^2.2.4
-        version: 2.2.4
+        version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
       streambus:
         specifier: workspace:*
         version: link:../../apps/broker
@@ -1113,7 +1116,7 @@ importers:
         version: link:../runtime
       kafkajs:
         specifier: ^2.2.4
-        version: 2.2.4
+        version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
 
   packages/log:
     devDependencies:
@@ -1378,7 +1381,7 @@ importers:
         version: 6.2.0(supports-color@7.2.0)
       kafkajs:
         specifier: ^2.2.4
-        version: 2.2.4
+        version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
       pg-boss:
         specifier: ^12.40.0
         version: 12.40.0(@opentelemetry/api@1.10.0)
@@ -1414,7 +1417,7 @@ importers:
         version: link:../../../packages/transport
       kafkajs:
         specifier: ^2.2.4
-        version: 2.2.4
+        version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
 
   testing/checks/clients:
     dependencies:
@@ -1447,7 +1450,7 @@ importers:
         version: link:../../../packages/kafkajs
       kafkajs:
         specifier: ^2.2.4
-        version: 2.2.4
+        version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
       lz4-napi:
         specifier: ^2.10.0
         version: 2.10.0
@@ -1555,7 +1558,7 @@ importers:
         version: link:../../../packages/runtime
       kafkajs:
         specifier: ^2.2.4
-        version: 2.2.4
+        version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
       streambus:
         specifier: workspace:*
         version: link:../../../apps/broker
@@ -8868,7 +8871,7 @@ snapshots:
 
   jsonc-parser@3.3.1: {}
 
-  kafkajs@2.2.4: {}
+  kafkajs@2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064): {}
 
   klaw@3.0.0:
     dependencies:

@@ -43,3 +43,7 @@ pmOnFail: ignore
 # gRPC loads its reader of .proto files only when told to. The benchmark does not, and so does without what that brings along.
 overrides:
   "@grpc/grpc-js>@grpc/proto-loader": "-"
+# A kafkajs 2.2.4 consumer that is stopped while it replaces its fetchers starts new ones, which block the event loop forever.
+# With the patch, the caller starts them, and only for a running consumer. Requests and responses do not change.
+patchedDependencies:
+  kafkajs@2.2.4: testing/patches/kafkajs.patch
