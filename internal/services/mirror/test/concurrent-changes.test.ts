@@ -11,6 +11,7 @@ import {
   createMetadataStateMachine,
   createMetadataStore,
   latestMetadataLevel,
+  MetadataError,
   type MetadataStore,
   metadataFeature,
   supportedFeatures,
@@ -32,7 +33,7 @@ interface TargetOptions {
   readonly overrides?: (store: MetadataStore) => Partial<MetadataStore>;
 }
 
-/** The mirror services of two brokers that share their metadata. Their mirrors are paused, so they need no logs. */
+/** The mirror services of two brokers that share their metadata. They copy no topics, so they need no logs. */
 async function startTarget({ isPartitioned = false, onPeerCall, overrides = () => ({}) }: TargetOptions = {}) {
   const stateMachine = createMetadataStateMachine();
   const ports = { clock: nodeClock, random: createSeededRandom(1), logger: silentLogger };
@@ -63,7 +64,9 @@ async function startTarget({ isPartitioned = false, onPeerCall, overrides = () =
       return Buffer.concat(await handle(nodeId, Buffer.concat(pieces), signal));
     };
     const dependencies = { nodeId, clusterId: 'target', store: own, peers: { call }, throttledRate: () => 1 };
-    return new MirrorService({ ...ports, ...dependencies, logStartOffsets: async () => new Map() } as never);
+    const groups = { ready: async () => {}, coordinates: () => false };
+    const offsets = { logStartOffsets: async () => new Map(), highWatermarks: async () => new Map() };
+    return new MirrorService({ ...ports, ...dependencies, ...offsets, groups, isController: () => false } as never);
   });
   onTestFinished(() => {
     for (const service of services) service.stop();
@@ -145,6 +148,23 @@ it('reports the status of a mirror that this broker has not applied yet', async 
   const { send, create } = await startTarget({ overrides });
   await create(1);
   expect(await send(0, 'list', {}, '')).toMatchObject({ mirrors: [{ name: 'old', missing: [{ kind: 'paused' }] }] });
+});
+
+it('does not rely on a broker with old metadata to know which groups it coordinates', async () => {
+  let isLagging = false;
+  const overrides = (store: MetadataStore): Partial<MetadataStore> => ({
+    async read(options) {
+      if (isLagging && options?.barrier) throw new MetadataError('METADATA_UNAVAILABLE', 'there is no controller');
+      return store.read(options);
+    },
+  });
+  const { send, create } = await startTarget({ overrides });
+  await create(1, { groups: '*' });
+  await send(1, 'resume', {});
+  isLagging = true;
+  expect(await send(1, 'list', {})).toMatchObject({
+    mirrors: [{ missing: [{ message: 'groups are not copied: broker 0 does not respond' }] }],
+  });
 });
 
 it('describes a mirror whose list of names exceeds the size of a protocol string', async () => {

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { cpSync } from 'node:fs';
+import { type AddressInfo, createConnection, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
@@ -11,13 +13,13 @@ const config = { offsetsTopicNumPartitions: 1 };
 const target = useBroker({ config: { ...config, logCleanerBackoffMs: 50 } });
 const lostRecords = expect.stringContaining('the source cluster has lost records');
 
-async function start(dir: string, port = 0) {
-  const broker = await startBroker({ storage: { dir }, config, port });
+async function start(dir: string, port = 0, more = {}) {
+  const broker = await startBroker({ storage: { dir }, config: { ...config, ...more }, port });
   const client = connect(broker.bootstrap);
   return {
     client,
     bootstrap: broker.bootstrap,
-    port: Number(broker.bootstrap.split(':').at(-1)),
+    port: broker.kafkaAddress.port,
     async send(topic: string, ...values: readonly string[]) {
       for (const value of values) await client.send(topic, { key: 'key', value });
     },
@@ -29,7 +31,7 @@ async function start(dir: string, port = 0) {
 }
 
 /** Mirrors three records. @returns the mirror, and a snapshot of the source's data directory with only the first one */
-async function copyBeyondSnapshot(root: string, topic: string, settings = {}) {
+async function copyBeyondSnapshot(root: string, topic: string, settings = {}, client = target.client) {
   const [data, snapshot] = [join(root, 'data'), join(root, 'snapshot')];
   {
     await using source = await start(data);
@@ -39,7 +41,7 @@ async function copyBeyondSnapshot(root: string, topic: string, settings = {}) {
   cpSync(data, snapshot, { recursive: true });
   await using source = await start(data);
   await source.send(topic, 'lost 1', 'lost 2');
-  const mirror = mirrorCalls(target.client, topic);
+  const mirror = mirrorCalls(client, topic);
   await mirror.create(source.bootstrap, topic, { groups: topic });
   await mirror.whenMissing();
   return { mirror, snapshot, port: source.port };
@@ -161,6 +163,96 @@ it('notices a source that was replaced while a throttled copy sent no requests',
   expect(await standby.client.admin.groupOffsets('slow')).toEqual([]);
   await throttle('-1');
   await expect.poll(mirror.missing).toContainEqual(lostRecords);
+});
+
+/** A proxy for a machine that loses power: a client learns that its connection is gone only when it sends something. */
+async function silentProxy() {
+  const clients = new Set<Socket>();
+  const proxy = { brokerPort: 0 };
+  const server = createServer((client) => {
+    clients.add(client);
+    const broker = createConnection(proxy.brokerPort, '127.0.0.1');
+    let isWaiting = false;
+    client.on('error', () => {}).on('close', () => broker.destroy());
+    client.on('data', (bytes) => {
+      isWaiting = true;
+      if (broker.writable) broker.write(bytes);
+      else client.destroy();
+    });
+    broker.on('error', () => {}).on('close', () => isWaiting && client.destroy());
+    broker.on('data', (bytes) => {
+      isWaiting = false;
+      client.write(bytes);
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return Object.assign(proxy, {
+    port: (server.address() as AddressInfo).port,
+    [Symbol.dispose]() {
+      for (const client of clients) client.destroy();
+      server.close();
+    },
+  });
+}
+
+it('does not trust a comparison over a connection that is half-open', async () => {
+  using folder = makeFolder();
+  using proxy = await silentProxy();
+  const advertisedListeners = [{ name: 'PLAINTEXT', host: '127.0.0.1', port: proxy.port }];
+  const startSource = async (name: string) => {
+    const source = await start(join(folder.path, name), 0, { advertisedListeners });
+    proxy.brokerPort = source.port;
+    return source;
+  };
+  // The first record uses up this limit for days.
+  await using standby = await start(join(folder.path, 'standby'), 0, { mirrorThrottledRate: 1 });
+  await using client = await connectClient(standby.bootstrap);
+  const mirror = mirrorCalls(client, 'idle');
+  {
+    await using source = await startSource('data');
+    await source.client.admin.createTopic('idle', { partitions: 1 });
+  }
+  cpSync(join(folder.path, 'data'), join(folder.path, 'snapshot'), { recursive: true });
+  {
+    await using source = await startSource('data');
+    await source.send('idle', 'x'.repeat(600_000), 'x'.repeat(600_000));
+    await mirror.create(`127.0.0.1:${proxy.port}`, 'idle', { groups: 'idle' });
+    await mirror.whenMissing('idle-0: offsets 1 to 1 are not copied');
+  }
+  await using reverted = await startSource('snapshot');
+  await reverted.send('idle', 'new');
+  await expect.poll(mirror.missing).toContainEqual(expect.stringContaining('has not compared its last batch'));
+  await reverted.client.admin.setGroupOffsets('idle', [{ topic: 'idle', partition: 0, offset: 1 }]);
+  expect(await mirror.missing()).toContainEqual(expect.stringContaining('idle-0 may have other records'));
+  expect(await standby.client.admin.groupOffsets('idle')).toEqual([]);
+});
+
+it.each([
+  { what: 'the same', name: 'data', isStopped: true, offsets: [{ offset: 4 }] },
+  { what: 'a reverted', name: 'snapshot', isStopped: false, offsets: [] },
+])('compares $what source again after an interrupted stop and a restart', async ({ name, isStopped, offsets }) => {
+  using folder = makeFolder();
+  let port: number;
+  {
+    await using standby = await start(join(folder.path, 'standby'));
+    await using client = await connectClient(standby.bootstrap);
+    const copied = await copyBeyondSnapshot(folder.path, 'halted', {}, client);
+    port = copied.port;
+    await using _ = await start(join(folder.path, 'data'), port);
+    await copied.mirror.whenMissing();
+    await copied.mirror.interruptStop();
+  }
+  await using source = await start(join(folder.path, name), port);
+  if (name === 'snapshot') await source.send('halted', 'new 1', 'new 2');
+  await source.client.admin.setGroupOffsets('halted', [{ topic: 'halted', partition: 0, offset: 3 }]);
+  await using standby = await start(join(folder.path, 'standby'));
+  await using client = await connectClient(standby.bootstrap);
+  const mirror = mirrorCalls(client, 'halted');
+  // The new leader has no running copy, and reports the partition as paused.
+  await expect.poll(mirror.missing).toContainEqual(expect.stringContaining('halted-0 may have other records'));
+  expect(await mirror.missing()).toContainEqual(expect.stringContaining('has not compared its last batch'));
+  expect(await mirror.stop()).toMatchObject({ isStopped });
+  expect(await standby.client.admin.groupOffsets('halted')).toMatchObject(offsets);
 });
 
 it('does not resume when the source has deleted the records that differ', async () => {

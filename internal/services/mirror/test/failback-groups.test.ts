@@ -117,3 +117,24 @@ it("moves no group past the topic's own records when a stop cancels the failback
   expect(missing?.at(-1)?.message).toContain('offers: its failback has not begun');
   expect(await here.admin.groupOffsets('pricing')).toMatchObject([{ offset: 1 }]);
 });
+
+it('moves no group in a stop during the truncation, and says so again when the stop is repeated', async () => {
+  await failOver('bids');
+  await produceValues(first.client, 'bids', ['a', 'b', 'c']);
+  await using here = connect(first.broker.bootstrap);
+  await using there = connect(second.broker.bootstrap);
+  await there.admin.setGroupOffsets('auction', [{ topic: 'bids', partition: 0, offset: 1 }]);
+  // This open transaction keeps the failback from finishing.
+  const [groupId, producer] = ['audit', await initProducer(first.client)];
+  await here.admin.setGroupOffsets(groupId, [{ topic: 'bids', partition: 0, offset: 0 }]);
+  await first.client.call(apis.addOffsetsToTxn, 3, { ...producer, groupId });
+  const topics = [{ name: 'bids', partitions: [{ partitionIndex: 0, committedOffset: 4, committedMetadata: '' }] }];
+  await first.client.call(apis.txnOffsetCommit, 2, { ...producer, groupId, topics });
+  const back = mirrorCalls(first.client, 'bids');
+  await back.create(second.broker.bootstrap, 'bids', { truncate: 'true', groups: 'auction' });
+  await expect.poll(() => endOffsetOf(first.client, 'bids')).toBe(1);
+  await back.interruptStop({ acceptLoss: true });
+  const { missing } = await back.stop({ acceptLoss: true });
+  expect.soft(await here.admin.groupOffsets('auction')).toEqual([]);
+  expect(missing?.at(-1)?.message).toContain('a partition that was offline may keep its own records');
+});

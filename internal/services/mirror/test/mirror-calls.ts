@@ -2,7 +2,9 @@ import { type MirrorAction, manageMirrors, mirrorActions, writeMirrorSettings } 
 import { apis, encodeRecordBatch } from '@streambus/kafka';
 import type { ProtocolClient } from '@streambus-testing/broker';
 import { fresh, given } from '@streambus-testing/broker';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
+import { PartitionReports } from '../src/requests/partition-reports.ts';
+import { Refusal } from '../src/requests/refusal.ts';
 
 /** The requests of `streambus mirror` for one mirror. */
 export function mirrorCalls(client: ProtocolClient, name: string) {
@@ -27,8 +29,26 @@ export function mirrorCalls(client: ProtocolClient, name: string) {
     create: (from: string, topics: string, more: Readonly<Record<string, string>> = {}) =>
       succeed('create', { 'bootstrap.servers': from, topics, ...more }),
     stop: (options: { readonly acceptLoss?: boolean; readonly topics?: string[] } = {}) => succeed('stop', {}, options),
+    /** Ends a stop after it has marked the topics, as a crash of the broker would. */
+    async interruptStop(options: { readonly acceptLoss?: boolean } = {}) {
+      using _ = beforeAction('drain', () => Promise.reject(new Refusal('INVALID_REQUEST', 'interrupted')));
+      expect(await call('stop', {}, options)).toMatchObject({ errorMessage: 'interrupted' });
+    },
     whenMissing: (...expected: readonly unknown[]) => expect.poll(missing, { interval: 100 }).toEqual(expected),
   };
+}
+
+/** Runs `work` once, before a broker of this process next sends an action to all brokers. */
+export function beforeAction(action: MirrorAction, work: () => Promise<unknown>): Disposable {
+  const { ask } = PartitionReports.prototype;
+  const spy = vi.spyOn(PartitionReports.prototype, 'ask');
+  return spy.mockImplementation(async function (this: PartitionReports, ...request) {
+    if (request[0] === action) {
+      spy.mockRestore();
+      await work();
+    }
+    return ask.apply(this, request);
+  });
 }
 
 /** Registers a new transactional producer. */

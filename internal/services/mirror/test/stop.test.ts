@@ -12,7 +12,7 @@ import {
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { beginTransaction, endOffsetOf, initProducer, mirrorCalls } from './mirror-calls.ts';
+import { beforeAction, beginTransaction, endOffsetOf, initProducer, mirrorCalls } from './mirror-calls.ts';
 
 const config = { offsetsTopicNumPartitions: 1, transactionStateLogNumPartitions: 1 };
 const source = useBroker({ config });
@@ -171,6 +171,14 @@ describe('records and topics', () => {
     await mirror.succeed('resume');
     const { isStopped, missing, partitions } = await mirror.stop();
     expect([isStopped, missing, partitions.length]).toEqual([true, [], 3]);
+  });
+
+  it('names a pause that begins while the status is compared', async () => {
+    const { mirror } = await mirrored();
+    await using other = await connectClient(target.broker.bootstrap);
+    const { name } = await mirror.succeed('list');
+    using _ = beforeAction('report', () => mirrorCalls(other, name).succeed('pause'));
+    expect(await mirror.succeed('list')).toMatchObject({ missing: [{ kind: 'paused' }] });
   });
 
   it('is not prevented by an attempt to add partitions in the target', async () => {

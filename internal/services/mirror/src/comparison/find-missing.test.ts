@@ -29,6 +29,7 @@ function equalClusters() {
     sourceEndOffset: 2,
     lagMs: 0,
     problem: '',
+    isCompared: true,
   };
   const target = {
     definition: readDefinition('old', new Map()),

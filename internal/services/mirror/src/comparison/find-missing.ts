@@ -5,10 +5,9 @@ import {
   type MetadataState,
   type Topic,
 } from '@streambus/metadata';
-import { uncomparedProblem } from '../copying/divergence-check.ts';
 import { copiedRulesKey, type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
 import { uncoveredPatterns } from '../definition/name-patterns.ts';
-import type { DescribedPartition, MirrorDependencies, Missing } from '../ports/dependencies.ts';
+import type { MirrorDependencies, Missing, ReportedPartition } from '../ports/dependencies.ts';
 import { unsharedLosses } from '../returning/find-returning.ts';
 import { createRuleFilter, planRules } from '../rights/rule-copier.ts';
 import { describeOtherSource, isOtherSource } from '../rights/source-marks.ts';
@@ -32,7 +31,7 @@ export interface TargetState extends Pick<MirrorDependencies, 'effectiveSetting'
   /** The topics of the mirror that are compared. */
   readonly topics: readonly Topic[];
   /** The partitions as reported by their leaders, by `topic-partition`. */
-  readonly partitions: ReadonlyMap<string, DescribedPartition>;
+  readonly partitions: ReadonlyMap<string, ReportedPartition>;
   /** Whether they were reported before the source cluster was read, so that none can be ahead of it. */
   readonly isOlderThanSource?: boolean;
 }
@@ -105,22 +104,23 @@ function comparePartition(
   if (here === undefined) return [difference('partition', 'it has no leader that responds', where)];
   const isStopping = configs.get(topicMarks.state) === 'stopping';
   // An interrupted stop may have appended control batches.
-  const endOffset = (isStopping ? copiedOffsetsOf(configs)?.ends[partition] : undefined) ?? here.endOffset;
+  const storedEnd = isStopping ? copiedOffsetsOf(configs)?.ends[partition] : undefined;
+  const endOffset = storedEnd ?? here.endOffset;
   const found =
     source === undefined
       ? compareEnds(where, endOffset, here.sourceEndOffset)
       : compareWithSource(where, endOffset, source);
-  // That is true of every partition while the source cannot be read.
-  if (source === undefined && here.problem === uncomparedProblem) return found;
   if (here.problem !== '') return [difference('partition', here.problem, where), ...found];
   const sourceEnd = source?.endOffsets.get(`${topic}-${partition}`) ?? endOffset;
   // The leader notices this only with its next fetch. The source may have got other records at the lost offsets.
   if (isOlderThanSource && endOffset > sourceEnd && here.state !== 'returning')
     return [difference('partition', `the source cluster has lost records: it ends at offset ${sourceEnd}`, where)];
-  // Equal end offsets do not prove equal records until the leader has compared its last batch.
-  const isChecked = here.sourceEndOffset >= 0 || isStopping || definition.state === 'paused';
-  if (found.length > 0 || source === undefined || isChecked) return found;
-  return [difference('partition', 'its leader has not fetched from the source cluster yet', where)];
+  // A stop stores the end after its comparison, and cannot be undone from then on.
+  if (here.isCompared || storedEnd !== undefined) return found;
+  // The verdict already names a source that cannot be read, a pause, or the records of a copy that has yet to begin.
+  if (source === undefined || definition.state === 'paused' || (found.length > 0 && here.sourceEndOffset < 0))
+    return found;
+  return [difference('partition', 'its leader has not compared its last batch with the source yet', where), ...found];
 }
 
 function compareWithSource(where: Details, endOffset: number, source: SourceState): readonly Difference[] {

@@ -4,10 +4,6 @@ import { isOtherBatch, isSameBatch, type LastBatch, readLastBatch } from './last
 /** Begins the problem of a partition whose offsets refer to other records in the source cluster. */
 export const divergedProblem = 'the source cluster has lost records';
 
-/** The problem of a partition that is behind, until it has compared its last batch after an outage. */
-export const uncomparedProblem =
-  'its last batch has not been compared again since the source partition was unavailable';
-
 /**
  * Detects that a source partition has lost records that were copied, by its leader epochs and by the last copied batch.
  * Leader epochs do not reveal every loss: a source that is restored from a disk snapshot repeats them, and so does a
@@ -17,10 +13,12 @@ export class DivergenceCheck {
   readonly #partition: Partition;
   #lastBatch: LastBatch | undefined;
   /**
+   * - `unknown`: nothing has been compared yet.
+   * - `agreed`: the source partition has the last batch, or no longer any batch at its offset.
    * - `interrupted`: the source partition has not responded since an outage.
    * - `diverged`: it has lost copied records. Only the same last batch disproves that.
    */
-  #doubt: 'interrupted' | 'diverged' | undefined;
+  #state: 'unknown' | 'agreed' | 'interrupted' | 'diverged' = 'unknown';
   #sourceEpoch = -1;
 
   constructor(partition: Partition) {
@@ -37,12 +35,16 @@ export class DivergenceCheck {
     return this.#sourceEpoch;
   }
 
+  get hasAgreed(): boolean {
+    return this.#state === 'agreed';
+  }
+
   get isInterrupted(): boolean {
-    return this.#doubt === 'interrupted';
+    return this.#state === 'interrupted';
   }
 
   get isDiverged(): boolean {
-    return this.#doubt === 'diverged';
+    return this.#state === 'diverged';
   }
 
   /** Sets {@link lastBatch}. @throws PartitionError */
@@ -74,7 +76,7 @@ export class DivergenceCheck {
   }
 
   noteAgreement(): void {
-    this.#doubt = undefined;
+    this.#state = 'agreed';
   }
 
   noteAppended(sourceEpoch: number): void {
@@ -83,7 +85,7 @@ export class DivergenceCheck {
   }
 
   noteOutage(): void {
-    this.#doubt ??= 'interrupted';
+    if (!this.isDiverged) this.#state = 'interrupted';
   }
 
   /** After an out-of-range fetch: the source cluster may not know the epoch, and may have deleted the last batch. */
@@ -99,7 +101,7 @@ export class DivergenceCheck {
   noteDiverged(endOffset: number): string {
     // The source cluster will reach the end of the copy with other records, and perhaps in the same epoch.
     this.#sourceEpoch = -1;
-    this.#doubt = 'diverged';
+    this.#state = 'diverged';
     const { topic, logEndOffset } = this.#partition;
     const from = endOffset >= 0 ? `from offset ${endOffset} on` : `before offset ${logEndOffset}`;
     return `${divergedProblem} ${from} that were copied; stop the mirror of ${topic} to keep them, or delete ${topic} here to copy it again`;

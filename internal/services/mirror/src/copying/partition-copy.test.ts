@@ -99,3 +99,17 @@ it('does not take a last batch that an open transaction holds back for a compare
   copy.take({ ...response, lastStableOffset: 3 } as never, 0, true);
   expect(copy.sourceEndOffset).toBe(3);
 });
+
+it('compares the last batch again before it accepts a response from another connection', async () => {
+  const { copy } = await openCopy(3);
+  const ends = { highWatermark: 3, lastStableOffset: 3, divergingEpoch: { endOffset: -1 } };
+  const responseOfNewConnection = () => ({ errorCode: 0, records: null, ...ends, connection: { isAlive: () => true } });
+  const [first, second] = [responseOfNewConnection(), responseOfNewConnection()];
+  expect(await copy.isCompared()).toBe(false);
+  copy.take(first as never, 0, true);
+  expect(await copy.isCompared()).toBe(true);
+  copy.take(second as never, 0, true);
+  expect(await copy.isCompared()).toBe(false);
+  copy.take(second as never, 0, true);
+  expect(await copy.isCompared()).toBe(true);
+});

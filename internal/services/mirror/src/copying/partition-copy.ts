@@ -116,6 +116,13 @@ export class PartitionCopy {
     return this.#divergence.isInterrupted || this.#connection?.isClosed === true;
   }
 
+  /** Whether the last batch was compared in this leader epoch, over a connection that is still alive. */
+  async isCompared(): Promise<boolean> {
+    const connection = this.#connection;
+    if (connection === undefined || !this.#divergence.hasAgreed || !(await connection.isAlive())) return false;
+    return this.#divergence.hasAgreed && this.leaderEpoch === this.partition.leaderEpoch;
+  }
+
   get fetchOffset(): number {
     return this.#divergence.lastBatch?.offset ?? Math.max(this.#startOffset, this.partition.logEndOffset);
   }
@@ -183,13 +190,8 @@ export class PartitionCopy {
   take(response: FetchedPartition, askedMs: number, isFirst: boolean, retentionMs?: number): NextStep {
     const { errorCode, records, lastStableOffset, highWatermark, divergingEpoch } = response;
     // The request is older than an outage, and the last batch is still being read.
-    if (!this.#isOpen) return 'fetch';
-    this.#connection = response.connection;
-    if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) return 'find ends';
-    if (errorCode !== 0) {
-      this.#noteError(errorCode);
-      return 'find leader';
-    }
+    if (!this.#isOpen || !this.#acceptConnection(response)) return 'fetch';
+    if (errorCode !== 0) return this.#handleError(errorCode);
     if (divergingEpoch.endOffset >= 0 || this.#divergence.differs(records)) {
       this.#failAsOther(divergingEpoch.endOffset);
       return 'fetch';
@@ -220,6 +222,14 @@ export class PartitionCopy {
     return 'fetch';
   }
 
+  /** A comparison holds only for the connection over which it was made. @returns whether the response can be used */
+  #acceptConnection({ connection }: FetchedPartition): boolean {
+    const isReplaced = this.#connection !== undefined && (this.#connection !== connection || connection.isClosed);
+    if (isReplaced) this.noteOutage();
+    else this.#connection = connection;
+    return !isReplaced;
+  }
+
   /** @returns whether the copy can continue; otherwise another fetch is needed first */
   #clearDoubt({ records, highWatermark }: FetchedPartition, askedMs: number, isFirst: boolean): boolean {
     // The last batch may not fit into a response, be late from remote storage, or lie after an open transaction or the
@@ -242,13 +252,19 @@ export class PartitionCopy {
     return true;
   }
 
-  #noteError(errorCode: number): void {
+  #handleError(errorCode: number): NextStep {
+    if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
+      // The source log may end before the copy does.
+      this.#divergence.noteOutage();
+      return 'find ends';
+    }
     const { message } = protocolError(
       `the source cluster sends no records from offset ${this.fetchOffset} on`,
       errorCode,
     );
     this.fail(message);
     if (outageErrors.has(errorCode)) this.noteOutage();
+    return 'find leader';
   }
 
   /** Whether no leader has found out yet where the copy begins. */
@@ -390,7 +406,7 @@ export class PartitionCopy {
     this.fail(problem);
   }
 
-  /** Records a problem and backs off. A divergence stays in the text, because it keeps group offsets from being copied. */
+  /** Records a problem and backs off. A divergence stays in the text, because only the operator can resolve it. */
   fail(problem: string): void {
     const isKept = this.#divergence.isDiverged && !problem.startsWith(divergedProblem);
     if (!isKept) this.#problem = problem;

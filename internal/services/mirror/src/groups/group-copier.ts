@@ -1,9 +1,8 @@
 import { protocolError } from '@streambus/client/parts';
 import { mapLimited } from '@streambus/runtime';
-import { divergedProblem, uncomparedProblem } from '../copying/divergence-check.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
-import type { DescribedPartition, MirrorDependencies, MirrorReport, OffsetToCommit } from '../ports/dependencies.ts';
+import type { MirrorDependencies, MirrorReport, OffsetToCommit } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { isGroupDenied, readGroups, type SourceGroup } from '../source/source-groups.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
@@ -98,7 +97,9 @@ export class GroupCopier {
     const ends = await highWatermarks(partitions.values());
     const names = [...new Set(Array.from(partitions.values(), ({ name }) => name))];
     const reported = names.length === 0 ? [] : (await report(names)).partitions;
-    const matching = new Set(reported.filter(matchesSource).map(({ topic, partition }) => `${topic}-${partition}`));
+    const matching = new Set(
+      reported.filter((one) => one.isCompared).map(({ topic, partition }) => `${topic}-${partition}`),
+    );
     const nowMs = clock.wallTimeMs();
     const renews = Math.abs(nowMs - this.#renewedMs) >= groups.offsetsRetentionMs / renewalsPerRetention;
     if (renews && selected.size === 0) this.#renewedMs = nowMs;
@@ -170,10 +171,4 @@ function offsetToCommit(there: OffsetToCommit, present: number, end: number): Of
   if (Math.min(there.offset, end) <= present) return undefined;
   // Applications keep their own state in the metadata, which does not apply to an earlier offset.
   return there.offset <= end ? there : { ...there, offset: end, metadata: '' };
-}
-
-/** The leader of a running copy reports no end offset of the source until it has compared its last batch. */
-function matchesSource({ state, sourceEndOffset, problem }: DescribedPartition): boolean {
-  const isInDoubt = problem.includes(divergedProblem) || problem.includes(uncomparedProblem);
-  return !isInDoubt && (sourceEndOffset >= 0 || state === 'paused');
 }

@@ -131,11 +131,20 @@ export type DescribedMirror = ResponseOf<typeof manageMirrors>['mirrors'][number
 /** A partition of a mirror. */
 export type DescribedPartition = DescribedMirror['partitions'][number];
 
+/** A partition as its leader reports it. */
+export interface ReportedPartition extends DescribedPartition {
+  /**
+   * Whether the leader has compared its last batch with the source, and has been connected to it ever since. Nothing
+   * else shows that an offset refers to the same record in both clusters.
+   */
+  readonly isCompared: boolean;
+}
+
 /** Something that the source cluster has and this one does not, or may not. */
 export type Missing = NonNullable<DescribedMirror['missing']>[number];
 
 /** The brokers' reports on the partitions of a mirror that they lead. */
 export interface MirrorReport {
   readonly problem: string;
-  readonly partitions: readonly DescribedPartition[];
+  readonly partitions: readonly ReportedPartition[];
 }

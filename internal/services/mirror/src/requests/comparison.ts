@@ -153,6 +153,9 @@ export class Comparison implements Disposable {
   async #commitGroups(isThorough: boolean): Promise<string> {
     const { reports, store } = this.#dependencies;
     const coordinators = coordinatorsIn(store);
+    // A broker that does not know yet that it is a coordinator would omit its groups without an error.
+    const lagging = isThorough ? (await reports.ask('follow', this.#mirror.name)).problem : '';
+    if (lagging !== '') return lagging;
     const { problem } = await reports.ask('commit', this.#mirror.name, this.#names);
     const isCovered =
       coordinators === coordinatorsIn(store) &&
@@ -189,10 +192,12 @@ export class Comparison implements Disposable {
       const text = `the source cluster ${from} cannot be compared: ${reading.message}`;
       missing.push(difference('source', text, { isTemporary: isTemporary(reading) }));
     }
-    if (state === 'paused')
+    const definition = readDefinition(name, store.state.resourceConfigs.mirror.get(name) ?? this.#mirror.settings);
+    // The mirror may have been paused or resumed during the comparison.
+    if (state === 'paused' || definition.state === 'paused')
       missing.push(difference('paused', `the mirror is paused; "streambus mirror resume ${name}" lets it catch up`));
     const found = findMissing(source, {
-      definition: readDefinition(name, store.state.resourceConfigs.mirror.get(name) ?? this.#mirror.settings),
+      definition,
       metadata: store.state,
       topics: this.topics,
       partitions: new Map(report.partitions.map((partition) => [nameOf(partition), partition])),

@@ -19,6 +19,7 @@ import { discountMarkers } from '../returning/only-markers.ts';
 import type { RunningMirror } from '../running/running-mirror.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { callBroker } from './call-broker.ts';
+import { nameOf } from './comparison.ts';
 import { finishPartition, isAcknowledged, lossesOf, skipSchemaIds } from './end-partition.ts';
 import { fitResponse, type MirrorResponse } from './fit-response.ts';
 import { RemoteCheck } from './remote-check.ts';
@@ -92,7 +93,7 @@ export class PartitionReports {
     };
   }
 
-  /** Handles the request of another broker. */
+  /** Handles the request of another broker. A second entry in the response lists the compared partitions. */
   async answer(request: MirrorRequest): Promise<MirrorResponse> {
     const { problem, partitions } = await this.#report(request);
     const { store } = this.#dependencies;
@@ -101,7 +102,8 @@ export class PartitionReports {
       store.state.resourceConfigs.mirror.get(request.name) ?? new Map(),
     );
     const mirror = { name, from, topics, groups, state, problem, partitions: [...partitions] };
-    return fitResponse({ errorCode: errorCode('NONE'), mirrors: [mirror] });
+    const compared = { ...mirror, partitions: partitions.filter(({ isCompared }) => isCompared) };
+    return fitResponse({ errorCode: errorCode('NONE'), mirrors: [mirror, compared] });
   }
 
   async #requestReport(broker: number, request: MirrorRequest): Promise<MirrorReport> {
@@ -109,7 +111,13 @@ export class PartitionReports {
     const response = await callBroker(this.#dependencies, broker, request, timeoutMs);
     // Its partitions are missing in the result, and may have other leaders soon.
     if (response === undefined) return { problem: `broker ${broker} does not respond`, partitions: [] };
-    return response.mirrors[0] ?? { problem: `broker ${broker} responds without the mirror`, partitions: [] };
+    const [mirror, compared] = response.mirrors;
+    if (mirror === undefined) return { problem: `broker ${broker} responds without the mirror`, partitions: [] };
+    // An earlier version sends no such list. It reports the end offset of the source only after a comparison.
+    const listed = compared?.partitions ?? mirror.partitions.filter((one) => one.sourceEndOffset >= 0 && !one.problem);
+    const names = new Set(listed.map(nameOf));
+    const partitions = mirror.partitions.map((one) => ({ ...one, isCompared: names.has(nameOf(one)) }));
+    return { problem: mirror.problem, partitions };
   }
 
   async #report(request: MirrorRequest): Promise<MirrorReport> {
@@ -140,11 +148,14 @@ export class PartitionReports {
     const described = await Promise.all(
       led.map(async ({ topic, partition }) => {
         if (!(await this.#work(request, mirror, topic, partition))) return [];
+        const isCompared = (await mirror?.isCompared(partition)) ?? false;
         const one = await this.#describe(mirror, topic, partition, checkRemote);
         const checked = await checkTruncationPoint(one, topic, partition);
-        if (action !== 'return') return mirror?.keys.explain(checked ?? one, partition) ?? checked ?? one;
+        if (action !== 'return')
+          return { ...(mirror?.keys.explain(checked ?? one, partition) ?? checked ?? one), isCompared };
         if (checked === undefined || mirror === undefined) return [];
-        return discountMarkers(await mirror.keys.check(checked, topic, partition), topic, partition);
+        const returned = await mirror.keys.check(checked, topic, partition);
+        return { ...(await discountMarkers(returned, topic, partition)), isCompared };
       }),
     );
     return { problem, partitions: described.flat() };

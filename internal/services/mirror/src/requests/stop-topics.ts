@@ -4,7 +4,6 @@ import {
   type CopiedOffsets,
   copiedOffsetsOf,
   formatCopiedOffsets,
-  isReturning,
   submitEach,
   type Topic,
 } from '@streambus/metadata';
@@ -12,8 +11,15 @@ import { delay } from '@streambus/runtime';
 import { type Difference, difference } from '../comparison/find-missing.ts';
 import { type MirrorDefinition, type MirrorState, mirrorSettings } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
-import type { DescribedPartition } from '../ports/dependencies.ts';
-import { isUntruncated, topicMarks, unknownTopicId, untruncatedNote } from '../topics/topic-marks.ts';
+import type { ReportedPartition } from '../ports/dependencies.ts';
+import {
+  isTruncating,
+  isUntruncated,
+  returningNote,
+  topicMarks,
+  unknownTopicId,
+  untruncatedNote,
+} from '../topics/topic-marks.ts';
 import { Comparison, type ComparisonDependencies, nameOf, type Verdict } from './comparison.ts';
 import type { ReportOptions } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
@@ -42,11 +48,10 @@ export interface StopResult extends Verdict {
 }
 
 type Dependencies = ComparisonDependencies;
-type Partitions = ReadonlyMap<string, DescribedPartition>;
+type Partitions = ReadonlyMap<string, ReportedPartition>;
 
 const markStopping = { operation: 'set', key: topicMarks.state, value: 'stopping' } as const;
-/** The mark of the stop replaces the state of a failback. */
-const markUntruncated = { operation: 'append', key: topicMarks.gaps, value: untruncatedNote } as const;
+const unmarkStopping = { operation: 'delete', key: topicMarks.state } as const;
 
 /**
  * Ends the copy of topics, so that producers can write to them. May be repeated after any step:
@@ -72,22 +77,18 @@ export async function stopTopics(
   const unknown = comparison.topics.length === 0 ? patterns : unmatched(dependencies, name, patterns);
   if (unknown.length > 0) throw new Refusal('UNKNOWN_TOPIC_OR_PARTITION', `${name} has no topic ${unknown.join(', ')}`);
   const refuse = async (verdict: Verdict, isCatchingUp: boolean): Promise<StopResult> => {
-    const halted = comparison.topics.filter(
-      ({ configs }) => configs.get(topicMarks.state) === 'stopping' && !configs.has(topicMarks.copied),
-    );
-    await configure(dependencies, halted, () => [{ operation: 'delete', key: topicMarks.state }]);
+    await configure(dependencies, comparison.topics.filter(isResumable), () => [unmarkStopping]);
     if (isWhole) await changeState(dependencies, name, 'stopping', 'active');
     return { ...verdict, isStopped: false, isCatchingUp };
   };
 
+  await resumeUncompared(dependencies, name, comparison.topics.filter(isResumable));
   const { verdict: before, isCatchingUp } = await catchUp(dependencies, comparison, acceptLoss);
   if (before.missing.length > 0 && !acceptLoss) return refuse(before, isCatchingUp);
 
   const unfinished = comparison.topics.flatMap(unfinishedFailback);
   if (isWhole) await changeState(dependencies, name, 'active', 'stopping');
-  await configure(dependencies, comparison.topics, ({ configs }) =>
-    isUntruncated(configs) ? [markStopping, markUntruncated] : [markStopping],
-  );
+  await configure(dependencies, comparison.topics, (topic) => [markStopping, ...noteFailback(topic)]);
   const { topics } = comparison;
   const drained = await collect(dependencies, 'drain', name, topics, { checkRemote: true });
   const after = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
@@ -106,6 +107,22 @@ export async function stopTopics(
   return { ...verdict, partitions, isStopped, isCatchingUp: false };
 }
 
+/** Whether a stop has marked a topic, and can still be undone. */
+function isResumable({ configs }: Topic): boolean {
+  return configs.get(topicMarks.state) === 'stopping' && !configs.has(topicMarks.copied);
+}
+
+/** Undoes an interrupted stop of the topics that have to be compared again, which only a running copy does. */
+async function resumeUncompared(dependencies: Dependencies, mirror: string, halted: readonly Topic[]): Promise<void> {
+  if (halted.length === 0) return;
+  const names = halted.map(({ name }) => name);
+  const { partitions } = await dependencies.reports.ask('report', mirror, names);
+  const compared = new Map(partitions.filter(({ isCompared }) => isCompared).map((one) => [nameOf(one), one]));
+  const current = dependencies.topicsOf(mirror).filter((topic) => names.includes(topic.name) && isResumable(topic));
+  const uncompared = current.filter((topic) => !hasAll(topic, compared));
+  await configure(dependencies, uncompared, () => [unmarkStopping]);
+}
+
 /** The patterns that match no topic of the mirror. Stopped topics count, so that a partial stop can be repeated. */
 function unmatched({ store }: Dependencies, mirror: string, patterns: readonly string[]): readonly string[] {
   const names = [...store.state.topics.values()]
@@ -116,14 +133,23 @@ function unmatched({ store }: Dependencies, mirror: string, patterns: readonly s
   return patterns.filter((pattern) => pattern !== '' && !names.some(createTopicFilter(pattern)));
 }
 
+/** The mark of the stop replaces the state of a failback, so a note keeps it. */
+function noteFailback({ configs }: Topic): ConfigureTopicCommand['changes'] {
+  if (!isUntruncated(configs) && !isTruncating(configs)) return [];
+  return [
+    { operation: 'append', key: topicMarks.gaps, value: isUntruncated(configs) ? untruncatedNote : returningNote },
+  ];
+}
+
 function unfinishedFailback({ name: topic, configs }: Topic): readonly Difference[] {
   // Its own records stand at the offsets of the source's, so a comparison of end offsets understates the loss.
   if (isUntruncated(configs)) {
     const text = 'its failback has not begun, so it keeps its own records and lacks all new ones of the source cluster';
     return [difference('topic', text, { topic })];
   }
-  if (!isReturning(configs)) return [];
-  const text = 'its failback is not finished, so groups that have read truncated records may skip new ones; reset them';
+  if (!isTruncating(configs)) return [];
+  const text =
+    'its failback is not finished, so a partition that was offline may keep its own records, and groups that have read truncated records may skip new ones; reset them';
   return [difference('groups', text, { topic })];
 }
 
@@ -191,7 +217,7 @@ async function collect(
   topics: readonly Topic[],
   options: ReportOptions = {},
 ): Promise<Partitions> {
-  const partitions = new Map<string, DescribedPartition>();
+  const partitions = new Map<string, ReportedPartition>();
   const untilMs = clock.monotonicMs() + leaderTimeoutMs;
   for (let left = topics; left.length > 0; ) {
     const names = left.map(({ name }) => name);

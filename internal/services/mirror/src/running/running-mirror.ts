@@ -5,7 +5,6 @@ import { delay, reportIfProgrammingError } from '@streambus/runtime';
 import type { CatchUpLimit } from '../copying/catch-up-limit.ts';
 import { Copier } from '../copying/copier.ts';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
-import { uncomparedProblem } from '../copying/divergence-check.ts';
 import { PartitionCopy } from '../copying/partition-copy.ts';
 import type { MirrorDefinition, MirrorState } from '../definition/mirror-definition.ts';
 import { GroupCopier, type GroupCopierDependencies } from '../groups/group-copier.ts';
@@ -129,18 +128,14 @@ export class RunningMirror {
     const lagMs =
       copy.isComplete && this.#copier.problem === '' ? 0 : this.#dependencies.clock.monotonicMs() - copy.completeMs;
     const state = problem !== '' ? 'failed' : copy.isComplete ? 'complete' : 'copying';
-    // An equal end offset proves nothing until the records are compared again.
+    // After an outage, only a copy that is behind keeps that offset, by which a failover names the missing records.
     const sourceEndOffset = copy.isInterrupted && copy.isComplete ? -1 : copy.sourceEndOffset;
-    // A copy that is behind keeps that offset, by which a failover names the missing records.
-    const doubt = copy.isInterrupted && sourceEndOffset >= 0 ? uncomparedProblem : '';
     const where = { topic: topic.name, partition: partition.partition, endOffset: partition.highWatermark };
-    return {
-      ...where,
-      state,
-      sourceEndOffset,
-      lagMs: Math.round(lagMs),
-      problem: [problem, doubt].filter(Boolean).join('; '),
-    };
+    return { ...where, state, sourceEndOffset, lagMs: Math.round(lagMs), problem };
+  }
+
+  async isCompared(partition: Partition): Promise<boolean> {
+    return (await this.#copies.get(partition)?.isCompared()) ?? false;
   }
 
   /** Copies no more records to a partition whose topic is being stopped. */

@@ -80,7 +80,7 @@ const copy = { name: 'orders', configs, partitions: [{ replicas: [1] }] } as unk
 async function missingWith(...brokers: Brokers): Promise<readonly string[]> {
   const { source, clock } = sourceOf(...brokers);
   const state = await clock.until(readSource(source, definition, () => true));
-  const partitions = new Map([['orders-0', { endOffset: 2, sourceEndOffset: 2, problem: '' } as never]]);
+  const partitions = new Map([['orders-0', { endOffset: 2, isCompared: true, problem: '' } as never]]);
   const target = { definition, metadata: emptyState(), topics: [copy], partitions, effectiveSetting: () => '-1' };
   return findMissing(state, target).map(({ message }) => message);
 }

@@ -24,6 +24,7 @@ import {
 } from '@streambus/kafka';
 import { type AccessRule, accessRuleKey } from '@streambus/metadata';
 import { readCurrentMetadata } from './current-metadata.ts';
+import { FetchConnection } from './fetch-connection.ts';
 
 const copiedResources: ReadonlySet<AccessRule['resourceType']> = new Set([
   'topic',
@@ -60,7 +61,7 @@ export interface PartitionToFetch {
 
 /** The response for one partition. */
 export type FetchedPartition = FetchResponse['responses'][number]['partitions'][number] & {
-  readonly connection: { readonly isClosed: boolean };
+  readonly connection: FetchConnection;
 };
 
 /** The settings of a topic in the source cluster. */
@@ -103,6 +104,7 @@ export interface FetchLimits {
 export class SourceCluster {
   readonly link: ClusterLink;
   readonly #lane: ReturnType<ClusterLink['openLane']>;
+  readonly #connections = new WeakMap<object, FetchConnection>();
   #topics: ReadonlyMap<string, SourceTopic> = new Map();
   #unreadable: ReadonlyMap<string, string> = new Map();
   #metadata: Pick<MetadataResponse, 'brokers' | 'topics'> = { brokers: [], topics: [] };
@@ -222,8 +224,11 @@ export class SourceCluster {
     // Below the last stable offset every transaction is decided, so a stop knows how to end those that are open here.
     const request = { maxWaitMs, minBytes: 1, maxBytes, isolationLevel: 1, topics, forgottenTopicsData: [] };
     const limits = hasIds ? {} : { maxVersion: lastFetchWithNames };
-    const connection = await this.link.connect({ broker }, this.#lane);
+    const opened = await this.link.connect({ broker }, this.#lane);
+    const connection = this.#connections.get(opened) ?? new FetchConnection(opened, this.link.ports.clock);
+    this.#connections.set(opened, connection);
     const response = await this.link.call({ broker }, apis.fetch, request, { lane: this.#lane, ...limits });
+    connection.noteResponse();
     if (response.errorCode !== 0) throw protocolError('cannot read records', response.errorCode);
     const found = new Map<string, FetchedPartition>();
     for (const { topic, topicId, partitions: responses } of response.responses) {

@@ -1,4 +1,4 @@
-import { type ConfigValues, isBeforeTruncation } from '@streambus/metadata';
+import { type ConfigValues, isBeforeTruncation, isReturning } from '@streambus/metadata';
 
 /** The topic settings with which a mirror marks its topics. */
 export const topicMarks = {
@@ -23,5 +23,17 @@ export const untruncatedNote = 'untruncated';
 /** Whether a topic that fails back still has its own records at the offsets of the source's, also during a stop. */
 export function isUntruncated(configs: ConfigValues): boolean {
   if (configs.get(topicMarks.state) !== 'stopping') return isBeforeTruncation(configs);
-  return configs.get(topicMarks.gaps)?.split(',').includes(untruncatedNote) ?? false;
+  return hasNote(configs, untruncatedNote);
+}
+
+/** The member of {@link topicMarks.gaps} for a failback that a stop cancels during or after its truncation. */
+export const returningNote = 'returning';
+
+/** Whether the truncation of a failback has begun, but not all brokers have confirmed it, also during a stop. */
+export function isTruncating(configs: ConfigValues): boolean {
+  return isReturning(configs) || hasNote(configs, returningNote);
+}
+
+function hasNote(configs: ConfigValues, note: string): boolean {
+  return configs.get(topicMarks.gaps)?.split(',').includes(note) ?? false;
 }
