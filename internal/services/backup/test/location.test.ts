@@ -1,12 +1,24 @@
-import { applyCommand, backupIdentitySetting, contentOf, leaderEpoch, stateFromContent } from '@streambus/metadata';
+import {
+  applyCommand,
+  backupIdentitySetting,
+  contentOf,
+  leaderEpoch,
+  metadataVersion,
+  stateFromContent,
+} from '@streambus/metadata';
 import { createMemoryStore, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
+import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { encodeIdentity, readIdentity } from '../src/format/identity-object.ts';
-import { identityKey, metadataKey, parseSegmentKey, recentKey, segmentsPrefix } from '../src/format/keys.ts';
+import { identityKey, metadataKey, parseSegmentKey, recentKey, segmentsPrefix, versionOf } from '../src/format/keys.ts';
+import { encodeMetadataObject } from '../src/format/metadata-object.ts';
 import { encodeRecentObject } from '../src/format/recent-object.ts';
 import { moveBackup, verifyBackup } from '../src/index.ts';
+import { isForeign } from '../src/location/adoption.ts';
 import { recordedIdentity } from '../src/location/recorded-identity.ts';
 import { readContents } from '../src/restoring/backup-contents.ts';
+import { findMetadata } from '../src/restoring/find-metadata.ts';
+import { MetadataSaver } from '../src/saving/save-metadata.ts';
 import { keysIn, type StartOptions, startBackup, World } from './running-backup.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { metadataOf, topicId } from './simulated-metadata.ts';
@@ -116,6 +128,57 @@ describe('a location without the identity', () => {
     expect((await verifyBackup({}, { store: world.mounted, clock: world.clock })).problems).toEqual([]);
     expect((await readContents(world.mounted, {})).positions.get(`${topicId}/0`)?.endOffset).toBe(5);
     await backup.stop();
+  });
+});
+
+describe('an empty location, when another broker leads a remote partition', () => {
+  it.each([
+    ['is claimed if the leader has all records', 0, true, undefined],
+    ['is refused if records have left the disk', 10, true, 'offsets 0 to 9 of t-0'],
+    ['is refused while the leader does not respond', 0, false, 'of t-0'],
+  ])('%s', async (_name, localOffset, responds, lacking) => {
+    const world = new World();
+    world.makeRemote();
+    world.append('record', 10);
+    world.log.retainFrom(localOffset);
+    const backup = startBackup(world, { otherLeader: { responds } });
+    await backup.advance();
+    expect(problemOf(backup)).toEqual(lacking && expect.stringContaining(lacking));
+    expect(recordedIdentity(world.metadata, 'c') !== undefined).toBe(lacking === undefined);
+    await backup.stop();
+  });
+});
+
+describe('metadata that is saved after the clock was set back, while listings are stale', () => {
+  it('belongs to the same cluster after a restart and the deletion of all topics', async () => {
+    const { world, backup } = await startRemote();
+    await backup.stop();
+    const { mounted: store, clock, metadata } = world;
+    const brokers = Array.from(metadata.brokers.values(), (broker) => ({ ...broker, incarnation: 'two' }));
+    const topics = Array.from(metadata.topics.values(), (topic) => ({ ...topic, topicId: topicId.replace(/1$/, '2') }));
+    const version = metadataVersion(metadata.version + 10);
+    const later = stateFromContent({ ...contentOf(metadata), brokers, topics, version });
+    await store.remove((await keysIn(store, 'c/metadata/')).slice(1));
+    await store.put(metadataKey('c', 1, version), await encodeMetadataObject(later, clock));
+    expect(await findMetadata(store, 'c', Number.POSITIVE_INFINITY)).toMatchObject({
+      state: { version },
+      problems: [],
+    });
+    expect(await isForeign(store, 'c', later)).toBe(false);
+  });
+
+  it('sorts after the previous object of the controller', async () => {
+    const world = new World();
+    const { mounted, metadata } = world;
+    const stale: ObjectStore = { ...mounted, list: (options) => createMemoryStore().list(options) };
+    let nowMs = 10_000;
+    const clock = Object.assign(createManualClock(), { wallTimeMs: () => nowMs });
+    const saver = new MetadataSaver('c', stale, clock, async () => metadata);
+    for (const version of [1, 2, 3]) {
+      await saver.save({ ...metadata, version: metadataVersion(version) });
+      nowMs -= 1000;
+    }
+    expect((await keysIn(mounted)).map(versionOf)).toEqual([3, 2, 1]);
   });
 });
 

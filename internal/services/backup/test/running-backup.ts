@@ -41,6 +41,8 @@ export interface StartOptions {
   readonly brokerId?: number;
   readonly delayMs?: number;
   readonly isController?: boolean;
+  /** Makes another broker the leader of the partition. */
+  readonly otherLeader?: { readonly responds: boolean };
   /** Default: what the world has mounted. */
   readonly store?: ObjectStore;
   /** Runs before each request, and may fail or delay it. */
@@ -49,7 +51,7 @@ export interface StartOptions {
 
 /** Starts the backup of a broker that leads the world's partition. */
 export function startBackup(world: World, options: StartOptions = {}) {
-  const { brokerId = 1, delayMs = maxDelayMs, isController = false, before } = options;
+  const { brokerId = 1, delayMs = maxDelayMs, isController = false, otherLeader, before } = options;
   const { clock, random } = world;
   const logger = createRecordingLogger();
   const target = (): ObjectStore => options.store ?? world.mounted;
@@ -96,7 +98,8 @@ export function startBackup(world: World, options: StartOptions = {}) {
         world.metadata = applyCommand(world.metadata, { kind: 'configureBroker', changes: [change] }).state;
       },
       isController: () => isController,
-      led: () => [{ topicId, log: world.log }],
+      led: () => (otherLeader === undefined ? [{ topicId, log: world.log }] : []),
+      logStartOffsets: async () => new Map(otherLeader?.responds === true ? [['t-0', world.log.logStartOffset]] : []),
     },
   );
   service.start();

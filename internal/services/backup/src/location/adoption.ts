@@ -5,6 +5,7 @@ import { metadataPrefix, partitionPrefix } from '../format/keys.ts';
 import { gapsIn, listSegments, newestObject, type OffsetRange } from '../format/listing.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { partitionKey, type SavedPositions } from '../format/positions.ts';
+import { isSameCluster } from './same-cluster.ts';
 
 /** The cluster state against which a location is checked. */
 export interface Expected {
@@ -23,12 +24,7 @@ export async function isForeign(store: ObjectStore, clusterId: string, own: Meta
   const newest = await newestObject(store, metadataPrefix(clusterId));
   if (newest === undefined) return false;
   const saved = await decodeMetadataObject(newest.key, (await store.get(newest.key)).bytes);
-  // Topic ids and incarnations are random, so only the same cluster shares one.
-  const sharesTopic = Array.from(saved.topics.values()).some(({ topicId }) => own.topicNamesById.has(topicId));
-  const sharesBroker = Array.from(saved.brokers.values()).some(
-    ({ brokerId, incarnation }) => own.brokers.get(brokerId)?.incarnation === incarnation,
-  );
-  return !(sharesTopic || sharesBroker || (saved.topics.size === 0 && saved.version <= own.version));
+  return !(isSameCluster(clusterId, saved, own) || (saved.topics.size === 0 && saved.version <= own.version));
 }
 
 /** Describes the records of topics with remote storage that are neither on local disks nor in the location. */

@@ -4,6 +4,7 @@ import type { ObjectStore } from '@streambus/object-store';
 import { BackupError, isDamage } from '../format/backup-error.ts';
 import { metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
+import { isSameCluster } from '../location/same-cluster.ts';
 import type { DamagedObject } from './damaged-object.ts';
 import { isoTime, nameSome } from './describe-losses.ts';
 
@@ -47,8 +48,8 @@ export async function findMetadata(store: ObjectStore, clusterId: string, untilM
   for (const [at, object] of objects.entries()) {
     const found = await read(object);
     if (found === undefined) continue;
-    const state = await latestVersion(found, objects[at + 1], read);
-    const problems = await findPredecessors(objects.slice(at), read);
+    const state = await latestVersion(clusterId, found, objects[at + 1], read);
+    const problems = await findPredecessors(clusterId, objects.slice(at), read);
     // A new controller saves the same version again.
     if (objects.slice(0, at).some(({ version }) => version !== object.version)) {
       problems.push(
@@ -82,25 +83,26 @@ async function listMetadata(store: ObjectStore, clusterId: string, untilMs: numb
 
 /** A deposed controller, or one whose clock is ahead, may save an older version under a later time. */
 async function latestVersion(
+  clusterId: string,
   state: MetadataState,
   previous: MetadataObject | undefined,
   read: Read,
 ): Promise<MetadataState> {
   const earlier = previous !== undefined && previous.version > state.version ? await read(previous) : undefined;
-  return earlier !== undefined && isSameCluster(earlier, state) ? earlier : state;
+  return earlier !== undefined && isSameCluster(clusterId, earlier, state) ? earlier : state;
 }
 
 /**
  * Without an identity in the location, a cluster that started on empty disks with a fixed `cluster.id` saved over its
  * predecessor.
  */
-async function findPredecessors(objects: readonly MetadataObject[], read: Read): Promise<string[]> {
+async function findPredecessors(clusterId: string, objects: readonly MetadataObject[], read: Read): Promise<string[]> {
   const problems: string[] = [];
   for (const [at, newer] of objects.entries()) {
     const older = objects[at + 1];
     if (older === undefined || older.version <= newer.version) continue;
     const [before, after] = [await read(older), await read(newer)];
-    if (before === undefined || after === undefined || isSameCluster(before, after)) continue;
+    if (before === undefined || after === undefined || isSameCluster(clusterId, before, after)) continue;
     const topics = [...before.topics.keys()].filter((name) => !isInternalTopic(name));
     if (topics.length === 0) continue;
     problems.push(
@@ -108,14 +110,4 @@ async function findPredecessors(objects: readonly MetadataObject[], read: Read):
     );
   }
   return problems;
-}
-
-/** Topic ids and incarnations are random, so two clusters share none. */
-function isSameCluster(one: MetadataState, other: MetadataState): boolean {
-  return (
-    [...one.topicNamesById.keys()].some((topicId) => other.topicNamesById.has(topicId)) ||
-    [...one.brokers.values()].some(
-      ({ brokerId, incarnation }) => other.brokers.get(brokerId)?.incarnation === incarnation,
-    )
-  );
 }

@@ -1,4 +1,4 @@
-import type { ConfigChange, MetadataState } from '@streambus/metadata';
+import type { ConfigChange, MetadataState, TopicPartition } from '@streambus/metadata';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import type { Clock, Logger, Random } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
@@ -23,6 +23,8 @@ export interface BackupLocationDependencies {
   readonly configureCluster: (change: ConfigChange) => Promise<unknown>;
   /** The partitions that this broker leads. */
   readonly led: () => Iterable<LedPartition>;
+  /** The first offsets on the leaders' disks, by `topic-partition`. Omitted where no leader responds. */
+  readonly logStartOffsets: (partitions: readonly TopicPartition[]) => Promise<ReadonlyMap<string, number>>;
 }
 
 /** Decides whether `backup.location` is the place that holds this cluster's backup. */
@@ -86,7 +88,7 @@ export class BackupLocation {
 
   async #requireAdoptable(metadata: MetadataState): Promise<void> {
     const { clusterId } = this.#options;
-    const { store, clock, led } = this.#dependencies;
+    const { store, clock } = this.#dependencies;
     if (await isForeign(store, clusterId, metadata)) {
       throw this.#wrong(
         `has the backup of another cluster with the id ${clusterId}. If this cluster has lost its disks, restore that backup; otherwise set another backup.location`,
@@ -94,7 +96,7 @@ export class BackupLocation {
     }
     const saved = new SavedState(this.#options, store, clock);
     await saved.refresh();
-    const starts = new Map(Array.from(led(), (partition) => [keyOf(partition), partition.log.logStartOffset]));
+    const starts = await this.#findLocalOffsets(metadata);
     const localOffset = (topicId: string, partition: number): number | undefined =>
       starts.get(partitionKey(topicId, partition));
     const lacking = await findLacking(store, { clusterId, metadata, positions: saved.positions, localOffset });
@@ -102,6 +104,28 @@ export class BackupLocation {
     throw this.#wrong(
       `lacks records that are only in the remote storage: ${summarize(lacking)}. Check the mount and backup.location`,
     );
+  }
+
+  /**
+   * The first offsets on the leaders' disks, by partition key. A start offset in the metadata does not prove that records
+   * have left the disks: empty partitions and DeleteRecords set one, too.
+   */
+  async #findLocalOffsets({ topics }: MetadataState): Promise<ReadonlyMap<string, number>> {
+    const { led, logStartOffsets } = this.#dependencies;
+    const starts = new Map(Array.from(led(), (partition) => [keyOf(partition), partition.log.logStartOffset]));
+    const others = Array.from(topics.values()).flatMap(({ name, topicId, partitions }) =>
+      partitions.flatMap(({ startOffset }, partition) => {
+        const key = partitionKey(topicId, partition);
+        return startOffset === undefined || starts.has(key) ? [] : { name, partition, key };
+      }),
+    );
+    if (others.length === 0) return starts;
+    const reported = await logStartOffsets(others);
+    for (const { name, partition, key } of others) {
+      const offset = reported.get(`${name}-${partition}`);
+      if (offset !== undefined) starts.set(key, offset);
+    }
+    return starts;
   }
 
   #moved(movedTo: string): BackupError {

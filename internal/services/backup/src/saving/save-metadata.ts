@@ -12,6 +12,8 @@ export class MetadataSaver {
   readonly #clock: Clock;
   readonly #currentMetadata: () => Promise<MetadataState>;
   #savedVersion = -1;
+  /** The time in the name of the last object, which a listing may not show yet. */
+  #savedMs = 0;
   /** The name of the last object has a later time than the clock showed. */
   isNameAhead = false;
 
@@ -31,13 +33,14 @@ export class MetadataSaver {
     const bytes = await encodeMetadataObject(state, this.#clock);
     // The name must sort as the newest, also if an earlier controller's clock was ahead.
     const newest = await newestObject(this.#store, metadataPrefix(this.#clusterId));
-    const timeMs = Math.max(nowMs, (timeOf(newest?.key ?? '') ?? 0) + 1);
+    const timeMs = Math.max(nowMs, (timeOf(newest?.key ?? '') ?? 0) + 1, this.#savedMs + 1);
     const newestVersion = versionOf(newest?.key ?? '');
     const isReverted = newestVersion > state.version && newestVersion > (await this.#currentMetadata()).version;
     await this.#put(timeMs, state.version, bytes);
     // A restore attributes a single older version to a deposed controller, and would use the undone one before it.
     if (isReverted) await this.#put(timeMs + 1, state.version, bytes);
     this.#savedVersion = state.version;
+    this.#savedMs = timeMs + Number(isReverted);
     this.isNameAhead = timeMs > nowMs + 1;
     return bytes.length;
   }

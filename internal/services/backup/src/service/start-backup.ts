@@ -52,6 +52,7 @@ export function startBackup(context: ServiceContext): RunningBackup {
       },
       isController: context.isController,
       led: () => partitions.led(),
+      logStartOffsets: (wanted) => context.replicaPositions.logStartOffsets(wanted),
     },
   );
   context.onStop(() => service.stop());
