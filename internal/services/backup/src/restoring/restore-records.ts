@@ -66,7 +66,8 @@ export type FindLostDeliveries = (
     readonly offset: number;
     readonly timestampMs: number;
   }>,
-  isThere: (batch: DeliveredBatch) => boolean,
+  /** `isOld` is set if the delivery began before `sinceMs`. */
+  isThere: (batch: DeliveredBatch, isOld: boolean) => Promise<boolean>,
   /** Deliveries that had ended before this time are in their partitions. */
   sinceMs: number,
   /** Compaction may have removed a delivery, or its records. It had ended by `endedMs`, at or below `offset`. */

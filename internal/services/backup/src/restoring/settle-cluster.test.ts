@@ -18,6 +18,7 @@ import { settleCluster } from './settle-cluster.ts';
 
 const completeMs = 100_000;
 
+type IsThere = Parameters<DelayedRecordsFormat['findLostDeliveries']>[1];
 type Origin = Parameters<Parameters<DelayedRecordsFormat['findAbortedRecords']>[1]>[2];
 
 /**
@@ -28,13 +29,14 @@ type Origin = Parameters<Parameters<DelayedRecordsFormat['findAbortedRecords']>[
 async function settle(
   queued: readonly (readonly [number, Origin])[],
   { savedMs = completeMs, isDelivered = false, compacted = 0, savedEnd = 0, deliveredMs = 0 } = {},
+  onQueue = async (_isThere: IsThere): Promise<void> => {},
 ) {
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/topics'] });
   const compression = createCompression();
   const ports = { disk, clock, compression, logger: silentLogger, resources: createLogResources({ disk }) };
   const restored = (topic: string): RestoredPartition => {
-    const options = { folder: `/topics/${topic}`, segmentBytes: 4096, startOffset: 0, transactionsSinceMs: 0 };
+    const options = { folder: `/topics/${topic}`, segmentBytes: 4096, startOffset: 0, transactionsSinceMs: 10 };
     const place = { key: partitionKey(topic, 0), topic, topicId: topic, partition: 0 };
     const position = { completeMs: savedMs } as SavedPosition;
     return {
@@ -62,7 +64,7 @@ async function settle(
     commit(completeMs + 1),
     held(),
     others(),
-    encodeRecordBatch([{ value: 'last' }]),
+    encodeRecordBatch([{ value: 'last' }], { producerId: 8, producerEpoch: 0, baseSequence: 3, timestamp: 9 }),
   ];
   for (const batch of batches) await clock.until(jobs.log.appendBatch(batch));
   if (compacted > 0) await clock.until(queue.log.fillTo(compacted));
@@ -75,7 +77,8 @@ async function settle(
     correctTime: async (_key, _offset, timeMs) => timeMs,
     savedEnd: async () => savedEnd,
     clockSkewMs: 1,
-    async findLostDeliveries(_read, _isThere, _sinceMs, onCompacted) {
+    async findLostDeliveries(_read, isThere, _sinceMs, onCompacted) {
+      await onQueue(isThere);
       if (compacted > 0) onCompacted(jobs, deliveredMs, compacted - 1);
       return [];
     },
@@ -121,4 +124,13 @@ it('names a partition whose unsaved deliveries compaction may have removed from 
   expect((await settle([], lost)).problems).toEqual([expect.stringMatching(/^jobs-0: delayed records may be missing/)]);
   for (const safe of [{ compacted: 0 }, { savedEnd: 2 }, { deliveredMs: completeMs - 1 }])
     expect((await settle([], { ...lost, ...safe })).problems).toEqual([]);
+});
+
+it('finds a delivery that has arrived long after the timestamp of its batch', async () => {
+  const found: boolean[] = [];
+  await settle([], {}, async (isThere) => {
+    for (const batch of [{}, { firstSequence: 4 }, { producerId: 9 }])
+      found.push(await isThere({ topicId: 'jobs', partition: 0, producerId: 8, firstSequence: 3, ...batch }, true));
+  });
+  expect(found).toEqual([true, false, false]);
 });

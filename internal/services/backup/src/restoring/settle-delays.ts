@@ -1,5 +1,11 @@
 import type { StoredOffsetsRecord } from '@streambus/coordinator';
-import { batchBaseOffset, delaysTopicName, transactionsTopicName } from '@streambus/kafka';
+import {
+  batchBaseOffset,
+  batchBaseSequence,
+  batchProducerId,
+  delaysTopicName,
+  transactionsTopicName,
+} from '@streambus/kafka';
 import { framesIn } from '@streambus/log';
 import { recordBatchFormat } from '@streambus/replication';
 import { assert } from '@streambus/runtime';
@@ -7,7 +13,12 @@ import { partitionKey } from '../format/positions.ts';
 import { appendRecords, coordinatorBatches } from './coordinator-batches.ts';
 import { nameSome } from './describe-losses.ts';
 import type { SavedEnd } from './record-times.ts';
-import type { DelayedRecordsFormat, RestoreDependencies, RestoredPartition } from './restore-records.ts';
+import type {
+  DelayedRecordsFormat,
+  DeliveredBatch,
+  RestoreDependencies,
+  RestoredPartition,
+} from './restore-records.ts';
 import type { Settlement } from './settle-transactions.ts';
 
 export type DelaysDependencies = Pick<RestoreDependencies, 'clock' | 'compression'> &
@@ -98,9 +109,9 @@ export async function settleDelays(
     const behind = new Map<RestoredPartition, number>();
     const records = await findLostDeliveries(
       () => read(Number.NEGATIVE_INFINITY),
-      ({ topicId, partition: index, producerId, firstSequence }) => {
-        const tail = byKey.get(partitionKey(topicId, index))?.log.transactions;
-        return tail === undefined || tail.lastSequence(producerId) >= firstSequence;
+      async (batch, isOld) => {
+        const target = byKey.get(partitionKey(batch.topicId, batch.partition));
+        return target === undefined || (await hasReceived(target, batch, isOld));
       },
       sinceMs,
       ({ topicId, partition: index }, endedMs, offset) => {
@@ -127,6 +138,23 @@ export async function settleDelays(
   }
   for (const source of aborted.values()) problems.push(...(await describeDelivered(source, dependencies)));
   return problems;
+}
+
+/**
+ * The tail knows only batches with recent timestamps. A batch that has waited for an unavailable partition has the
+ * timestamp of its first attempt, so the log is searched for it.
+ */
+async function hasReceived(
+  target: RestoredPartition,
+  { producerId, firstSequence }: DeliveredBatch,
+  isOld: boolean,
+): Promise<boolean> {
+  const { log } = target;
+  if (log.transactions.lastSequence(producerId) >= firstSequence) return true;
+  if (!isOld || log.isEmpty) return false;
+  for await (const batch of batchesOf(target, 0, log.endOffset))
+    if (batchProducerId(batch) === producerId && batchBaseSequence(batch) >= firstSequence) return true;
+  return false;
 }
 
 /** Delivered records share their batches with others, and groups may have processed them, so they cannot be removed. */

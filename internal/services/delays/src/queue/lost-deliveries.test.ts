@@ -95,6 +95,21 @@ it.each([
   expect(found).toEqual(expected);
 });
 
+it('tells which deliveries began before the examined time', async () => {
+  const records = [delivery(0, 0), delivery(1, 1), ended];
+  async function* read() {
+    for (const [offset, { key, value }] of records.entries())
+      yield { key: key as Uint8Array, value: value as Uint8Array | null, offset, timestampMs: 99 + offset };
+  }
+  const appended = await findLostDeliveries(
+    read,
+    async ({ firstSequence }, isOld) => isOld && firstSequence === 0,
+    100,
+    () => {},
+  );
+  expect(appended).toEqual([returns(1)]);
+});
+
 it('reports a gap between the last delivery that has arrived and its tombstone', async () => {
   const found = await examine(
     [

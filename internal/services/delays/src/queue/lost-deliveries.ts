@@ -18,6 +18,9 @@ interface ReadRecord {
 /** Identifies the batch of a delivery in its target partition. */
 export type DeliveredBatch = TargetPartition & Pick<StoredDelivery, 'firstSequence' | 'producerId'>;
 
+/** @param isOld - whether the delivery began before `sinceMs`. Its batch may have the timestamp of the first attempt. */
+type IsThere = (batch: DeliveredBatch, isOld: boolean) => boolean | Promise<boolean>;
+
 /** The deliveries of a queue to one partition. */
 interface History {
   readonly target: TargetPartition;
@@ -41,7 +44,7 @@ interface History {
  */
 export async function findLostDeliveries(
   read: () => AsyncIterable<ReadRecord>,
-  isThere: (batch: DeliveredBatch) => boolean,
+  isThere: IsThere,
   sinceMs: number,
   onCompacted: (target: TargetPartition, endedMs: number, offset: number) => void,
 ): Promise<readonly RecordInput[]> {
@@ -60,9 +63,9 @@ export async function findLostDeliveries(
     history.last = { delivery, offset, timestampMs };
     if (timestampMs < sinceMs) continue;
     // A delivery lasts for as long as its partition is unavailable, so the last one before `sinceMs` may end after it.
-    if (last !== undefined && last.timestampMs < sinceMs) check(history, last.delivery, isThere);
+    if (last !== undefined && last.timestampMs < sinceMs) await check(history, last.delivery, isThere, true);
     if (gapOffset > (last?.offset ?? -1)) history.gap = { offset: gapOffset, endedMs: timestampMs };
-    check(history, delivery, isThere);
+    await check(history, delivery, isThere, false);
   }
   const behind = [...histories.values()].filter(({ lost }) => lost.size > 0);
   const absent = new Set(behind.flatMap(({ lost }) => [...lost]));
@@ -75,9 +78,14 @@ export async function findLostDeliveries(
   return behind.map(({ target, lost }) => deliveryRecord(target, { ...none, returned: [...lost] }));
 }
 
-function check(history: History, delivery: StoredDelivery | null, isThere: (batch: DeliveredBatch) => boolean): void {
+async function check(
+  history: History,
+  delivery: StoredDelivery | null,
+  isThere: IsThere,
+  isOld: boolean,
+): Promise<void> {
   if (delivery === null || delivery.offsets.length === 0) return;
-  const hasArrived = isThere({ ...history.target, ...delivery });
+  const hasArrived = await isThere({ ...history.target, ...delivery }, isOld);
   // Deliveries arrive in order, so this one proves those that compaction has removed before it.
   if (hasArrived) history.gap = undefined;
   for (const offset of delivery.offsets) {
