@@ -141,3 +141,11 @@ it('lists the root of a file system, whose lost+found only root may read', async
   denied = '/backup/a';
   await expect(keysOf(store)).rejects.toMatchObject({ code: 'STORE_DENIED' });
 });
+
+it.each(['/backup/a', '/backup/a/b'])('syncs the name of %s, which a killed process had just created', async (path) => {
+  const disk = createMemoryDisk(folder);
+  await disk.makeDirectory(path);
+  await open(disk).put('a/b/c', one);
+  disk.crash('unsynced');
+  expect(await keysOf(open(disk))).toEqual(['a/b/c']);
+});

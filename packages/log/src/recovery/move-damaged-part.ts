@@ -30,7 +30,7 @@ export async function moveDamagedPart(
   { folder, damage: { file, position }, to }: MoveDamagedPartOptions,
 ): Promise<void> {
   if ((await disk.stat(folder)) === undefined) return;
-  await makeDurableDirectory(disk, to);
+  if (!(await makeDurableDirectory(disk, to))) await disk.syncDirectory(parentDirectory(to));
   const damagedName = file?.startsWith(`${folder}/`) ? file.slice(folder.length + 1) : undefined;
   // All other files can be rebuilt from the segments.
   const damagedFrom = file === undefined ? 0 : (baseOffsetOf(damagedName ?? '') ?? Number.POSITIVE_INFINITY);

@@ -60,6 +60,8 @@ class FolderStore implements ObjectStore {
    * system is unmounted rather than empty.
    */
   #seenDirectory: string | undefined;
+  /** The subdirectories whose names this process has synced. */
+  readonly #durableDirectories = new Set<string>();
 
   constructor(folder: string, dependencies: FolderStoreDependencies) {
     this.#folder = folder;
@@ -93,7 +95,7 @@ class FolderStore implements ObjectStore {
       const path = this.#pathOf(key);
       await this.#requireFolder();
       const parent = parentDirectory(path);
-      await makeDurableDirectory(disk, parent);
+      await this.#makeDirectory(parent);
       const temporary = unfinishedPath(path, clock.wallTimeMs(), random.bytes(8));
       try {
         const file = await disk.open(temporary, 'create');
@@ -148,6 +150,17 @@ class FolderStore implements ObjectStore {
   #pathOf(key: string): string {
     checkKey(key);
     return pathOf(this.#folder, key);
+  }
+
+  /** A directory that exists may be left by a process that was killed before it synced the name. */
+  async #makeDirectory(path: string): Promise<void> {
+    if (path.length <= this.#folder.length) return;
+    const { disk } = this.#dependencies;
+    const parent = parentDirectory(path);
+    const isDurable = this.#durableDirectories.has(path);
+    if (!isDurable) await this.#makeDirectory(parent);
+    if (!(await makeDurableDirectory(disk, path)) && !isDurable) await disk.syncDirectory(parent);
+    this.#durableDirectories.add(path);
   }
 
   async #stat(key: string): Promise<ObjectFacts | undefined> {

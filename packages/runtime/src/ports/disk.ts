@@ -245,15 +245,19 @@ const unsyncedDirectories = new WeakMap<Disk, Set<string>>();
 /**
  * Creates a directory and its parents and makes their names durable: if the name of a directory is lost in a power
  * failure, so are the synced files in it. Costs one `stat` if the directory exists.
+ *
+ * @returns false if the directory existed. Its name is not synced then: it may not be durable if another process was
+ * killed while creating it.
  */
-export async function makeDurableDirectory(disk: Disk, path: string): Promise<void> {
+export async function makeDurableDirectory(disk: Disk, path: string): Promise<boolean> {
   const unsynced = unsyncedDirectories.get(disk) ?? new Set();
   unsyncedDirectories.set(disk, unsynced);
-  if ((await disk.stat(path)) !== undefined && !unsynced.has(path)) return;
+  if ((await disk.stat(path)) !== undefined && !unsynced.has(path)) return false;
   const parent = parentDirectory(path);
   if (parent !== path && parent !== '.') await makeDurableDirectory(disk, parent);
   unsynced.add(path);
   await disk.makeDirectory(path);
   await disk.syncDirectory(parent);
   unsynced.delete(path);
+  return true;
 }

@@ -98,7 +98,7 @@ async function setAside(
 ): Promise<void> {
   const from = `${topicsFolder}/${topic}/${topicId}`;
   try {
-    await makeDurableDirectory(disk, `${orphanFolder}/${topic}`);
+    if (!(await makeDurableDirectory(disk, `${orphanFolder}/${topic}`))) await disk.syncDirectory(orphanFolder);
     // Do not overwrite files that were moved aside earlier: they may have records that these lack.
     const aside = await unusedPath(disk, `${orphanFolder}/${topic}/${topicId}`);
     await disk.rename(from, aside);

@@ -1,4 +1,4 @@
-import { makeDurableDirectory } from '@streambus/runtime';
+import { makeDurableDirectory, parentDirectory } from '@streambus/runtime';
 import { damagedFolderOf } from './damaged-files.ts';
 import type { ReadAheadDisk } from './read-ahead.ts';
 
@@ -54,9 +54,11 @@ export class TopicFolder {
   }
 
   async #open(): Promise<Set<string>> {
-    await makeDurableDirectory(this.#disk, this.path);
+    const wasMade = await makeDurableDirectory(this.#disk, this.path);
     const names = new Set((await this.#disk.list(this.path)).map(({ name }) => name));
     this.#disk.forget(this.path);
+    // A process may have been killed before it synced the name. It has created nothing in the directory then.
+    if (!wasMade && names.size === 0) await this.#disk.syncDirectory(parentDirectory(this.path));
     return names;
   }
 }

@@ -147,6 +147,20 @@ async function run(disk: MemoryDisk, machine: MetadataStateMachine, journalBytes
   return acknowledged;
 }
 
+it('records survive a power failure in a topic directory that a killed process had just created', async () => {
+  const disk = createMemoryDisk({ directories: [`${topicsFolder}/orders`] });
+  const machine = createBroker();
+  createTopic(machine, 1);
+  await disk.makeDirectory(`${topicsFolder}/orders/${machine.state.topics.get('orders')?.topicId}`);
+  const broker = await start(disk, machine);
+  await broker.append('a');
+  broker.stop();
+  disk.crash('unsynced');
+  const { lost, endOffset, stop } = await start(disk, machine);
+  expect([lost, endOffset()]).toEqual([[], 1]);
+  stop();
+});
+
 it.each<[loss: DiskLoss, way: string, journalBytes: number]>([
   ['none', 'segments', 0],
   ['unsynced', 'segments', 0],
