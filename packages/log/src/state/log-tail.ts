@@ -3,7 +3,8 @@ import type { AppendFrame } from '../frames/append-frame.ts';
 import type { BlockPool } from '../resources/block-pool.ts';
 import type { MemoryBudget, MemoryHolder } from '../resources/memory-budget.ts';
 import type { LogRead } from '../segment/log-read.ts';
-import { type TailBlock, TailMemory } from './tail-memory.ts';
+import { TailIndex } from './tail-index.ts';
+import { TailMemory } from './tail-memory.ts';
 
 /** Memory that the tails of many logs share. */
 export interface TailResources {
@@ -11,16 +12,14 @@ export interface TailResources {
   readonly blocks: BlockPool;
 }
 
+/** A frame that is not written yet. */
 export interface TailFrame {
-  chunks: readonly Uint8Array[];
-  blocks: readonly TailBlock[];
+  readonly chunks: readonly Uint8Array[];
   readonly sizeBytes: number;
   readonly firstOffset: number;
   readonly nextOffset: number;
   readonly maxTimestampMs: number;
 }
-
-const compactAfterEvicted = 1024;
 
 /**
  * The end of the log in memory: the queued frames, and the last written frames within the memory limits, for readers
@@ -32,11 +31,9 @@ const compactAfterEvicted = 1024;
  */
 export class LogTail implements MemoryHolder {
   readonly #budget: MemoryBudget;
-  #frames: TailFrame[] = [];
-  /** Frames before this index were evicted. */
-  #head = 0;
-  /** Frames from this index on are queued. */
-  #waiting = 0;
+  /** All frames: the written ones, then the queued ones. */
+  readonly #index = new TailIndex();
+  #queue: TailFrame[] = [];
   #waitingBytes = 0;
   /** Number of queued frames that are being written. */
   #inFlight = 0;
@@ -62,20 +59,21 @@ export class LogTail implements MemoryHolder {
   }
 
   get waitingFrames(): number {
-    return this.#frames.length - this.#waiting;
+    return this.#queue.length;
   }
 
   /** The queued frame at this index. */
   waitingFrame(index: number): TailFrame {
-    const frame = this.#frames[this.#waiting + index];
+    const frame = this.#queue[index];
     assert(frame !== undefined, () => `frame ${index} of ${this.waitingFrames} waiting ones`);
     return frame;
   }
 
   push(frame: AppendFrame, sizeBytes: number): void {
     const { firstOffset, nextOffset, maxTimestampMs } = frame;
-    const { chunks, blocks } = this.#memory.store(frame.chunks, sizeBytes);
-    this.#frames.push({ chunks, blocks, sizeBytes, firstOffset, nextOffset, maxTimestampMs });
+    const chunks = this.#memory.store(frame.chunks, sizeBytes);
+    this.#queue.push({ chunks, sizeBytes, firstOffset, nextOffset, maxTimestampMs });
+    this.#index.push(firstOffset, nextOffset, this.#memory.end);
     this.#waitingBytes += sizeBytes;
   }
 
@@ -93,10 +91,9 @@ export class LogTail implements MemoryHolder {
   markWritten(): void {
     const count = this.#inFlight;
     this.#inFlight = 0;
-    let bytes = 0;
-    for (let end = this.#waiting + count; this.#waiting < end; this.#waiting++) {
-      bytes += (this.#frames[this.#waiting] as TailFrame).sizeBytes;
-    }
+    const first = this.#writtenFrames;
+    const bytes = this.#index.position(first + count) - this.#index.position(first);
+    this.#queue = this.#queue.slice(count);
     this.#waitingBytes -= bytes;
     this.#writtenBytes += bytes;
     this.#budget.charge(this, bytes);
@@ -109,20 +106,19 @@ export class LogTail implements MemoryHolder {
    * @returns the end offset of the last remaining frame; undefined if the queue is empty
    */
   dropWaiting(): number | undefined {
-    for (const frame of this.#frames.splice(this.#waiting + this.#inFlight)) {
-      this.#waitingBytes -= frame.sizeBytes;
-      this.#memory.release(frame.blocks);
-    }
-    return this.#inFlight > 0 ? this.#frames.at(-1)?.nextOffset : undefined;
+    const kept = this.#writtenFrames + this.#inFlight;
+    const position = this.#index.position(kept);
+    this.#waitingBytes -= this.#memory.end - position;
+    this.#queue.length = this.#inFlight;
+    this.#index.keepFirst(kept);
+    this.#memory.releaseFrom(position);
+    return this.#queue.at(-1)?.nextOffset;
   }
 
   /** Evicts all frames after the log was truncated to `endOffset`. */
   restart(endOffset: number): void {
     assert(this.waitingFrames === 0, 'the tail restarts while frames wait');
     this.shrink(this.#writtenBytes);
-    this.#frames = [];
-    this.#head = 0;
-    this.#waiting = 0;
     this.#coveredFrom = endOffset;
   }
 
@@ -132,30 +128,15 @@ export class LogTail implements MemoryHolder {
   }
 
   shrink(bytes: number): void {
-    let freed = 0;
-    while (freed < bytes && this.#head < this.#waiting) {
-      const frame = this.#frames[this.#head] as TailFrame;
-      freed += frame.sizeBytes;
-      this.#coveredFrom = frame.nextOffset;
-      this.#memory.release(frame.blocks);
-      frame.chunks = [];
-      frame.blocks = [];
-      this.#head++;
-    }
-    this.#writtenBytes -= freed;
-    if (freed > 0) this.#budget.charge(this, -freed);
-    this.#compact();
+    const wanted = this.#index.position(0) + bytes;
+    let count = 0;
+    while (count < this.#writtenFrames && this.#index.position(count) < wanted) count++;
+    this.#evict(count);
   }
 
   /** Evicts the written frames that end at or before `offset`, because they were replaced. */
   forgetBefore(offset: number): void {
-    let bytes = 0;
-    for (let index = this.#head; index < this.#waiting; index++) {
-      const frame = this.#frames[index] as TailFrame;
-      if (frame.nextOffset > offset) break;
-      bytes += frame.sizeBytes;
-    }
-    this.shrink(bytes);
+    this.#evict(Math.min(this.#index.countBefore(offset), this.#writtenFrames));
   }
 
   /**
@@ -166,55 +147,30 @@ export class LogTail implements MemoryHolder {
    */
   read(fromOffset: number, endOffset: number, maxBytes: number, minOneFrame: boolean): LogRead | undefined {
     if (fromOffset < this.#coveredFrom) return undefined;
-    let sizeBytes = 0;
-    let firstOffset = fromOffset;
-    let nextOffset = fromOffset;
-    const first = this.#indexOf(fromOffset);
-    let index = first;
-    for (; index < this.#frames.length; index++) {
-      const frame = this.#frames[index] as TailFrame;
-      if (frame.nextOffset > endOffset) break;
-      const fits = sizeBytes + frame.sizeBytes <= maxBytes || (minOneFrame && sizeBytes === 0);
-      if (!fits) break;
-      if (sizeBytes === 0) firstOffset = frame.firstOffset;
-      sizeBytes += frame.sizeBytes;
-      nextOffset = frame.nextOffset;
-    }
-    const chunks = sizeBytes === 0 ? [] : [this.#copy(first, index, sizeBytes)];
-    return { chunks, sizeBytes, firstOffset, nextOffset };
-  }
-
-  #copy(first: number, end: number, sizeBytes: number): Uint8Array {
+    const index = this.#index;
+    const first = index.countBefore(fromOffset);
+    const start = index.position(first);
+    const limit = index.countBefore(endOffset);
+    let end = minOneFrame && first < limit ? first + 1 : first;
+    while (end < limit && index.position(end + 1) - start <= maxBytes) end++;
+    if (end === first) return { chunks: [], sizeBytes: 0, firstOffset: fromOffset, nextOffset: fromOffset };
+    const sizeBytes = index.position(end) - start;
     const copy = takeMemory(sizeBytes);
-    let at = 0;
-    for (let index = first; index < end; index++) {
-      for (const chunk of this.#frames[index]?.chunks ?? []) {
-        copy.set(chunk, at);
-        at += chunk.length;
-      }
-    }
-    return copy;
+    this.#memory.copy(start, copy);
+    return { chunks: [copy], sizeBytes, firstOffset: index.firstOffset(first), nextOffset: index.nextOffset(end - 1) };
   }
 
-  /** The first frame that ends after `offset`. */
-  #indexOf(offset: number): number {
-    let low = this.#head;
-    let high = this.#frames.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#frames[middle] as TailFrame).nextOffset > offset) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+  get #writtenFrames(): number {
+    return this.#index.length - this.#queue.length;
   }
 
-  #compact(): void {
-    if (this.#head < this.#frames.length && this.#head < compactAfterEvicted) return;
-    this.#frames.splice(0, this.#head);
-    this.#waiting -= this.#head;
-    this.#head = 0;
-    if (this.#frames.length > 0) return;
-    // Idle logs hold no memory, as there may be thousands of them.
-    this.#memory.clear();
+  #evict(count: number): void {
+    const position = this.#index.position(count);
+    const freed = position - this.#index.position(0);
+    if (count > 0) this.#coveredFrom = this.#index.nextOffset(count - 1);
+    this.#index.removeFirst(count);
+    this.#memory.releaseBefore(position);
+    this.#writtenBytes -= freed;
+    if (freed > 0) this.#budget.charge(this, -freed);
   }
 }

@@ -10,9 +10,9 @@ const joined = (chunks: readonly Uint8Array[]): Buffer => Buffer.concat(chunks);
 describe('the memory of the end of a log', () => {
   it('takes for one frame no more than its size, also after a busy time', () => {
     const memory = new TailMemory(new BlockPool());
-    for (let frame = 0; frame < 2000; frame++) memory.release(memory.store([bytes(100, frame)], 100).blocks);
-    memory.clear();
-    const { chunks } = memory.store([bytes(100, 1)], 100);
+    for (let frame = 0; frame < 2000; frame++) memory.store([bytes(100, frame)], 100);
+    memory.releaseBefore(memory.end);
+    const chunks = memory.store([bytes(100, 1)], 100);
     expect(chunks.map(({ buffer }) => buffer.byteLength)).toEqual([100]);
   });
 
@@ -22,10 +22,11 @@ describe('the memory of the end of a log', () => {
       const source = [bytes(7, index), bytes((index * 7919) % 200_000, index)];
       const sizeBytes = source.reduce((sum, { length }) => sum + length, 0);
       const stored = memory.store(source, sizeBytes);
-      memory.release(memory.store([bytes(90_000, index + 1)], 90_000).blocks);
+      memory.store([bytes(90_000, index + 1)], 90_000);
+      memory.releaseFrom(memory.end - 90_000);
       return { source, stored };
     });
-    for (const { source, stored } of kept) expect(joined(stored.chunks).equals(joined(source))).toBe(true);
+    for (const { source, stored } of kept) expect(joined(stored).equals(joined(source))).toBe(true);
   });
 
   it.each([
@@ -36,10 +37,8 @@ describe('the memory of the end of a log', () => {
     const used = new Set<ArrayBufferLike>();
     const sizeBytes = 5 * sharedBlockBytes;
     for (let frame = 0; frame < 20; frame++) {
-      const { chunks, blocks } = memory.store([bytes(sizeBytes, frame)], sizeBytes);
-      for (const { buffer } of chunks) used.add(buffer);
-      memory.release(blocks);
-      if (isIdleBetween) memory.clear();
+      for (const { buffer } of memory.store([bytes(sizeBytes, frame)], sizeBytes)) used.add(buffer);
+      memory.releaseBefore(isIdleBetween ? memory.end : memory.end - 1);
     }
     expect(used.size).toBeLessThanOrEqual(7);
   });

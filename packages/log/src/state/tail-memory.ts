@@ -2,81 +2,109 @@ import { assert } from '@streambus/runtime';
 import { type BlockPool, sharedBlockBytes } from '../resources/block-pool.ts';
 
 /** A piece of memory for several frames of one log. */
-export interface TailBlock {
+interface Block {
   readonly bytes: Uint8Array;
+  /** The position of its first byte. */
+  readonly start: number;
   usedBytes: number;
-  /** Frames in memory that have bytes in this block. */
-  frames: number;
-}
-
-/** The memory that holds a frame. */
-export interface StoredFrame {
-  readonly chunks: readonly Uint8Array[];
-  readonly blocks: readonly TailBlock[];
 }
 
 /**
- * The memory for the frames at the end of one log. Adjacent frames are adjacent in memory too, so that they are written
- * in few pieces.
+ * The bytes at the end of one log, as a queue. Positions count the stored bytes. Adjacent frames are adjacent in memory
+ * too, so that they are written and copied in few pieces.
  */
 export class TailMemory {
   readonly #pool: BlockPool;
-  /** The block with room for the next frame. */
-  #current: TailBlock | undefined;
+  readonly #blocks: Block[] = [];
+  /** The last block, unless nothing may be added to it. */
+  #current: Block | undefined;
+  #end = 0;
 
   constructor(pool: BlockPool) {
     this.#pool = pool;
   }
 
-  /** Copies a frame. It stays until {@link release}. */
-  store(source: readonly Uint8Array[], sizeBytes: number): StoredFrame {
-    const chunks: Uint8Array[] = [];
-    const blocks: TailBlock[] = [];
-    let missingBytes = sizeBytes;
+  /** The position of the next byte. */
+  get end(): number {
+    return this.#end;
+  }
+
+  /** Appends a copy of a frame. @returns views of the copy, which are valid until it is released */
+  store(source: readonly Uint8Array[], sizeBytes: number): readonly Uint8Array[] {
+    let chunks: Uint8Array[] | undefined;
+    const end = this.#end + sizeBytes;
     for (const piece of source) {
       for (let from = 0; from < piece.length; ) {
-        const block = this.#blockFor(missingBytes);
-        if (blocks.at(-1) !== block) {
-          block.frames++;
-          blocks.push(block);
-        }
+        const block = this.#blockFor(end - this.#end);
         const length = Math.min(piece.length - from, block.bytes.length - block.usedBytes);
-        block.bytes.set(length === piece.length ? piece : piece.subarray(from, from + length), block.usedBytes);
-        chunks.push(block.bytes.subarray(block.usedBytes, block.usedBytes + length));
+        const chunk = block.bytes.subarray(block.usedBytes, block.usedBytes + length);
+        chunk.set(length === piece.length ? piece : piece.subarray(from, from + length));
+        // The first push to an empty array would reserve room for 17 elements.
+        if (chunks === undefined) chunks = [chunk];
+        else chunks.push(chunk);
         block.usedBytes += length;
         from += length;
-        missingBytes -= length;
+        this.#end += length;
       }
     }
-    return { chunks, blocks };
+    return chunks ?? [];
   }
 
-  /** Frees the memory of a frame, which must not be read afterwards. */
-  release(blocks: readonly TailBlock[]): void {
-    for (const block of blocks) {
-      block.frames--;
-      assert(block.frames >= 0, 'a frame is released once');
-      if (block.frames === 0 && block !== this.#current) this.#pool.giveBack(block.bytes);
+  /** Fills `target` with the bytes from a position on. */
+  copy(position: number, target: Uint8Array): void {
+    for (let index = this.#indexOf(position), at = 0; at < target.length; index++) {
+      const block = this.#blocks[index];
+      assert(block !== undefined && block.start <= position + at, 'the copied bytes are in memory');
+      const from = position + at - block.start;
+      const length = Math.min(block.usedBytes - from, target.length - at);
+      target.set(block.bytes.subarray(from, from + length), at);
+      at += length;
     }
   }
 
-  /** Frees the block for the next frame, because the log is idle. */
-  clear(): void {
-    const block = this.#current;
+  /** Releases the bytes before a position. Without any bytes it holds no memory, as there may be thousands of idle logs. */
+  releaseBefore(position: number): void {
+    for (let block = this.#blocks[0]; block !== undefined; block = this.#blocks[0]) {
+      if (block.start + block.usedBytes > position) return;
+      this.#blocks.shift();
+      this.#pool.giveBack(block.bytes);
+    }
     this.#current = undefined;
-    if (block?.frames === 0) this.#pool.giveBack(block.bytes);
   }
 
-  #blockFor(missingBytes: number): TailBlock {
+  /** Releases the bytes from a position on. */
+  releaseFrom(position: number): void {
+    if (position === this.#end) return;
+    this.#end = position;
+    this.#current = undefined;
+    for (let block = this.#blocks.at(-1); block !== undefined; block = this.#blocks.at(-1)) {
+      block.usedBytes = Math.min(block.usedBytes, position - block.start);
+      if (block.usedBytes > 0) return;
+      this.#blocks.pop();
+      this.#pool.giveBack(block.bytes);
+    }
+  }
+
+  /** The last block that starts at or before a position. */
+  #indexOf(position: number): number {
+    let low = 0;
+    let high = this.#blocks.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >>> 1;
+      if ((this.#blocks[middle] as Block).start <= position) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  }
+
+  #blockFor(missingBytes: number): Block {
     const current = this.#current;
     if (current !== undefined && current.usedBytes < current.bytes.length) return current;
-    this.clear();
     // Blocks grow with use: there may be thousands of logs with few frames.
-    const wantedBytes = current === undefined ? missingBytes : 2 * current.bytes.length;
-    const sizeBytes = Math.max(wantedBytes, missingBytes);
+    const sizeBytes = Math.max(2 * (current?.bytes.length ?? 0), missingBytes);
     const bytes = sizeBytes >= sharedBlockBytes ? this.#pool.take() : new Uint8Array(sizeBytes);
-    const block = { bytes, usedBytes: 0, frames: 0 };
-    this.#current = block;
-    return block;
+    this.#current = { bytes, start: this.#end, usedBytes: 0 };
+    this.#blocks.push(this.#current);
+    return this.#current;
   }
 }
