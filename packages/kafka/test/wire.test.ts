@@ -64,6 +64,14 @@ describe('headers', () => {
     expect(decodeRequestHeader(frame)).toMatchObject({ clientId: null, bodyStart: frame.length });
   });
 
+  it('reads each client id as sent, whatever the previous one was', () => {
+    const ids = ['6162', '6162', '6163', '61', '', 'c3a9', 'e9', 'c383c2a9', 'c3a9'].map((id) =>
+      Buffer.from(id, 'hex'),
+    );
+    const read = ids.map((id) => decodeRequestHeader(Buffer.from([0, 3, 0, 1, 0, 0, 0, 5, 0, id.length, ...id])));
+    expect(read.map(({ clientId }) => clientId)).toEqual(ids.map(String));
+  });
+
   it('of an API that a broker has of its own are read as those without flexible versions', () => {
     const frame = Buffer.from(`03e80000${'00000005'}00026d6509`, 'hex');
     expect(decodeRequestHeader(frame)).toEqual({

@@ -39,7 +39,8 @@ export function* firstErrorCodeInSteps(response: object): Generator<void, number
 /** Whether a response has more list elements than this, in its own lists and in those of their elements. */
 export function hasMoreElements(response: object, count: number): boolean {
   let left = count;
-  for (const value of Object.values(response)) {
+  for (const field in response) {
+    const value: unknown = response[field as keyof typeof response];
     if (!Array.isArray(value)) continue;
     left -= value.length;
     if (left < 0) return true;

@@ -1,5 +1,6 @@
 import { assert, isFileRange, type SendablePiece, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
+import { writeInt32 } from '../bytes/integers.ts';
 import type { RecordsInput } from '../schema/infer.ts';
 import { invalidValue, maxStringBytes } from './failures.ts';
 
@@ -178,7 +179,7 @@ function withLength<Piece extends SendablePiece>(chunks: Piece[]): Piece[] {
   const [first] = chunks;
   assert(first instanceof Uint8Array, 'a frame has a first chunk, that of its length');
   const length = chunks.reduce((sum, chunk) => sum + chunk.length, -4);
-  new DataView(first.buffer, first.byteOffset, 4).setInt32(0, length);
+  writeInt32(first, 0, length);
   return chunks;
 }
 

@@ -1,4 +1,5 @@
 import { Buffer } from '../bytes/buffer.ts';
+import { readInt16, readInt32 } from '../bytes/integers.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
 import { apiByKey, isFlexible } from '../registry/registry.ts';
 import type { Api } from '../schema/schema.ts';
@@ -67,10 +68,9 @@ export function responseHeaderVersion(api: Api, version: number): 0 | 1 {
  */
 export function decodeRequestHeader(frame: Uint8Array, at = 0): RequestHeader {
   if (frame.length - at < 8) truncated('request header', 8, frame.length - at);
-  const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
-  const apiKey = view.getInt16(at);
-  const apiVersion = view.getInt16(at + 2);
-  const correlationId = view.getInt32(at + 4);
+  const apiKey = readInt16(frame, at);
+  const apiVersion = readInt16(frame, at + 2);
+  const correlationId = readInt32(frame, at + 4);
   const api = apiByKey(apiKey);
   if (api === undefined && apiKey < firstPrivateApiKey)
     throw new KafkaError(
@@ -79,12 +79,11 @@ export function decodeRequestHeader(frame: Uint8Array, at = 0): RequestHeader {
     );
   const clientIdAt = at + 8;
   if (frame.length - clientIdAt < 2) truncated('client id', 2, frame.length - clientIdAt);
-  const length = view.getInt16(clientIdAt);
+  const length = readInt16(frame, clientIdAt);
   if (length < -1) malformed('client id length', length, 'it must be at least -1');
   const clientIdEnd = clientIdAt + 2 + Math.max(length, 0);
   if (clientIdEnd > frame.length) truncated('client id', length, frame.length - clientIdAt - 2);
-  const clientId =
-    length < 0 ? null : Buffer.from(frame.buffer, frame.byteOffset + clientIdAt + 2, length).toString('utf8');
+  const clientId = length < 0 ? null : readClientId(frame, clientIdAt + 2, length);
   const isFlexible = api !== undefined && requestHeaderVersion(api, apiVersion) === 2;
   const bodyStart = isFlexible ? skipTags(frame, clientIdEnd) : clientIdEnd;
   return { apiKey, apiVersion, correlationId, clientId, bodyStart };
@@ -97,7 +96,7 @@ export function decodeRequestHeader(frame: Uint8Array, at = 0): RequestHeader {
  */
 export function decodeResponseHeader(api: Api, version: number, frame: Uint8Array, at = 0): ResponseHeader {
   if (frame.length - at < 4) truncated('response header', 4, frame.length - at);
-  const correlationId = new DataView(frame.buffer, frame.byteOffset, frame.length).getInt32(at);
+  const correlationId = readInt32(frame, at);
   const bodyStart = responseHeaderVersion(api, version) === 1 ? skipTags(frame, at + 4) : at + 4;
   return { correlationId, bodyStart };
 }
@@ -117,6 +116,19 @@ export function writeRequestHeader(writer: ChunkWriter, api: Api, version: numbe
 export function writeResponseHeader(writer: ChunkWriter, api: Api, version: number, correlationId: number): void {
   writer.int32(asInt32(correlationId));
   if (responseHeaderVersion(api, version) === 1) writer.uvarint(0);
+}
+
+/** Consecutive requests often have the same client id, and comparing it costs less than decoding it. */
+let lastClientId = '';
+
+function readClientId(frame: Uint8Array, at: number, length: number): string {
+  let isSame = length === lastClientId.length;
+  for (let index = 0; isSame && index < length; index++) {
+    const code = lastClientId.charCodeAt(index);
+    isSame = code < 128 && code === frame[at + index];
+  }
+  if (!isSame) lastClientId = Buffer.from(frame.buffer, frame.byteOffset + at, length).toString('utf8');
+  return lastClientId;
 }
 
 function asInt32(correlationId: number): number {

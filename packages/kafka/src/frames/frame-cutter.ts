@@ -66,7 +66,8 @@ class Cutter implements FrameCutter {
   readonly #maxFrameBytes: number;
   readonly #copies: boolean;
   readonly #firstPieceBytes: number;
-  readonly #prefix = new Uint8Array(4);
+  /** The bytes of the length that have arrived, as a number. */
+  #prefix = 0;
   #prefixBytes = 0;
   /** The incomplete frame, once its length is known. */
   #partial: PartialFrame | undefined;
@@ -101,15 +102,14 @@ class Cutter implements FrameCutter {
 
   /** Reads a length, and the frame if it is complete. */
   #begin(chunk: Uint8Array, at: number, frames: Uint8Array[]): number {
-    const taken = Math.min(4 - this.#prefixBytes, chunk.length - at);
-    this.#prefix.set(chunk.subarray(at, at + taken), this.#prefixBytes);
-    this.#prefixBytes += taken;
-    if (this.#prefixBytes < 4) return at + taken;
+    let start = at;
+    for (; this.#prefixBytes < 4; this.#prefixBytes++) {
+      if (start === chunk.length) return start;
+      this.#prefix = (this.#prefix << 8) | (chunk[start++] as number);
+    }
     this.#prefixBytes = 0;
-    const [a = 0, b = 0, c = 0, d = 0] = this.#prefix;
-    const length = (a << 24) | (b << 16) | (c << 8) | d;
+    const length = this.#prefix;
     this.#checkLength(length);
-    const start = at + taken;
     if (length <= chunk.length - start) {
       const frame = chunk.subarray(start, start + length);
       frames.push(this.#copies ? copied(frame) : frame);

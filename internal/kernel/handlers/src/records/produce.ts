@@ -38,15 +38,10 @@ type Answer = ProduceResponseInput | undefined;
 /** The response for one partition, and the condition for sending it. */
 interface Appended extends AppendAttempt {
   answer: PartitionInput;
-  readonly whenSafe?: Promise<void>;
+  /** Cleared when the response no longer waits for it. */
+  whenSafe?: Promise<void> | undefined;
   /** Resolves when the records are stored here, if other replicas must store them too. */
   whenStored?(): Promise<void>;
-}
-
-interface AppendedTopic {
-  readonly name: string;
-  readonly topicId: string;
-  readonly partitions: readonly Appended[];
 }
 
 /**
@@ -70,9 +65,8 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
         write === undefined ? batches : confirmTransaction(services, request, write, context, batches);
       const answer = (appended: readonly Appended[]): Answer | Promise<Answer> => {
         returnRecords(request);
-        const topics = byTopic(request, appended);
-        if (request.acks !== 0) return acknowledge(services, context, topics, request.timeoutMs);
-        endIfFailed(context, respond(services, context, topics));
+        if (request.acks !== 0) return acknowledge(services, context, request, appended);
+        endIfFailed(context, respond(services, context, request, appended));
         return whenReadable(context, appended);
       };
       const parts = { clock: services.clock, connection: context.signal };
@@ -156,16 +150,6 @@ async function whenReadable(context: RequestContext, appended: readonly Appended
     context.failUnanswered(partitionErrorName(thrown), `Produce with acks=0: ${thrown.message}`);
   }
   return undefined;
-}
-
-/** Combines the responses of partitions in the order of the request. */
-function byTopic({ topicData }: ProduceRequest, appended: readonly Appended[]): AppendedTopic[] {
-  let at = 0;
-  return topicData.map(({ name, topicId, partitionData }) => {
-    const partitions = appended.slice(at, at + partitionData.length);
-    at += partitionData.length;
-    return { name, topicId, partitions };
-  });
 }
 
 function append(
@@ -263,35 +247,35 @@ function failed(index: number, error: ErrorName, errorMessage: string | null): A
 function acknowledge(
   services: Services,
   context: RequestContext,
-  topics: readonly AppendedTopic[],
-  timeoutMs: number,
+  request: ProduceRequest,
+  appended: readonly Appended[],
 ): ProduceResponseInput | Promise<ProduceResponseInput> {
-  const waiting = new Set<Appended>();
-  for (const { partitions } of topics) for (const one of partitions) if (one.whenSafe !== undefined) waiting.add(one);
-  if (waiting.size === 0) return respond(services, context, topics);
+  let waiting = 0;
+  for (const { whenSafe } of appended) if (whenSafe !== undefined) waiting++;
+  if (waiting === 0) return respond(services, context, request, appended);
   const { promise, resolve, reject } = Promise.withResolvers<ProduceResponseInput>();
-  const settle = (one: Appended): void => {
-    if (!waiting.delete(one) || waiting.size > 0) return;
+  const settle = (one: Appended, error?: ErrorName, message = ''): void => {
+    if (one.whenSafe === undefined) return;
+    one.whenSafe = undefined;
+    if (error !== undefined) one.answer = failed(one.answer.index, error, message).answer;
+    if (--waiting > 0) return;
     timer.cancel();
-    resolve(respond(services, context, topics));
+    resolve(respond(services, context, request, appended));
   };
-  const expire = (one: Appended): void => {
-    if (waiting.has(one))
-      fail(one, 'REQUEST_TIMED_OUT', 'not all in-sync replicas have the records yet; they may still be replicated');
-    settle(one);
-  };
-  const timer = services.clock.setTimer(Math.max(timeoutMs, 0), () => {
+  const timer = services.clock.setTimer(Math.max(request.timeoutMs, 0), () => {
+    const message = 'not all in-sync replicas have the records yet; they may still be replicated';
     // With a single replica, the wait ends in the turn that stores the records. If that fails, `whenSafe` rejects.
-    for (const one of waiting) {
-      one.whenStored?.().then(() => services.clock.nextTurn(() => expire(one)), fallbackTo(undefined));
+    for (const one of appended.filter(({ whenSafe }) => whenSafe !== undefined)) {
+      const expire = (): void => settle(one, 'REQUEST_TIMED_OUT', message);
+      one.whenStored?.().then(() => services.clock.nextTurn(expire), fallbackTo(undefined));
     }
   });
-  for (const one of waiting) {
+  for (const one of appended) {
     one.whenSafe?.then(
       () => settle(one),
       (thrown: unknown) => {
-        if (!(thrown instanceof PartitionError)) reject(thrown);
-        else if (waiting.has(one)) fail(one, partitionErrorName(thrown), thrown.message);
+        if (thrown instanceof PartitionError) return settle(one, partitionErrorName(thrown), thrown.message);
+        reject(thrown);
         settle(one);
       },
     );
@@ -299,17 +283,21 @@ function acknowledge(
   return promise;
 }
 
-function fail(one: Appended, error: ErrorName, message: string): void {
-  one.answer = failed(one.answer.index, error, message).answer;
-}
-
-function respond(services: Services, context: RequestContext, topics: readonly AppendedTopic[]): ProduceResponseInput {
+/** @param appended - one for each partition, in the order of the request */
+function respond(
+  services: Services,
+  context: RequestContext,
+  { topicData }: ProduceRequest,
+  appended: readonly Appended[],
+): ProduceResponseInput {
   const hints = new LeaderHints(services, context);
-  const responses = topics.map(({ name, topicId, partitions }) => {
+  let at = 0;
+  const responses = topicData.map(({ name, topicId, partitionData }) => {
     const isUnknownId = name === '' && context.apiVersion >= firstVersionWithIds;
-    const partitionResponses = partitions.map(({ answer }) =>
-      isUnknownId ? failed(answer.index, 'UNKNOWN_TOPIC_ID', null).answer : hints.add(name, answer.index, answer),
-    );
+    const partitionResponses = partitionData.map(({ index }) => {
+      const { answer } = appended[at++] as Appended;
+      return isUnknownId ? failed(index, 'UNKNOWN_TOPIC_ID', null).answer : hints.add(name, index, answer);
+    });
     return { name, topicId, partitionResponses };
   });
   return { responses, nodeEndpoints: hints.nodeEndpoints };

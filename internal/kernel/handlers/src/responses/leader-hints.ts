@@ -26,7 +26,8 @@ const leaderErrors: readonly number[] = [errorCode('NOT_LEADER_OR_FOLLOWER'), er
 export class LeaderHints {
   readonly #services: Services;
   readonly #context: RequestContext;
-  readonly #named = new Map<number, BrokerEndpoint>();
+  /** Nearly all responses name no leader. */
+  #named: Map<number, BrokerEndpoint> | undefined;
 
   constructor(services: Services, context: RequestContext) {
     this.#services = services;
@@ -35,7 +36,7 @@ export class LeaderHints {
 
   /** Endpoints of all named leaders. */
   get nodeEndpoints(): BrokerEndpoint[] {
-    return [...this.#named.values()];
+    return this.#named === undefined ? [] : [...this.#named.values()];
   }
 
   /** Adds the leader to a partition's response, if its error is one of {@link leaderErrors} and an active leader is known. */
@@ -48,6 +49,7 @@ export class LeaderHints {
     // A client that connects to a lost broker fails, and waits before it tries again.
     if (partition === undefined || broker === undefined || elections.isLost(broker.brokerId)) return answer;
     const { brokerId: leaderId } = broker;
+    this.#named ??= new Map();
     const endpoint = this.#named.get(leaderId) ?? brokerEndpoint(this.#services, this.#context, broker);
     if (endpoint === undefined) return answer;
     this.#named.set(leaderId, endpoint);
