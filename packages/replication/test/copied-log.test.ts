@@ -1,4 +1,10 @@
-import { createCompression, encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
+import {
+  createCompression,
+  encodeEmptyBatch,
+  encodeRecordBatch,
+  encodeTransactionMarker,
+  stampBatch,
+} from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { nodeClock as clock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
@@ -51,6 +57,23 @@ it('keeps offsets, fills gaps, and skips what the log has', async () => {
   expect(partition.copies.append(damaged)).toMatchObject({ kind: 'invalid', message: expect.stringContaining('CRC') });
   expect(partition.logEndOffset).toBe(9);
   await partition.close();
+});
+
+it.each([{}, { isolation: 'committed' as const }])('moves a consumer past a gap at the end: %o', async (options) => {
+  await using partition = await createFolder()('old');
+  const reader = { kind: 'consumer' as const, readsFromFollowers: false, ...options };
+  const request = { reader, currentLeaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 1, minOneBatch: true };
+  const fetch = async (fetchOffset: number) => partition.fetch({ ...request, fetchOffset });
+  partition.copies.skipTo(3);
+  partition.copies.skipTo(9);
+  await partition.whenAcknowledged(9);
+  const gap = encodeEmptyBatch({ firstOffset: 1, lastOffset: 8, partitionLeaderEpoch: 0 });
+  expect(await fetch(1)).toMatchObject({ chunks: [gap], isGap: true });
+  expect(await fetch(9)).toMatchObject({ chunks: [] });
+  const batch = copied(9, 0);
+  partition.copies.append(batch);
+  await partition.whenAcknowledged(10);
+  expect(await fetch(1)).toMatchObject({ sizeBytes: batch.length });
 });
 
 it.each([

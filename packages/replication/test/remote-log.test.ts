@@ -132,6 +132,16 @@ describe('a partition with remote storage', () => {
     expect(await fetch(partition, 3)).toMatchObject({ kind: 'records', logStartOffset: 0 });
   });
 
+  it('moves a consumer to the end if neither the remote storage nor the disk has more records', async () => {
+    const remote = new FakeRemote();
+    await using partition = await open(remote, { ...bySize, retentionMs: 0 });
+    await write(partition, 3);
+    await remote.copy(partition);
+    await expect.poll(() => partition.maintain().then(() => partition.logStartOffset)).toBe(3);
+    remote.read = async () => ({ chunks: [], sizeBytes: 0, nextOffset: 3, aborted: [], undecided: [] });
+    expect(await fetch(partition, 1)).toMatchObject({ kind: 'records', isGap: true });
+  });
+
   it.each([
     ['a fetch', (partition: Partition) => fetch(partition, 0)],
     ['a read', async (partition: Partition) => partition.read({ fromOffset: 0, maxBytes: 1, minOneBatch: true })],

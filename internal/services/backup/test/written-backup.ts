@@ -166,7 +166,7 @@ export interface RestoredLogView {
   readonly committed: string;
   readonly openTransactions: number;
   readonly endOffset: number;
-  /** Consumers get no batches without records at the end of a log. */
+  /** kafkajs does not advance past batches without records at the end of a log. */
   readonly endsInGap: boolean;
 }
 

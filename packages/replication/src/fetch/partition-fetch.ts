@@ -82,6 +82,8 @@ export type PartitionFetchAnswer = ReadableEnds &
         readonly abortedTransactions?: readonly AbortedTransaction[];
         /** The remote storage has not responded yet. Records exist, and the next fetch will return them. */
         readonly isLate?: boolean;
+        /** No records are left to read. The one empty batch moves the consumer past the offsets that have none. */
+        readonly isGap?: boolean;
       }
     /** The logs diverge at or before `endOffset`, the end of this log's highest epoch that is at most the reader's. */
     | { readonly kind: 'diverging'; readonly epoch: number; readonly endOffset: number }

@@ -1,3 +1,4 @@
+import { encodeEmptyBatch } from '@streambus/kafka';
 import type { Log } from '@streambus/log';
 import { reportIfProgrammingError } from '@streambus/runtime';
 import { PartitionError } from '../errors/partition-error.ts';
@@ -25,6 +26,9 @@ export interface FetchResponderDependencies {
   readonly reader: PartitionReader;
   readonly remote: RemoteLog;
 }
+
+/** Maximum number of offsets of one batch. */
+const maxSpan = 2 ** 31 - 1;
 
 /** Serves the fetches of consumers and followers, and reports the progress of followers to the leader state. */
 export class FetchResponder implements FetchedReplica {
@@ -140,7 +144,10 @@ export class FetchResponder implements FetchedReplica {
       const found = await this.#parts.remote.read({ fromOffset, endOffset, maxBytes, minOneBatch, isolation });
       // Compaction may have removed all remote records between this offset and the start of the local log.
       const isBehind = found?.sizeBytes === 0 && found.nextOffset > fromOffset;
-      if (isBehind) return this.answer({ ...request, fetchOffset: found.nextOffset });
+      if (isBehind) {
+        const local = await this.answer({ ...request, fetchOffset: found.nextOffset });
+        return this.#coverFinalGap(request, local, found.nextOffset);
+      }
       const { chunks, sizeBytes, aborted } = found ?? { chunks: [], sizeBytes: 0, aborted: [] };
       const answer = { kind: 'records' as const, chunks, sizeBytes, isLate: found === undefined };
       const abortedTransactions = orderAbortedTransactions(aborted, this.#parts.log.format, chunks);
@@ -160,14 +167,38 @@ export class FetchResponder implements FetchedReplica {
       sizeBytes,
       ...this.#endsFor(request.reader),
     };
-    if (!readsCommitted(request)) return answer;
+    if (!readsCommitted(request)) return this.#coverFinalGap(request, answer, nextOffset);
     const aborted = this.#aborted.between(request.fetchOffset, nextOffset);
     if (stored !== undefined && aborted.length > 1) {
       // The batches must be read, because they determine the order of the aborted transactions.
       stored.release();
       return this.answer({ ...request, toSend: false });
     }
-    return { ...answer, abortedTransactions: orderAbortedTransactions(aborted, this.#parts.log.format, chunks) };
+    const abortedTransactions = orderAbortedTransactions(aborted, this.#parts.log.format, chunks);
+    return this.#coverFinalGap(request, { ...answer, abortedTransactions }, nextOffset);
+  }
+
+  /**
+   * A read skips empty batches. If no record follows them, a consumer would never reach the end offset, so it gets one
+   * empty batch. Kafka keeps the last batch of a compacted range for the same reason.
+   *
+   * @param nextOffset - where the read has ended
+   */
+  #coverFinalGap(
+    request: PartitionFetchRequest,
+    answer: PartitionFetchAnswer,
+    nextOffset: number,
+  ): PartitionFetchAnswer {
+    if (answer.kind !== 'records' || answer.sizeBytes > 0 || nextOffset <= request.fetchOffset) return answer;
+    if (nextOffset < (readsCommitted(request) ? answer.lastStableOffset : answer.highWatermark)) return answer;
+    const lastOffset = nextOffset - 1;
+    const batch = encodeEmptyBatch({
+      firstOffset: Math.max(request.fetchOffset, nextOffset - maxSpan),
+      lastOffset,
+      // The consumer validates its new position with this epoch (KIP-320).
+      partitionLeaderEpoch: this.#parts.partitionState.epochs.epochOf(lastOffset),
+    });
+    return { ...answer, chunks: [batch], sizeBytes: batch.length, isGap: true };
   }
 
   #refusal({ reader }: PartitionFetchRequest, thrown: unknown): PartitionFetchAnswer {

@@ -1,4 +1,4 @@
-import { encodeRecordBatch, type FetchRequest } from '@streambus/kafka';
+import { encodeEmptyBatch, encodeRecordBatch, type FetchRequest } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { createManualClock } from '@streambus/runtime/testing';
 import { openAuthorizer } from '@streambus/security';
@@ -155,4 +155,17 @@ it('waits for a slow remote storage once, and still reads the partitions whose r
   expect(read).toEqual([0, 3]);
   const empty = { errorCode: 0, highWatermark: 9, logStartOffset: 0, records: [] };
   expect(response).toMatchObject({ responses: [{ partitions: [empty, empty, empty, empty] }] });
+});
+
+it('sends the empty batch of a gap only when the long poll ends', async () => {
+  const clock = createManualClock();
+  const batch = encodeEmptyBatch({ firstOffset: 0, lastOffset: 8, partitionLeaderEpoch: 0 });
+  const { partition, listeners } = createReads(() => {});
+  const fetch = () => ({ kind: 'records', chunks: [batch], sizeBytes: batch.length, isGap: true, highWatermark: 9 });
+  const ending = { ...partition, highWatermark: 9, fetch } as unknown as Partition;
+  const meters = { of: () => ({ fetchedBytes: { add() {} }, fetchedRecords: { add() {} } }) };
+  const response = fetchOf(ending, 1, new AbortController().signal, { clock, meters } as never, { maxWaitMs: 500 });
+  await expect.poll(() => listeners.size).toBe(1);
+  await clock.advance(500);
+  expect(await response).toMatchObject({ responses: [{ partitions: [{ records: [batch] }] }] });
 });

@@ -303,10 +303,15 @@ async function readAll(
     isRemoteLate ||= result.isLate === true;
     isUrgent ||= isRemoteLate;
     readable.push({ partition: found, seenEndOffset, isCommitted: asker.isCommitted });
-    sizeBytes += result.sizeBytes;
+    sizeBytes += awaitedBytes(result);
     remainingBytes -= result.sizeBytes;
   }
   return { partitions, readable, sizeBytes, isUrgent };
+}
+
+/** A gap does not end a long poll: kafkajs ignores empty batches, and would repeat the request without a delay. */
+function awaitedBytes({ isGap, sizeBytes }: Extract<Found, { kind: 'records' }>): number {
+  return isGap === true ? 0 : sizeBytes;
 }
 
 function isOnlyRemote({ earliestOffset, logStartOffset }: Partition, offset: number): boolean {
