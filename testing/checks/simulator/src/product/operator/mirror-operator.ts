@@ -68,6 +68,8 @@ export class MirrorOperator {
     const { exitCode, stdout } = await streambus(this.#program, this.#line('status'));
     if (exitCode === 0) await this.#requireCopied('mirror status', this.#copies(), began, false);
     if (exitCode === 0) return true;
+    // Until its truncation, a topic that fails back still has its own records.
+    if (stdout.includes(' returning ')) return false;
     // After a clock jump, compaction can remove tombstones at once.
     // Deletions are not copied, so in a failback the source can have records that the target has deleted.
     if (stdout.includes('may have missed tombstones') || (this.isReversed && stdout.includes('were deleted here')))
