@@ -14,6 +14,7 @@ import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { writeIdentity } from './identity.ts';
 import { toStorageError } from './storage-errors.ts';
 import { appendRecord, openRecords, wiped } from './stored-log.ts';
+import { syncAncestors } from './sync-ancestors.ts';
 
 export interface FoundClusterOptions {
   /** As in the node's {@link RaftNodeOptions}. */
@@ -66,6 +67,7 @@ export async function foundCluster(
       } finally {
         await log.close();
       }
+      await syncAncestors(disk, folder, logger);
       // The identity is written last, because a directory without one is never opened.
       const identity = { clusterId, nodeId: self, firstVoters: [self], storageId: randomUuid(random) };
       await writeIdentity(disk, `${folder}/identity`, identity);

@@ -83,6 +83,7 @@ async function installAndCrash(past: keyof typeof pasts, crashAt: number, loss: 
   let crash = (): void => {};
   const disk = createMemoryDisk({
     random: createSeededRandom(crashAt),
+    syncsOnKill: false,
     beforeOperation: () => {
       if (left-- === 0) crash();
     },

@@ -18,6 +18,7 @@ import { encodeLogRecord } from './log-record.ts';
 import type { OpenedStorage, StorageObserver } from './replica-storage.ts';
 import { toStorageError } from './storage-errors.ts';
 import { assertComplete, openRecords, readView, wiped } from './stored-log.ts';
+import { syncAncestors } from './sync-ancestors.ts';
 
 export interface DurableStorageOptions {
   readonly folder: string;
@@ -81,6 +82,8 @@ async function openLocked(
   const watch = new Stopwatch(clock);
   const identityPath = `${folder}/identity`;
   const endPath = `${folder}/log-end`;
+  // A killed process may have renamed a snapshot into place without a sync, and the log is about to depend on it.
+  await disk.syncDirectory(folder);
   const found = await readIdentity(disk, identityPath);
   if (found !== undefined) assertSameIdentity(identityPath, found, options.clusterId, options.nodeId);
   else if (options.whenEmpty === 'refuse') throw wiped(folder, 'has no identity file');
@@ -141,7 +144,7 @@ class Stopwatch {
  */
 async function becomeNew(
   { folder, whenEmpty, clusterId, nodeId: self, members, addresses }: DurableStorageOptions,
-  { disk, random }: DurableStorageDependencies,
+  { disk, random, logger }: DurableStorageDependencies,
   log: Log,
 ): Promise<Identity> {
   const leftovers = await Promise.all(['snapshot', 'log-end'].map((name) => disk.stat(`${folder}/${name}`)));
@@ -159,6 +162,7 @@ async function becomeNew(
     ...(whenEmpty !== 'join' && addresses !== undefined && { firstAddresses: addresses }),
     storageId: randomUuid(random),
   };
+  await syncAncestors(disk, folder, logger);
   await writeIdentity(disk, `${folder}/identity`, identity);
   return identity;
 }
