@@ -3,6 +3,7 @@ import {
   backupIdentitySetting,
   contentOf,
   leaderEpoch,
+  type MetadataState,
   metadataVersion,
   stateFromContent,
 } from '@streambus/metadata';
@@ -237,6 +238,29 @@ it.each([true, false])(
     expect(await keysIn(lost.mounted)).toEqual(before);
   },
 );
+
+it('a new cluster that has adopted the identity during a stale listing is told from its predecessor', async () => {
+  const { world: lost, backup } = await startRemote();
+  await backup.stop();
+  const { mounted: store, clock } = lost;
+  const world = new World();
+  const brokers = Array.from(world.metadata.brokers.values(), (broker) => ({ ...broker, incarnation: 'two' }));
+  world.metadata = stateFromContent({ ...contentOf(world.metadata), brokers, topics: [] });
+  const stale: ObjectStore = { ...store, list: (options) => createMemoryStore().list(options) };
+  // Otherwise both clusters would draw the same numbers.
+  world.random.bytes(1);
+  const fresh = startBackup(world, { store: stale, otherLeader: { responds: true } });
+  await fresh.advance();
+  await fresh.stop();
+  expect(recordedIdentity(world.metadata, 'c')).toBe(recordedIdentity(lost.metadata, 'c'));
+  expect(await isForeign(store, 'c', world.metadata)).toBe(true);
+  const save = (state: MetadataState, version: number) =>
+    new MetadataSaver('c', store, clock, async () => state).save({ ...state, version: metadataVersion(version) });
+  await save(lost.metadata, 500);
+  await save(world.metadata, 5);
+  const { problems } = await findMetadata(store, 'c', Number.POSITIVE_INFINITY);
+  expect(problems).toEqual([expect.stringContaining('a new cluster with the same cluster id')]);
+});
 
 describe('a location with the identity', () => {
   it('that is an outdated copy is reported, and no more records leave the disk', async () => {

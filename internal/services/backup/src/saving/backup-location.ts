@@ -73,7 +73,8 @@ export class BackupLocation {
     const found = await readIdentity(store, clusterId);
     if (found?.movedTo !== undefined) throw this.#moved(found.movedTo);
     await this.#requireAdoptable(metadata);
-    const id = found?.id ?? Buffer.from(random.bytes(16)).toString('hex');
+    const claim = Buffer.from(random.bytes(16)).toString('hex');
+    const id = found?.id ?? claim;
     try {
       if (found === undefined) await store.put(identityKey(clusterId), encodeIdentity({ id }), { ifAbsent: true });
     } catch (thrown) {
@@ -82,7 +83,7 @@ export class BackupLocation {
         return;
       throw thrown;
     }
-    await configureCluster(recordIdentity(clusterId, id));
+    await configureCluster(recordIdentity(clusterId, id, claim));
     logger.info({ location: store.location, identity: id }, 'claimed the backup location for this cluster');
   }
 
