@@ -103,6 +103,7 @@ export class WriteThread {
   #send(): void {
     if (this.#thread === undefined || this.#running.length > 0 || this.#waiting.length === 0) return;
     const { worker, memory } = this.#thread;
+    const bytes = Buffer.from(memory.bytes.buffer);
     let count = 0;
     let at = 0;
     let taken = 0;
@@ -117,7 +118,8 @@ export class WriteThread {
         memory.announced[count] = beforeLast !== undefined && count === first + writes.length - 1 ? 1 : 0;
         memory.sizes[count++] = write.sizeBytes;
         for (const chunk of write.chunks) {
-          memory.bytes.set(chunk, at);
+          // `set` copies unaligned data into shared memory byte by byte, which takes up to twelve times as long.
+          bytes.fill(chunk, at, at + chunk.length);
           at += chunk.length;
         }
       }
