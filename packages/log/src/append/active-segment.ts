@@ -28,15 +28,12 @@ export class ActiveSegment {
   readonly #state: LogState;
   readonly #syncer: LogSyncer;
   readonly #checkpoints: CheckpointWriter;
-  /** A killed process may have truncated the last segment without a sync, and the journal does not store sizes. */
-  #mayHaveUnsyncedSize: boolean;
 
   constructor(context: LogContext, state: LogState, syncer: LogSyncer, checkpoints: CheckpointWriter) {
     this.#context = context;
     this.#state = state;
     this.#syncer = syncer;
     this.#checkpoints = checkpoints;
-    this.#mayHaveUnsyncedSize = context.directory.mayBeUnsynced && context.resources.journal !== undefined;
   }
 
   /** The last segment, if the previous write has left it open and nothing has to precede the next one. */
@@ -57,7 +54,7 @@ export class ActiveSegment {
     const isSyncedByWrite = this.#readPolicy();
     if (this.#mustSave(isSyncedByWrite)) await this.#checkpoints.save();
     if (this.#context.directory.mayBeUnsynced) await this.#context.directory.sync();
-    if (this.#mayHaveUnsyncedSize) await this.#syncSize();
+    if (this.#context.directory.mayHaveUnsyncedSize) await this.#syncSize();
     // A background sync may fail during any wait, and a failure empties the queue.
     if (this.#state.tail.waitingFrames === 0) return undefined;
     const segment = await this.#writableSegment(this.#state.tail.waitingFrame(0), isSyncedByWrite);
@@ -73,7 +70,7 @@ export class ActiveSegment {
       const lease = await this.#context.resources.files.acquire(last.path, 'write');
       await lease.file.sync().finally(() => lease.release());
     }
-    this.#mayHaveUnsyncedSize = false;
+    this.#context.directory.mayHaveUnsyncedSize = false;
   }
 
   fits(segment: Segment, frame: TailFrame, bytesBefore: number): boolean {

@@ -1,4 +1,4 @@
-import { type Disk, makeDurableDirectory, parentDirectory } from '@streambus/runtime';
+import { type Disk, DiskError, makeDurableDirectory, parentDirectory } from '@streambus/runtime';
 
 /** The directory of a log. It is created with its first file, because most of a broker's logs may stay empty. */
 export class LogDirectory {
@@ -8,7 +8,9 @@ export class LogDirectory {
   #wasMade = false;
   /** Set if an earlier process may have been killed between a change of the directory and its sync. */
   mayBeUnsynced = false;
-  /** Set if the directory was found empty: a process may have been killed before it synced the name. */
+  /** Set if a killed process may have truncated the last segment without a sync. The journal does not store sizes. */
+  mayHaveUnsyncedSize = false;
+  /** Set if the directory was found empty, except for its lock: a process may have been killed before it synced the name. */
   wasFoundEmpty = false;
 
   constructor(disk: Disk, path: string) {
@@ -37,11 +39,20 @@ export class LogDirectory {
 
   /** Creates the directory if it is missing, durably, so that it survives a power failure. */
   async make(): Promise<void> {
-    if (this.wasFoundEmpty) await this.#disk.syncDirectory(parentDirectory(this.#path));
+    if (this.wasFoundEmpty) await this.#syncName();
     this.wasFoundEmpty = false;
     if (this.#isThere) return;
     await makeDurableDirectory(this.#disk, this.#path);
     this.#isThere = true;
     this.#wasMade = true;
+  }
+
+  async #syncName(): Promise<void> {
+    try {
+      await this.#disk.syncDirectory(parentDirectory(this.#path));
+    } catch (thrown) {
+      // An operator may have created the directory in a parent that this user cannot read.
+      if (!(thrown instanceof DiskError && thrown.code === 'DISK_DENIED')) throw thrown;
+    }
   }
 }

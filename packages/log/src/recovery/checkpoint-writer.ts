@@ -94,9 +94,15 @@ export class CheckpointWriter {
     const { checkpoint: saved, checksum: after } = this.#saved;
     // If the next process does not sync each write, it announces that with a new checkpoint.
     const checkpoint = { ...this.#snapshot(), syncedInOrder: saved.syncedInOrder };
-    const { disk, folder } = this.#context;
+    const { disk, folder, directory } = this.#context;
     const path = `${folder}/${closingMarkFileName}`;
-    const mark = encodeClosingMark({ after, checkpoint, ...(note !== undefined && { note }) });
+    const unsynced = directory.mayBeUnsynced || directory.mayHaveUnsyncedSize;
+    const mark = encodeClosingMark({
+      after,
+      checkpoint,
+      ...(note !== undefined && { note }),
+      ...(unsynced && { unsynced }),
+    });
     if (disk.writeFile !== undefined) return disk.writeFile(path, mark);
     const file = await disk.open(path, 'write');
     try {

@@ -64,6 +64,8 @@ export interface ClosingMark {
   readonly checkpoint: Checkpoint;
   /** The owner's text; see {@link Log.note}. */
   readonly note?: string;
+  /** Set if the log was closed before it had synced what a killed process may have left. The next writer does that. */
+  readonly unsynced?: true;
 }
 
 export const closingMarkFileName = 'log-closed';

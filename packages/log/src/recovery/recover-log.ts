@@ -87,10 +87,11 @@ class Recovery {
     const isNew = this.#options.isNew || !(await this.#context.directory.find());
     const names = isNew ? [] : await this.#listFiles();
     this.#checkpoint = await this.#loadCheckpoint(names);
-    const { directory } = this.#context;
-    directory.mayBeUnsynced = names.includes(checkpointFileName) && this.#closing === undefined;
-    directory.wasFoundEmpty = !isNew && !directory.wasMade && names.length === 0;
     const found = await this.#findSegments(names);
+    const { directory, resources } = this.#context;
+    directory.mayBeUnsynced = names.includes(checkpointFileName) && !this.#isKnownSynced(found);
+    directory.mayHaveUnsyncedSize = directory.mayBeUnsynced && resources.journal !== undefined;
+    directory.wasFoundEmpty = !isNew && !directory.wasMade && names.every((name) => name.startsWith('lock'));
     const startOffset = this.#findStart(found);
     await this.#readSegments(found);
     return {
@@ -105,6 +106,12 @@ class Recovery {
       // A directory that was created for the lock contained no log either.
       report: this.#report(startedMs, isNew || (this.#context.directory.wasMade && found.length === 0)),
     };
+  }
+
+  /** A closing mark stays valid when a later process adds a segment, but it proves nothing about that one. */
+  #isKnownSynced(found: readonly FoundSegment[]): boolean {
+    if (this.#closing === undefined || this.#closing.unsynced === true) return false;
+    return found.every(({ saved }) => saved !== undefined);
   }
 
   /**

@@ -1,0 +1,98 @@
+import { createLogResources, type Log, type LogOptions } from '@streambus/log';
+import { DiskError } from '@streambus/runtime';
+import { describe, expect, it } from 'vitest';
+import { Bench } from './support/journal-bench.ts';
+import { appendFrames, createBench, folder } from './support/test-log.ts';
+
+const policies: NonNullable<LogOptions['sync']>[] = [
+  { kind: 'acked' },
+  { kind: 'interval', intervalMs: 1000, intervalBytes: 1e6 },
+];
+
+describe.each(policies)('with the sync policy $kind', (sync) => {
+  it.each([0, 1, 2])('keeps durable frames after a kill during a roll and %i clean restarts', async (restarts) => {
+    for (let step = 0; ; step++) {
+      let left = Number.POSITIVE_INFINITY;
+      let isAppending = false;
+      const { disk, clock, open } = createBench(1, {
+        syncsOnKill: false,
+        // Under an interval policy, the checkpoint is saved in the background and may be later than the new segment.
+        beforeOperation: ({ path }) => {
+          const isDelayed = sync.kind === 'interval' && isAppending && path.includes('log-checkpoint');
+          return isDelayed || left-- <= 0 ? new Promise(() => {}) : undefined;
+        },
+      });
+      const start = async (): Promise<Log> =>
+        (await open({ segmentBytes: 1024, sync }, { resources: createLogResources({ disk }) })).log;
+      const first = await start();
+      appendFrames(first, 1, 900);
+      first.note = 'first';
+      await clock.until(first.close());
+
+      const killed = await start();
+      [left, isAppending] = [step, true];
+      appendFrames(killed, 1, 200);
+      await clock.advance(1);
+      if (left >= 0) break;
+      [left, isAppending] = [Number.POSITIVE_INFINITY, false];
+      disk.crash('none');
+
+      for (let restart = 0; restart < restarts; restart++) {
+        const idle = await start();
+        idle.note = `restart ${restart}`;
+        await clock.until(idle.close());
+      }
+      const log = await start();
+      isAppending = true;
+      const endOffset = appendFrames(log, 1, 200);
+      await clock.until(log.flush());
+      isAppending = false;
+      disk.crash('unsynced');
+      expect((await start()).endOffset, `step ${step}`).toBe(endOffset);
+    }
+  });
+});
+
+it.each([false, true])(
+  'does not get truncated frames back after a kill and a clean restart (with a checkpoint: %s)',
+  async (saves) => {
+    const bench = await new Bench().start();
+    const log = await bench.open('a');
+    await bench.append(log, 5);
+    bench.onOperation = ({ kind, path }) => {
+      if (kind === 'truncate' && path.endsWith('.log')) bench.onOperation = () => new Promise(() => {});
+    };
+    log.truncateSuffix(1).catch(() => {});
+    await bench.clock.advance(1);
+    bench.onOperation = () => {};
+
+    const idle = await (await bench.start()).open('a');
+    if (saves) await bench.clock.until(idle.checkpoint());
+    idle.note = 'idle';
+    await bench.clock.until(idle.close());
+
+    await bench.append(await (await bench.start()).open('a'));
+    bench.disk.crash('unsynced');
+    expect(await bench.offsets(await (await bench.start()).open('a'))).toEqual([0, 1]);
+  },
+);
+
+it('syncs the name of a directory in which a killed process has left only its lock', async () => {
+  const { disk, clock, open } = createBench();
+  await disk.makeDirectory(folder);
+  await (await disk.open(`${folder}/lock`, 'write')).close();
+  const { log } = await open({ lock: true });
+  await clock.until(log.whenDurable(appendFrames(log, 1)));
+  disk.crash('unsynced');
+  expect((await open()).log.endOffset).toBe(1);
+});
+
+it('works in an empty directory whose parent it may not read', async () => {
+  const { disk, clock, open } = createBench(1, { directories: [folder] });
+  const syncDirectory = disk.syncDirectory.bind(disk);
+  disk.syncDirectory = (path) =>
+    path === '/data' ? Promise.reject(new DiskError('DISK_DENIED', path)) : syncDirectory(path);
+  const { log } = await open({ lock: true });
+  await clock.until(log.whenDurable(appendFrames(log, 1)));
+  expect(log.durableEndOffset).toBe(1);
+});
