@@ -149,3 +149,44 @@ it.each(['/backup/a', '/backup/a/b'])('syncs the name of %s, which a killed proc
   disk.crash('unsynced');
   expect(await keysOf(open(disk))).toEqual(['a/b/c']);
 });
+
+describe('an object whose writer was killed before it synced the name', () => {
+  async function leaveUnsynced() {
+    const disk = createMemoryDisk({ directories: ['/backup/a'] });
+    disk.failNext({ operation: 'syncDirectory', code: 'DISK_IO', pathIncludes: '/backup/a' });
+    await expect(open(disk).put('a/b', one)).rejects.toMatchObject({ code: 'STORE_FAILED' });
+    return disk;
+  }
+
+  const putAgain = (store: ObjectStore) => store.put('a/b', one, { ifAbsent: true });
+
+  it.each<[string, (store: ObjectStore) => Promise<unknown>]>([
+    ['get', (store) => store.get('a/b')],
+    ['stat', (store) => store.stat('a/b')],
+    ['list', keysOf],
+    [
+      'a failed condition',
+      (store) => expect(putAgain(store)).rejects.toMatchObject({ code: 'STORE_CONDITION_FAILED' }),
+    ],
+  ])('survives a power failure once %s has reported it', async (_name, observe) => {
+    const disk = await leaveUnsynced();
+    await observe(open(disk));
+    disk.crash('unsynced');
+    expect(await keysOf(open(disk))).toEqual(['a/b']);
+  });
+
+  it('does not fail a condition while it cannot be synced', async () => {
+    const disk = await leaveUnsynced();
+    disk.failNext({ operation: 'syncDirectory', code: 'DISK_IO', pathIncludes: '/backup/a' });
+    await expect(putAgain(open(disk))).rejects.toMatchObject({ code: 'STORE_FAILED' });
+  });
+
+  it.each(['DISK_DENIED', 'DISK_IO', 'DISK_FULL'] as const)('can be read if syncs fail with %s', async (code) => {
+    const disk = await leaveUnsynced();
+    disk.failNext({ operation: 'syncDirectory', code, times: 3 });
+    const store = open(disk);
+    expect(await keysOf(store)).toEqual(['a/b']);
+    expect(await store.stat('a/b')).toMatchObject({ sizeBytes: one.length });
+    expect((await store.get('a/b')).bytes).toEqual(one);
+  });
+});

@@ -45,6 +45,9 @@ export interface FolderStoreDependencies {
 /**
  * Opens an existing directory as a store. Each object is a file that appears atomically, and is synced when
  * {@link ObjectStore.put} resolves. Several machines may share the directory through a network file system.
+ *
+ * A writer may be killed between the rename and the sync of the directory. Callers delete other copies of an object
+ * that they have found, so a listing, a `stat`, a whole `get` and a failed condition sync the directory first.
  */
 export function openFolderStore(folder: string, dependencies: FolderStoreDependencies): ObjectStore {
   return new FolderStore(folder.replace(/(?<=.)\/+$/, ''), dependencies);
@@ -78,6 +81,7 @@ class FolderStore implements ObjectStore {
         const bytes = new Uint8Array(Math.max(0, Math.min(range?.to ?? sizeBytes, sizeBytes) - from));
         const length = await file.read(bytes, from);
         this.#noteDirectoryOf(key);
+        if (range === undefined) await this.#syncFound(parentDirectory(this.#pathOf(key)));
         return { bytes: bytes.subarray(0, length), sizeBytes };
       } finally {
         await file.close();
@@ -86,7 +90,11 @@ class FolderStore implements ObjectStore {
   }
 
   stat(key: string): Promise<ObjectFacts | undefined> {
-    return this.#try('read', key, () => this.#stat(key));
+    return this.#try('read', key, async () => {
+      const facts = await this.#stat(key);
+      if (facts !== undefined) await this.#syncFound(parentDirectory(this.#pathOf(key)));
+      return facts;
+    });
   }
 
   put(key: string, body: Uint8Array, condition?: WriteCondition): Promise<ObjectFacts> {
@@ -97,6 +105,7 @@ class FolderStore implements ObjectStore {
       const parent = parentDirectory(path);
       await this.#makeDirectory(parent);
       const temporary = unfinishedPath(path, clock.wallTimeMs(), random.bytes(8));
+      let isPlaced = true;
       try {
         const file = await disk.open(temporary, 'create');
         try {
@@ -106,12 +115,14 @@ class FolderStore implements ObjectStore {
           await file.close();
         }
         if (condition === undefined) await disk.rename(temporary, path);
-        else if (!(await this.#placeIf(condition, key, temporary))) throw conditionFailed(key, this.location);
+        else isPlaced = await this.#placeIf(condition, key, temporary);
       } catch (thrown) {
         await disk.remove(temporary).catch(() => {});
         throw thrown;
       }
+      if (!isPlaced) await disk.remove(temporary).catch(() => {});
       await disk.syncDirectory(parent);
+      if (!isPlaced) throw conditionFailed(key, this.location);
       this.#noteDirectoryOf(key);
       return this.#factsOf(body);
     });
@@ -163,6 +174,15 @@ class FolderStore implements ObjectStore {
     this.#durableDirectories.add(path);
   }
 
+  /** Makes the objects that were found in a directory durable. A read-only, full or failing disk must stay readable. */
+  async #syncFound(directory: string): Promise<void> {
+    try {
+      await this.#dependencies.disk.syncDirectory(directory);
+    } catch (thrown) {
+      if (!(thrown instanceof DiskError) || thrown.code === 'DISK_TOO_MANY_FILES') throw thrown;
+    }
+  }
+
   async #stat(key: string): Promise<ObjectFacts | undefined> {
     const path = this.#pathOf(key);
     const { disk } = this.#dependencies;
@@ -196,6 +216,7 @@ class FolderStore implements ObjectStore {
     const { prefix = '', after = '', inFolders = false } = options;
     const path = folder === '' ? this.#folder : pathOf(this.#folder, folder.slice(0, -1));
     if ((await disk.stat(path))?.kind !== 'directory') return;
+    let hasFound = false;
     for (const { name, kind } of await disk.list(path)) {
       const key = keyOf(name);
       if (key === undefined) {
@@ -216,8 +237,10 @@ class FolderStore implements ObjectStore {
       } else if (kind === 'file' && whole.startsWith(prefix) && whole > after) {
         const sizeBytes = (await disk.stat(`${path}/${name}`))?.sizeBytes;
         if (sizeBytes !== undefined) found.push({ key: whole, sizeBytes });
+        hasFound = true;
       }
     }
+    if (hasFound) await this.#syncFound(path);
   }
 
   /** The root of an ext4 file system has `lost+found`, which only the superuser may read. */
