@@ -86,6 +86,8 @@ async function force(
   { folder, lostMembers }: ForceNewClusterOptions,
   { disk, clock, random, logger = silentLogger }: ForceNewClusterDependencies,
 ): Promise<{ readonly lastIndex: number }> {
+  // A killed process may have renamed a snapshot into place without a sync, and the log is about to depend on it.
+  await disk.syncDirectory(folder);
   const log = await openRecords(folder, { disk, clock, logger });
   try {
     await assertComplete(log, disk, `${folder}/log-end`);

@@ -11,6 +11,7 @@ import {
 import { describe, expect, it } from 'vitest';
 import { createMortalDisk } from '../testing/mortal-disk.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
+import { forceNewCluster } from './force-new-cluster.ts';
 import { openDurableStorage } from './open-durable-storage.ts';
 import type { ReplicaStorage } from './replica-storage.ts';
 import type { SnapshotIdentity } from './snapshot-store.ts';
@@ -144,6 +145,20 @@ describe('a leader’s snapshot that takes the place of', () => {
       },
     );
   }
+
+  it('a log survives a kill, a refused attempt to force a new cluster, and a power failure', async () => {
+    for (let crashAt = 0; ; crashAt++) {
+      const { disk, whenEmpty, crashed } = await installAndCrash('a log that ends before it', crashAt, 'none');
+      if (!crashed) break;
+      const ports = { disk, clock: createManualClock(), random: createSeededRandom(1) };
+      const forcing = forceNewCluster({ folder: '/raft', clusterId: 'c', nodeId: 1, lostMembers: [2] }, ports);
+      await expect(ports.clock.until(forcing)).rejects.toMatchObject({ code: 'RAFT_NODE_OPTIONS_INVALID' });
+      disk.crash('unsynced');
+      const { storage, clock } = await open(disk, whenEmpty);
+      expect(storage.view.lastIndex()).toBeGreaterThanOrEqual(30);
+      await clock.until(storage.close());
+    }
+  });
 
   it('a log makes the log short', async () => {
     const disk = createMemoryDisk();
