@@ -76,8 +76,9 @@ export class Comparison implements Disposable {
    */
   async status(isThorough: boolean): Promise<Verdict> {
     const reading = await this.#read();
-    const groups = await this.#copyGroups(reading, isThorough);
-    return this.#verdict(reading, await this.#report(isThorough), groups, { isOlderThanSource: false });
+    // Groups get no offsets beyond the copied records, so records that are copied after them must not count.
+    const report = await this.#report(isThorough);
+    return this.#verdict(reading, report, await this.#copyGroups(reading, isThorough), { isOlderThanSource: false });
   }
 
   /**
