@@ -98,3 +98,32 @@ it('copies the ACLs of the schema registry only with the schemas, and keeps them
   expect(await copied()).toEqual(['salaries', 'schema-registry']);
   expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
 });
+
+it('copies no ACLs of another cluster at the address of the source, even if it would delete none', async () => {
+  const name = 'foreign';
+  const mirror = mirrorCalls(target.client, name);
+  let bootstrap: string;
+  {
+    await using lost = await startBroker({ storage: 'temp', config });
+    bootstrap = lost.bootstrap;
+    await mirror.create(bootstrap, 'none', { also: 'acls' });
+    await compareNow(mirror);
+  }
+  await using other = await startBroker({ storage: 'temp', config, port: Number(bootstrap.split(':').at(-1)) });
+  await using there = connect(other.bootstrap);
+  const restart = async (): Promise<void> => {
+    await mirror.succeed('pause');
+    await mirror.succeed('resume');
+    await compareNow(mirror);
+  };
+  // A comparison without differences must not make it the source either.
+  await restart();
+  await there.admin.addAccessRules([{ ...denial(name), permission: 'allow' }]);
+  await restart();
+  expect(await rulesHere(name)).toEqual([]);
+  expect(await mirror.missing()).toEqual([expect.stringContaining('the source seems to be another cluster')]);
+
+  await mirror.succeed('alter', { 'bootstrap.servers': bootstrap });
+  expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+  expect(await rulesHere(name)).toEqual(['User:guest']);
+});

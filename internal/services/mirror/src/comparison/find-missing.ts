@@ -10,7 +10,7 @@ import { uncoveredPatterns } from '../definition/name-patterns.ts';
 import type { MirrorDependencies, Missing, ReportedPartition } from '../ports/dependencies.ts';
 import { unsharedLosses } from '../returning/find-returning.ts';
 import { createRuleFilter, planRules } from '../rights/rule-copier.ts';
-import { describeOtherSource, isOtherSource } from '../rights/source-marks.ts';
+import { describeOtherSource, needsAcceptance } from '../rights/source-marks.ts';
 import type { SourceTopic } from '../source/source-cluster.ts';
 import { nameSome } from '../topics/name-some.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
@@ -234,10 +234,10 @@ function compareRules(
   if (accessRules === undefined) return [];
   const marks = new Set(definition.settings.get(copiedRulesKey)?.split(','));
   const { add, remove } = planRules(accessRules, metadata.accessRules, marks, createRuleFilter(definition, metadata));
-  if (remove.length > 0 && isOtherSource(identity, marks))
-    return [difference('acls', describeOtherSource(definition.name, remove.length))];
   const count = add.length + remove.length;
   if (count === 0) return [];
+  if (needsAcceptance(identity, marks, { add, remove }))
+    return [difference('acls', describeOtherSource(definition.name, { add, remove }))];
   const problem = add.map(accessRuleProblem).find((one) => one !== undefined);
   const text = `${count} changes of ACLs are not copied${problem === undefined ? '' : `: ${problem}`}`;
   return [difference('acls', text, { isTemporary: true })];

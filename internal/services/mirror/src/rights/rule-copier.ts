@@ -6,7 +6,7 @@ import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
-import { describeOtherSource, isOtherSource, sourceMarks } from './source-marks.ts';
+import { describeOtherSource, needsAcceptance, sourceMarks } from './source-marks.ts';
 
 type Dependencies = Pick<MirrorDependencies, 'clock' | 'store' | 'allowsWithoutRule'>;
 
@@ -107,7 +107,7 @@ export async function copyRules(name: string, source: SourceCluster, dependencie
   const marksBefore = new Set(before.split(','));
   const { add, remove, marks } = planRules(there, state.accessRules, marksBefore, isCopied);
   const { identity } = source;
-  if (remove.length > 0 && isOtherSource(identity, marksBefore)) return describeOtherSource(name, remove.length);
+  if (needsAcceptance(identity, marksBefore, { add, remove })) return describeOtherSource(name, { add, remove });
   // A rule without its mark would never be removed, so the mark stays until the next comparison finds the rule gone.
   const removing = remove.map((rule) => `${markOf(rule)}${endings.changing}`);
   const value = [...marks, ...removing, ...sourceMarks(identity)].join(',');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isOtherSource, sourceMarks } from './source-marks.ts';
+import { isOtherSource, needsAcceptance, sourceMarks } from './source-marks.ts';
 
 it('recognizes a source that was restored, has deleted topics, or has created its first one', () => {
   const marks = new Set(sourceMarks({ clusterId: 'old', topicIds: ['offsets', 'orders'] }));
@@ -8,6 +8,13 @@ it('recognizes a source that was restored, has deleted topics, or has created it
   expect(isOtherSource({ clusterId: 'old', topicIds: [] }, marks)).toBe(true);
   const withoutTopics = new Set(sourceMarks({ clusterId: 'a,b', topicIds: [] }).join(',').split(','));
   expect(isOtherSource({ clusterId: 'a,b', topicIds: ['first'] }, withoutTopics)).toBe(false);
+});
+
+it('adds the ACLs of a source that was restored or has replaced its topics, but not those of another cluster', () => {
+  const marks = new Set(sourceMarks({ clusterId: 'old', topicIds: ['orders'] }));
+  const isHeld = (clusterId: string, topicId: string): boolean =>
+    needsAcceptance({ clusterId, topicIds: [topicId] }, marks, { add: ['rule'], remove: [] });
+  expect([isHeld('restored', 'orders'), isHeld('old', 'new'), isHeld('other', 'new')]).toEqual([false, false, true]);
 });
 
 it('accepts any source if an earlier version has stored the marks', () => {
