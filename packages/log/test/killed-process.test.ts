@@ -96,3 +96,88 @@ it('works in an empty directory whose parent it may not read', async () => {
   await clock.until(log.whenDurable(appendFrames(log, 1)));
   expect(log.durableEndOffset).toBe(1);
 });
+
+it('works in an empty mount point whose parent is on a file system that cannot sync directories', async () => {
+  const { disk, clock, open } = createBench(1, { directories: [folder] });
+  const syncDirectory = disk.syncDirectory.bind(disk);
+  const cause = Object.assign(new Error('invalid argument'), { code: 'EINVAL' });
+  disk.syncDirectory = (path) =>
+    path === '/data' ? Promise.reject(new DiskError('DISK_IO', path, { cause })) : syncDirectory(path);
+  const { log } = await open({ lock: true });
+  await clock.until(log.whenDurable(appendFrames(log, 1)));
+  expect(log.durableEndOffset).toBe(1);
+});
+
+describe('after a kill at any step of a truncation', () => {
+  /** Runs `next` in the successor of the killed process, and `check` after a power failure. */
+  async function atEachStep(
+    truncate: (log: Log) => Promise<unknown>,
+    next: (log: Log) => Promise<unknown>,
+    check: (log: Log, step: string) => void,
+  ): Promise<void> {
+    for (let step = 0; ; step++) {
+      let left = Number.POSITIVE_INFINITY;
+      const { disk, clock, open } = createBench(1, {
+        syncsOnKill: false,
+        beforeOperation: () => (left-- <= 0 ? new Promise(() => {}) : undefined),
+      });
+      const start = async (): Promise<Log> =>
+        (await open({ segmentBytes: 1024 }, { resources: createLogResources({ disk }) })).log;
+      const killed = await start();
+      await clock.until(killed.whenDurable(appendFrames(killed, 5, 100)));
+      left = step;
+      truncate(killed).catch(() => {});
+      await clock.advance(1);
+      if (left >= 0) break;
+      left = Number.POSITIVE_INFINITY;
+      disk.crash('none');
+      await clock.until(next(await start()));
+      disk.crash('unsynced');
+      check(await start(), `step ${step}`);
+    }
+  }
+
+  it('makes a repeated truncation of the start durable', async () => {
+    const truncate = (log: Log) => log.truncatePrefix(3);
+    await atEachStep(truncate, truncate, (log, step) => expect(log.startOffset, step).toBe(3));
+  });
+
+  it.each([0, 3])('makes a repeated truncation of the end at offset %i durable', async (offset) => {
+    const truncate = (log: Log) => log.truncateSuffix(offset);
+    await atEachStep(truncate, truncate, (log, step) => expect(log.endOffset, step).toBe(offset));
+  });
+
+  it('keeps a frame that starts the next segment', async () => {
+    let endOffset = 0;
+    await atEachStep(
+      (log) => log.truncateSuffix(3),
+      (log) => {
+        endOffset = appendFrames(log, 1, 900);
+        return log.whenDurable(endOffset);
+      },
+      (log, step) => expect(log.endOffset, step).toBe(endOffset),
+    );
+  });
+});
+
+it('does not replay a journal that a killed process has removed without a sync', async () => {
+  const bench = await new Bench().start();
+  await bench.append(await bench.open('a'), 5);
+  const isKilled = new Promise<void>((resolve) => {
+    bench.onOperation = ({ kind, path }) => {
+      if (kind !== 'syncDirectory' || path !== '/data') return undefined;
+      resolve();
+      return new Promise(() => {});
+    };
+  });
+  bench.start().catch(() => {});
+  await bench.clock.until(isKilled);
+  bench.onOperation = () => {};
+
+  const log = await (await bench.start()).open('a');
+  await bench.clock.until(log.truncateSuffix(1));
+  // This write is too large for the journal.
+  await bench.append(log, 1, 2000);
+  bench.disk.crash('unsynced');
+  expect(await bench.offsets(await (await bench.start()).open('a', { verify: 'all' }))).toEqual([0, 1]);
+});

@@ -53,14 +53,21 @@ export class ActiveSegment {
   async prepare(): Promise<WriteTarget | undefined> {
     const isSyncedByWrite = this.#readPolicy();
     if (this.#mustSave(isSyncedByWrite)) await this.#checkpoints.save();
-    if (this.#context.directory.mayBeUnsynced) await this.#context.directory.sync();
-    if (this.#context.directory.mayHaveUnsyncedSize) await this.#syncSize();
+    const { directory } = this.#context;
+    if (directory.mayBeUnsynced || directory.mayHaveUnsyncedSize) await this.syncInherited();
     // A background sync may fail during any wait, and a failure empties the queue.
     if (this.#state.tail.waitingFrames === 0) return undefined;
     const segment = await this.#writableSegment(this.#state.tail.waitingFrame(0), isSyncedByWrite);
     if (this.#mustName(segment, isSyncedByWrite)) await this.#name(segment);
     const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment, isSyncedByWrite));
     return { segment, lease, isSyncedByWrite };
+  }
+
+  /** Syncs the changes that a killed process may have left unsynced. */
+  async syncInherited(): Promise<void> {
+    const { directory } = this.#context;
+    if (directory.mayBeUnsynced) await directory.sync();
+    if (directory.mayHaveUnsyncedSize) await this.#syncSize();
   }
 
   async #syncSize(): Promise<void> {

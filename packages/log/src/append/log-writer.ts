@@ -130,6 +130,11 @@ export class LogWriter {
     return this.#active.seal(segment);
   }
 
+  /** See {@link ActiveSegment.syncInherited}. The caller holds the turn. */
+  syncInherited(): Promise<void> {
+    return this.#active.syncInherited();
+  }
+
   get #isSyncedByWrite(): boolean {
     return this.#context.settings.sync.kind === 'acked';
   }

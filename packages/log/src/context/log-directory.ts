@@ -1,4 +1,5 @@
-import { type Disk, DiskError, makeDurableDirectory, parentDirectory } from '@streambus/runtime';
+import { type Disk, makeDurableDirectory } from '@streambus/runtime';
+import { syncName } from './sync-name.ts';
 
 /** The directory of a log. It is created with its first file, because most of a broker's logs may stay empty. */
 export class LogDirectory {
@@ -8,7 +9,10 @@ export class LogDirectory {
   #wasMade = false;
   /** Set if an earlier process may have been killed between a change of the directory and its sync. */
   mayBeUnsynced = false;
-  /** Set if a killed process may have truncated the last segment without a sync. The journal does not store sizes. */
+  /**
+   * Set if a killed process may have truncated the last segment without a sync. The next write does not sync the size
+   * if it goes through the journal or starts another segment.
+   */
   mayHaveUnsyncedSize = false;
   /** Set if the directory was found empty, except for its lock: a process may have been killed before it synced the name. */
   wasFoundEmpty = false;
@@ -39,20 +43,11 @@ export class LogDirectory {
 
   /** Creates the directory if it is missing, durably, so that it survives a power failure. */
   async make(): Promise<void> {
-    if (this.wasFoundEmpty) await this.#syncName();
+    if (this.wasFoundEmpty) await syncName(this.#disk, this.#path);
     this.wasFoundEmpty = false;
     if (this.#isThere) return;
     await makeDurableDirectory(this.#disk, this.#path);
     this.#isThere = true;
     this.#wasMade = true;
-  }
-
-  async #syncName(): Promise<void> {
-    try {
-      await this.#disk.syncDirectory(parentDirectory(this.#path));
-    } catch (thrown) {
-      // An operator may have created the directory in a parent that this user cannot read.
-      if (!(thrown instanceof DiskError && thrown.code === 'DISK_DENIED')) throw thrown;
-    }
   }
 }

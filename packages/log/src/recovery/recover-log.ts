@@ -88,9 +88,9 @@ class Recovery {
     const names = isNew ? [] : await this.#listFiles();
     this.#checkpoint = await this.#loadCheckpoint(names);
     const found = await this.#findSegments(names);
-    const { directory, resources } = this.#context;
+    const { directory } = this.#context;
     directory.mayBeUnsynced = names.includes(checkpointFileName) && !this.#isKnownSynced(found);
-    directory.mayHaveUnsyncedSize = directory.mayBeUnsynced && resources.journal !== undefined;
+    directory.mayHaveUnsyncedSize = directory.mayBeUnsynced;
     directory.wasFoundEmpty = !isNew && !directory.wasMade && names.every((name) => name.startsWith('lock'));
     const startOffset = this.#findStart(found);
     await this.#readSegments(found);

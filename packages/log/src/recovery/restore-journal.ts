@@ -9,6 +9,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
+import { syncName } from '../context/sync-name.ts';
 import { isLogName, parseJournalFileName, removeJournalFiles } from '../journal/journal-files.ts';
 import type { JournalEntry } from '../journal/journal-format.ts';
 import { neededGroups } from '../journal/needed-groups.ts';
@@ -56,7 +57,11 @@ export async function restoreJournal(
   dependencies: RestoreJournalDependencies,
 ): Promise<JournalRecovery | undefined> {
   const { disk, clock, logger } = dependencies;
-  if ((await disk.stat(folder)) === undefined) return undefined;
+  if ((await disk.stat(folder)) === undefined) {
+    // If a killed process removed the journal without a sync, it could come back and overwrite newer frames.
+    await syncName(disk, folder);
+    return undefined;
+  }
   const names = await listFiles(disk, folder);
   const entries = await readEntries(disk, folder, names);
   const failed: string[] = [];

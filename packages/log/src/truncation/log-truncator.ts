@@ -59,7 +59,10 @@ export class LogTruncator {
     return this.turn.run(async () => {
       this.#requireOpen();
       if (offset <= this.#state.startOffset) {
+        const { directory } = this.#context;
         if (this.#startUnsaved) await this.#saveStart();
+        // A killed process may have renamed the checkpoint with this start offset into place without a sync.
+        else if (directory.mayBeUnsynced) await this.#orRefuse(() => directory.sync());
         return;
       }
       this.#requireInRange(offset);
@@ -74,7 +77,11 @@ export class LogTruncator {
     assertSafeCount(offset, 'offset');
     return this.#alone(async () => {
       this.#requireInRange(offset);
-      if (offset === this.#state.endOffset) return offset;
+      if (offset === this.#state.endOffset) {
+        // This call may repeat that of a process that was killed before its sync.
+        await this.#orRefuse(() => this.#parts.writer.syncInherited());
+        return offset;
+      }
       await this.#parts.syncer.sync();
       this.#endJournal();
       return this.#cutFrom(offset);
