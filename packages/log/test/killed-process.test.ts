@@ -2,7 +2,7 @@ import { createLogResources, type Log, type LogOptions } from '@streambus/log';
 import { DiskError } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { Bench } from './support/journal-bench.ts';
-import { appendFrames, createBench, folder } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, folder, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 const policies: NonNullable<LogOptions['sync']>[] = [
   { kind: 'acked' },
@@ -180,4 +180,80 @@ it('does not replay a journal that a killed process has removed without a sync',
   await bench.append(log, 1, 2000);
   bench.disk.crash('unsynced');
   expect(await bench.offsets(await (await bench.start()).open('a', { verify: 'all' }))).toEqual([0, 1]);
+});
+
+describe.each(['dense', 'sparse'] as const)('with %s offsets', (offsets) => {
+  it.each([0, 1, 2])('leaves no gap if a truncation at %i is killed before compacted segments', async (offset) => {
+    for (let step = 0; ; step++) {
+      let left = Number.POSITIVE_INFINITY;
+      const { disk, clock, open } = createBench(1, {
+        syncsOnKill: false,
+        beforeOperation: () => (left-- <= 0 ? new Promise(() => {}) : undefined),
+      });
+      const start = async (): Promise<Log> => (await open({ segmentBytes: 1024, offsets })).log;
+      const killed = await start();
+      await clock.until(killed.whenDurable(appendFrames(killed, 10, 400)));
+      for (const fromOffset of [2, 6]) {
+        const rewrite = await killed.rewrite({ fromOffset, endOffset: fromOffset + 2 });
+        await rewrite?.write([fromOffset, fromOffset + 1].map((at) => bytesOf(frame(at).chunks)));
+        expect(await rewrite?.commit()).toBe(true);
+      }
+      left = step;
+      killed.truncateSuffix(offset).catch(() => {});
+      await clock.advance(1);
+      if (left >= 0) {
+        expect(killed.endOffset).toBe(offset);
+        break;
+      }
+      left = Number.POSITIVE_INFINITY;
+      disk.crash('none');
+      const log = await start();
+      expect(log.endOffset, `step ${step}`).toBeGreaterThanOrEqual(offset);
+      expect(offsetsIn(await readAll(log)), `step ${step}`).toEqual([...Array(log.endOffset).keys()]);
+    }
+  });
+});
+
+it('syncs the name of an inherited segment before a closing mark names it', async () => {
+  let isKilled = false;
+  const { disk, clock, open } = createBench(1, {
+    syncsOnKill: false,
+    beforeOperation: ({ path }) => (isKilled && path.includes('log-checkpoint') ? new Promise(() => {}) : undefined),
+  });
+  const start = async (): Promise<Log> => (await open({ segmentBytes: 1024 })).log;
+  const first = await start();
+  appendFrames(first, 1, 900);
+  first.note = 'first';
+  await clock.until(first.close());
+  await disk.syncDirectory(folder);
+
+  const killed = await start();
+  isKilled = true;
+  appendFrames(killed, 1, 200);
+  await clock.advance(1);
+  isKilled = false;
+  disk.crash('none');
+
+  const idle = await start();
+  idle.note = 'idle';
+  await clock.until(idle.close());
+  // The kernel may write the mark back before the directory.
+  await (await disk.open(`${folder}/log-closed`, 'write')).sync();
+  disk.crash('unsynced');
+  expect((await start()).endOffset).toBe(1);
+});
+
+it('ignores an old closing mark when a later process saves the same checkpoint again', async () => {
+  const { disk, clock, open } = createBench(1, { syncsOnKill: false });
+  const start = async (): Promise<Log> =>
+    (await open({ sync: { kind: 'os' } }, { resources: createLogResources({ disk }) })).log;
+  const first = await start();
+  appendFrames(first, 3);
+  await clock.until(first.close());
+
+  await clock.until((await start()).truncateSuffix(2));
+  disk.crash('none');
+  await clock.until((await start()).truncateSuffix(0));
+  disk.crash('none');
+  expect((await start()).endOffset).toBe(0);
 });

@@ -49,10 +49,21 @@ class Run {
   /** Operations of the disk until the power fails. */
   fuse = Number.POSITIVE_INFINITY;
   loss: DiskLoss = 'none';
+  /** What the last crash lost. */
+  lastLoss: DiskLoss = 'none';
   crashed = false;
   /** The durable end before the operation that is under way, and what else that may leave. */
   durableBefore = 0;
   outcomes: { start: number; durable: number; base: number; frames: ModelFrame[] }[] = [];
+  /** What a power failure may bring back, because a killed process has removed it and no call has confirmed that. */
+  unconfirmed: Run['outcomes'] = [];
+  /** The highest start offset that a call has asked for. */
+  maxStart = 0;
+  /** Whether the fuse counts only syncs. */
+  burnsOnSyncs = false;
+  /** The offset of the last truncation, and whether the next one repeats it. */
+  lastOffset = 0;
+  repeats = false;
 
   constructor(seed: number) {
     this.random = createSeededRandom(seed);
@@ -60,17 +71,22 @@ class Run {
     this.isOneOfMany = this.random.below(2) === 0;
     this.hasJournal = this.isOneOfMany && this.random.below(3) > 0;
     this.wantsUnsyncedFrames = seed % 2 === 0;
-    this.bench = createBench(seed, { syncsOnKill: false, beforeOperation: () => this.burn() });
+    this.bench = createBench(seed, { syncsOnKill: false, beforeOperation: ({ kind }) => this.burn(kind) });
   }
 
   get end(): number {
     return this.frames.at(-1)?.nextOffset ?? this.base;
   }
 
-  burn(): void {
-    if (this.fuse-- !== 0) return;
+  burn(kind: string): void {
+    if (this.burnsOnSyncs && !kind.startsWith('sync')) return;
+    if (this.fuse-- === 0) this.crashNow(this.loss);
+  }
+
+  crashNow(loss: DiskLoss): void {
     this.crashed = true;
-    this.bench.disk.crash(this.loss);
+    this.lastLoss = loss;
+    this.bench.disk.crash(loss);
   }
 
   /** Does something that the power failure may end anywhere. */
@@ -111,7 +127,8 @@ class Run {
 
   /** Recovery itself may be cut short by the next crash. */
   async recover(): Promise<void> {
-    this.fuse = this.random.below(2) === 0 ? this.random.below(60) : Number.POSITIVE_INFINITY;
+    this.fuse = this.random.below(2) === 0 ? this.random.below(this.burnsOnSyncs ? 5 : 60) : Number.POSITIVE_INFINITY;
+    if (this.burnsOnSyncs) this.loss = this.random.below(3) === 0 ? 'unsynced' : 'none';
     for (;;) {
       this.crashed = false;
       this.journal = undefined;
@@ -136,6 +153,12 @@ class Run {
     }
   }
 
+  truncationOffset(): number {
+    const isInLog = this.lastOffset >= this.start && this.lastOffset <= this.end;
+    if (!this.repeats || !isInLog) this.lastOffset = this.start + this.random.below(this.end - this.start + 1);
+    return this.lastOffset;
+  }
+
   /** Frames that a cut at this offset leaves. */
   below(offset: number): ModelFrame[] {
     return this.frames.filter(({ nextOffset }) => nextOffset <= offset);
@@ -148,7 +171,8 @@ class Run {
   /** After a crash: the log must be what the array says, or what an operation under way would have left. */
   async reopenAfterCrash(): Promise<void> {
     const asIs = { start: this.start, durable: this.durableBefore, base: this.base, frames: this.frames };
-    const candidates = [asIs, ...this.outcomes];
+    if (this.unconfirmed.some(({ durable }) => durable < this.durableBefore)) this.unconfirmed = [];
+    const candidates = [asIs, ...this.outcomes, ...this.unconfirmed];
     this.outcomes = [];
     await this.recover();
     const all = await this.bench.clock.until(readAll(this.log));
@@ -159,6 +183,8 @@ class Run {
       `start ${this.log.startOffset}, end ${this.log.endOffset}: none of ${describeCandidates(candidates)}`,
     ).toBeDefined();
     if (match === undefined) return;
+    const durable = this.log.durableEndOffset;
+    this.unconfirmed = this.lastLoss === 'none' ? candidates.map((candidate) => ({ ...candidate, durable })) : [];
     this.frames = match.frames.filter(({ nextOffset }) => nextOffset <= this.log.endOffset);
     this.base = Math.min(match.base, this.log.endOffset);
     if (this.frames.length === 0) this.base = this.log.endOffset;
@@ -171,6 +197,7 @@ class Run {
     if (endOffset < Math.min(candidate.durable, end) || endOffset > end) return false;
     // Retention and truncation of the prefix may have come further than the array knows.
     if (startOffset < Math.min(candidate.start, endOffset)) return false;
+    if (startOffset > Math.max(candidate.start, this.maxStart)) return false;
     const kept = candidate.frames.filter(({ nextOffset }) => nextOffset <= endOffset);
     if ((kept.at(-1)?.nextOffset ?? candidate.base) !== endOffset) return false;
     const expected = kept.filter(({ nextOffset }) => nextOffset > startOffset);
@@ -261,23 +288,30 @@ const operations: Record<string, Operation> = {
   },
   async retain(run) {
     const retentionBytes = run.random.below(3000);
+    const { maxStart } = run;
+    run.maxStart = Math.max(maxStart, run.end);
     await run.attempt(() => run.log.retain({ nowMs: run.bench.clock.wallTimeMs(), retentionBytes }));
     if (run.crashed) return;
     expect(run.log.startOffset).toBeGreaterThanOrEqual(run.start);
     run.start = run.log.startOffset;
+    run.maxStart = maxStart;
     if (run.frames.every(({ nextOffset }) => nextOffset <= run.start)) run.base = run.end;
   },
   async truncatePrefix(run) {
-    const offset = run.start + run.random.below(run.end - run.start + 1);
-    if (await run.attempt(() => run.log.truncatePrefix(offset))) run.start = Math.max(run.start, offset);
+    const offset = run.truncationOffset();
+    run.maxStart = Math.max(run.maxStart, offset);
+    if (!(await run.attempt(() => run.log.truncatePrefix(offset)))) return;
+    run.start = Math.max(run.start, offset);
+    for (const earlier of run.unconfirmed) earlier.start = run.start;
   },
   async truncateSuffix(run) {
-    const offset = run.start + run.random.below(run.end - run.start + 1);
+    const offset = run.truncationOffset();
     const end = run.cutEnd(offset);
     const cut = { start: Math.min(run.start, end), durable: end, base: Math.min(run.base, end), frames: run.frames };
     run.outcomes.push(cut);
     if (!(await run.attempt(() => run.log.truncateSuffix(offset)))) return;
     expect(run.log.endOffset).toBe(end);
+    run.unconfirmed = [];
     run.frames = run.below(offset);
     if (run.frames.length === 0) run.base = end;
     run.start = Math.min(run.start, end);
@@ -286,6 +320,7 @@ const operations: Record<string, Operation> = {
     const offset = run.random.below(3) === 0 ? run.random.below(run.end + 1) : run.end + run.random.below(100);
     run.outcomes.push({ start: offset, durable: offset, base: offset, frames: [] });
     if (!(await run.attempt(() => run.log.reset(offset)))) return;
+    run.unconfirmed = [];
     run.frames = [];
     run.base = offset;
     run.start = offset;
@@ -348,8 +383,10 @@ const operations: Record<string, Operation> = {
     }
   },
   async crash(run) {
-    run.crashed = true;
-    run.bench.disk.crash((['none', 'unsynced', 'torn'] as const)[run.random.below(3)]);
+    run.crashNow((['none', 'unsynced', 'torn'] as const)[run.random.below(3)] ?? 'none');
+  },
+  async kill(run) {
+    run.crashNow('none');
   },
   async crashSoon(run) {
     run.loss = (['none', 'unsynced', 'torn'] as const)[run.random.below(3)] ?? 'none';
@@ -360,22 +397,57 @@ const operations: Record<string, Operation> = {
 const weights: Record<string, number> = { append: 6, appendAndWait: 6, flush: 2, crashSoon: 2, rewrite: 2 };
 const names = Object.keys(operations).flatMap((name) => Array<string>(weights[name] ?? 1).fill(name));
 
+async function step(run: Run, operation: Operation | undefined): Promise<void> {
+  run.durableBefore = run.log.durableEndOffset;
+  await operation?.(run);
+  if (!run.crashed) await run.checkUnlessCrashed();
+  if (!run.crashed) {
+    run.outcomes = [];
+    return;
+  }
+  // What became durable while the operation ran was promised too.
+  if (run.outcomes.length === 0) run.durableBefore = Math.max(run.durableBefore, run.log.durableEndOffset);
+  await run.reopenAfterCrash();
+  await run.check();
+}
+
+const changes = ['appendAndWait', 'truncatePrefix', 'truncateSuffix', 'reset', 'retain', 'rewrite', 'closeAndOpen'];
+const idleSteps = ['closeAndOpen', 'closeAndOpen', 'kill', 'checkpoint'];
+const calmSteps = names.filter((name) => !name.startsWith('crash'));
+
+/** Kills processes in the middle of a change, lets their successors continue, and then cuts the power. */
+async function playKills(seed: number): Promise<void> {
+  const run = new Run(seed);
+  const { random } = run;
+  const pick = (from: readonly string[]) => operations[from[random.below(from.length)] ?? ''];
+  const some = async (from: readonly string[], limit: number): Promise<void> => {
+    for (let left = random.below(limit); left > 0; left--) await step(run, pick(from));
+  };
+  await run.open();
+  for (let round = 0; round < 3; round++) {
+    await some(calmSteps, 10);
+    for (let kills = 1 + random.below(2); kills > 0; kills--) {
+      const change = pick(changes);
+      run.loss = 'none';
+      run.burnsOnSyncs = random.below(3) > 0;
+      run.fuse = random.below(run.burnsOnSyncs ? 5 : 25);
+      await step(run, change);
+      run.fuse = Number.POSITIVE_INFINITY;
+      await some(idleSteps, 3);
+      run.repeats = true;
+      if (random.below(2) === 0) await step(run, change);
+      run.repeats = false;
+    }
+    await some(calmSteps, 3);
+    if (random.below(2) === 0) await step(run, operations['flush']);
+    await step(run, async () => run.crashNow(random.below(2) === 0 ? 'unsynced' : 'torn'));
+  }
+}
+
 async function play(seed: number, steps: readonly string[]): Promise<void> {
   const run = new Run(seed);
   await run.open();
-  for (const step of steps) {
-    run.durableBefore = run.log.durableEndOffset;
-    await operations[step]?.(run);
-    if (!run.crashed) await run.checkUnlessCrashed();
-    if (!run.crashed) {
-      run.outcomes = [];
-      continue;
-    }
-    // What became durable while the operation ran was promised too.
-    if (run.outcomes.length === 0) run.durableBefore = Math.max(run.durableBefore, run.log.durableEndOffset);
-    await run.reopenAfterCrash();
-    await run.check();
-  }
+  for (const name of steps) await step(run, operations[name]);
   run.fuse = Number.POSITIVE_INFINITY;
   await run.bench.clock.until(run.log.close());
   if (run.journal === undefined) return;
@@ -398,5 +470,11 @@ describe('the log against an array', () => {
       fc.asyncProperty(fc.nat(), fc.array(fc.constantFrom(...names), { minLength: 5, maxLength: 60 }), play),
       { numRuns: Number(process.env['LOG_MODEL_RUNS'] ?? 150), examples: [truncatedToItsCheckpoint] },
     );
+  });
+
+  it('holds through a loss of power after processes were killed', async () => {
+    await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), {
+      numRuns: Number(process.env['LOG_MODEL_RUNS'] ?? 150),
+    });
   });
 });

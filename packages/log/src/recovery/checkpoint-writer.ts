@@ -96,6 +96,9 @@ export class CheckpointWriter {
     const checkpoint = { ...this.#snapshot(), syncedInOrder: saved.syncedInOrder };
     const { disk, folder, directory } = this.#context;
     const path = `${folder}/${closingMarkFileName}`;
+    const last = checkpoint.segments.at(-1);
+    // The mark may reach the disk before the name of a segment that a killed process has created.
+    if (directory.mayBeUnsynced && last !== undefined && !this.names(last)) await directory.sync();
     const unsynced = directory.mayBeUnsynced || directory.mayHaveUnsyncedSize;
     const mark = encodeClosingMark({
       after,

@@ -156,7 +156,10 @@ class Recovery {
       throw new LogError('LOG_INVALID_OPTION', message);
     }
     if (names.includes(closingMarkFileName)) {
-      this.#closing = await loadClosingMark(disk, `${folder}/${closingMarkFileName}`, checksum);
+      const path = `${folder}/${closingMarkFileName}`;
+      this.#closing = await loadClosingMark(disk, path, checksum);
+      // An outdated mark would become valid again if a truncation restored the checkpoint that it refers to.
+      if (this.#closing === undefined) await disk.remove(path);
     }
     return this.#closing?.checkpoint ?? checkpoint;
   }

@@ -224,9 +224,18 @@ export class LogTruncator {
     const found = segment.baseOffset < offset ? await findCut(this.#context, segment, offset) : undefined;
     const cut = found !== undefined && found.position > 0 ? found : undefined;
     const endOffset = cut?.endOffset ?? Math.min(segment.baseOffset, offset);
+    // Recovery removes a rewritten segment that the checkpoint no longer names. The segments after it must be gone by
+    // then, or a crash would leave a gap.
+    const affected = [...segments].filter(({ baseOffset }) => baseOffset >= segment.baseOffset);
+    const successors = affected.filter(({ revision }, at) => revision === 0 && (affected[at - 1]?.revision ?? 0) > 0);
+    for (const successor of successors.reverse()) await this.#cut(successor, undefined, successor.baseOffset);
+    await this.#cut(segment, cut, endOffset);
+    return endOffset;
+  }
+
+  async #cut(segment: Segment, cut: SegmentCut | undefined, endOffset: number): Promise<void> {
     await this.#lowerRecoveryPoint(segment, cut, endOffset);
     await this.#orFail(() => this.#applyCut(segment, cut, endOffset));
-    return endOffset;
   }
 
   /**
