@@ -1,4 +1,11 @@
-import { createCompression, encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
+import {
+  committedBatchOf,
+  createCompression,
+  encodeEmptyBatch,
+  encodeRecordBatch,
+  encodeTransactionMarker,
+  stampBatch,
+} from '@streambus/kafka';
 import type { ConfigureTopicCommand } from '@streambus/metadata';
 import { openPartition, soleReplica } from '@streambus/replication';
 import { silentLogger as logger } from '@streambus/runtime';
@@ -10,8 +17,8 @@ import { createdNote, topicMarks } from '../src/topics/topic-marks.ts';
 
 const deleteRetentionMs = 60_000;
 
-/** The copy of a compacted partition, which gets the responses of its source from the test. */
-async function newCopy() {
+/** The copy of a partition, which gets the responses of its source from the test. */
+async function newCopy({ compacted = true } = {}) {
   const clock = createManualClock();
   await clock.advance(10 * deleteRetentionMs);
   const settings = {
@@ -21,7 +28,7 @@ async function newCopy() {
     timestampBeforeMaxMs: 0,
     timestampAfterMaxMs: 0,
     minInsyncReplicas: 1,
-    compacted: true,
+    compacted,
     compaction: { deleteRetentionMs },
     deleted: true,
     retentionMs: undefined,
@@ -129,6 +136,24 @@ describe('transactions', () => {
     expect(copy.problem).toBe('');
     await respond([plain(2)], { stable: end, end });
     expect(copy.problem).toContain(lostMarker);
+  });
+});
+
+describe.each([true, false])('the last batch of a copy with compacted: %s', (compacted) => {
+  const gapTo = (lastOffset: number) => encodeEmptyBatch({ firstOffset: 0, lastOffset, partitionLeaderEpoch: 0 });
+
+  it.each([
+    { found: 'a gap', batch: gapTo(0), end: 1 },
+    { found: 'a gap that ends after the copy', batch: gapTo(4), end: 5 },
+    { found: 'it without the transactional flag', batch: committedBatchOf(transactional(0)), end: 1 },
+  ])('agrees with a source that has $found', async ({ batch, end }) => {
+    const world = await newCopy({ compacted });
+    await world.respond([transactional(0)]);
+    await world.restart();
+    await world.respond([batch]);
+    expect(world.copy.problem).toBe('');
+    await world.respond([plain(end)]);
+    expect(world.partition.logEndOffset).toBe(end + 1);
   });
 });
 

@@ -29,14 +29,14 @@ it('finds where epochs end, up to a batch with a damaged size', () => {
   }
 });
 
-it('tells another batch of a compacted topic from one that compaction has changed', async () => {
-  const original = (value: string, producerId = 7): Uint8Array =>
+it.each([true, false])('tells another batch from a compacted one (compacted here: %s)', async (compacted) => {
+  const original = (value: string, producerId = 7, timestamp = 5): Uint8Array =>
     encodeRecordBatch(
       [
         { key: 'a', value },
         { key: 'a', value: null },
       ],
-      { timestamp: 5, producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true },
+      { timestamp, producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true },
     );
   const compact = (bytes: Uint8Array, fromDelta: number): Uint8Array => {
     const section = bytes.subarray(batchHeaderBytes);
@@ -48,12 +48,13 @@ it('tells another batch of a compacted topic from one that compaction has change
   };
   const isOther = async (here: Uint8Array, there: Uint8Array): Promise<boolean> => {
     const read = async () => ({ chunks: [here] });
-    const partition = { highWatermark: 2, earliestOffset: 0, settings: { compacted: true }, read };
+    const partition = { highWatermark: 2, earliestOffset: 0, settings: { compacted }, read };
     const last = await readLastBatch(partition as unknown as Partition);
     return last !== undefined && isOtherBatch(last, there);
   };
   const forms = [original('x'), compact(original('x'), 0), compact(original('x'), 1), committedBatchOf(original('x'))];
   expect(await isOther(original('x'), original('y'))).toBe(true);
+  expect(await isOther(original('x'), committedBatchOf(original('y', 7, 6)))).toBe(true);
   for (const here of forms) {
     for (const there of forms) expect(await isOther(here, there)).toBe(false);
     expect(await isOther(here, encodeEmptyBatch({ firstOffset: 0, lastOffset: 5, partitionLeaderEpoch: 0 }))).toBe(

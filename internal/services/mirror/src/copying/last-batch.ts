@@ -19,8 +19,11 @@ export interface LastBatch {
   readonly offset: number;
   readonly crc: number;
   readonly timestampMs: number;
-  /** Set if compaction may have changed the batch in one of the clusters. */
-  readonly compacted?: { readonly origin: string; readonly isOriginal: boolean; readonly isTransactional: boolean };
+  /** See {@link originOf}. */
+  readonly origin: string;
+  /** See {@link isOriginal}. */
+  readonly isOriginal: boolean;
+  readonly isTransactional: boolean;
 }
 
 /**
@@ -28,34 +31,36 @@ export interface LastBatch {
  * @throws PartitionError if it cannot be read
  */
 export async function readLastBatch(partition: Partition): Promise<LastBatch | undefined> {
-  const { highWatermark: endOffset, earliestOffset, settings } = partition;
+  const { highWatermark: endOffset, earliestOffset } = partition;
   if (endOffset <= earliestOffset) return undefined;
   const offset = endOffset - 1;
   const { chunks } = await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true });
   const [batch] = chunks;
   // An empty batch fills offsets that are absent in the source cluster.
   if (batch === undefined || batchRecordCount(batch) === 0) return undefined;
-  const compacted = {
-    origin: originOf(batch),
-    isOriginal: isOriginal(batch),
-    isTransactional: batchIsTransactional(batch),
-  };
   return {
     offset,
     crc: batchCrc(batch),
     timestampMs: batchMaxTimestamp(batch),
-    ...(settings.compacted && { compacted }),
+    origin: originOf(batch),
+    isOriginal: isOriginal(batch),
+    isTransactional: batchIsTransactional(batch),
   };
 }
 
-/** Whether the source cluster has another batch at the same offset. */
-export function isOtherBatch({ offset, crc, compacted }: LastBatch, records: Uint8Array): boolean {
-  if (records.length < batchHeaderBytes || batchBaseOffset(records) > offset) return false;
-  if (compacted === undefined) return batchCrc(records) !== crc;
-  // Unlike Kafka's, StreamBus's compaction also clears the transactional flag of a committed batch.
-  const hasSameFlag = compacted.isTransactional === batchIsTransactional(records);
-  if (hasSameFlag && compacted.isOriginal && isOriginal(records)) return batchCrc(records) !== crc;
-  return batchRecordCount(records) > 0 && originOf(records) !== compacted.origin;
+/**
+ * Whether the source cluster has another batch at the same offset. Only the batches show whether compaction has changed
+ * them: `cleanup.policy` can differ between the clusters, and may have been changed since.
+ */
+export function isOtherBatch(last: LastBatch, records: Uint8Array): boolean {
+  if (records.length < batchHeaderBytes || batchBaseOffset(records) > last.offset) return false;
+  // An empty batch only shows that the source has no record at this offset any more.
+  if (batchRecordCount(records) === 0) return false;
+  if (originOf(records) !== last.origin) return true;
+  if (!last.isOriginal || !isOriginal(records)) return false;
+  // Unlike Kafka's, StreamBus's compaction also clears the transactional flag of a committed batch, which the CRC covers.
+  if (last.isTransactional !== batchIsTransactional(records)) return batchMaxTimestamp(records) !== last.timestampMs;
+  return batchCrc(records) !== last.crc;
 }
 
 /** Whether the records begin with this batch. Compaction or retention in the source cluster may have removed it. */
