@@ -32,6 +32,25 @@ describe('the list of replicas with records', () => {
     expect(await found(disk)).toEqual([undefined, 0, undefined]);
   });
 
+  it('keeps a removal that a killed process had not synced, also after a power failure', async () => {
+    const disk = createMemoryDisk({ directories: ['/data'], syncsOnKill: false });
+    const marks = await open(disk);
+    await marks.of(topicId, 0).begin();
+    const sizeBytes = (await disk.stat(file))?.sizeBytes ?? 0;
+    await (await disk.open(file, 'write')).write([Buffer.from(`${topicId}/0 -\n`)], sizeBytes);
+    disk.crash('none');
+    expect(await found(disk)).toEqual([undefined, undefined, undefined]);
+    disk.crash('unsynced');
+    expect(await found(disk)).toEqual([undefined, undefined, undefined]);
+  });
+
+  it('is read from a full disk that cannot sync it', async () => {
+    const disk = createMemoryDisk({ directories: ['/data'] });
+    await (await open(disk)).of(topicId, 0).begin();
+    disk.failNext({ operation: 'sync', code: 'DISK_FULL' });
+    expect(await found(disk)).toEqual([0, undefined, undefined]);
+  });
+
   it('uses one sync for many replicas', async () => {
     const disk = createMemoryDisk({ directories: ['/data'] });
     const marks = await open(disk);

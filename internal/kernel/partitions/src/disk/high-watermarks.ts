@@ -162,6 +162,22 @@ export class HighWatermarks {
       else this.#entries.set(key, { highWatermark: Number(value) });
     }
     this.#sizeBytes = new TextEncoder().encode(text.slice(0, end)).length;
+    await this.#syncInherited();
+  }
+
+  /**
+   * A killed process may have removed or lowered an entry without a sync. Its records are deleted without another write
+   * here, so the old entry would report them as lost after a power failure. A full disk must not prevent the start.
+   */
+  async #syncInherited(): Promise<void> {
+    const { disk, logger } = this.#dependencies;
+    try {
+      const file = await disk.open(this.#file, 'write');
+      await file.sync().finally(() => file.close());
+    } catch (thrown) {
+      if (!(thrown instanceof DiskError)) throw thrown;
+      logger.warn({ err: thrown, file: this.#file }, 'cannot sync the saved high watermarks; check the disk');
+    }
   }
 
   #readEpoch(key: string, value: string): void {

@@ -9,7 +9,7 @@ import {
   metadataFeature,
 } from '@streambus/metadata';
 import type { PartitionSettings } from '@streambus/replication';
-import { Closers } from '@streambus/runtime';
+import { Closers, type Disk } from '@streambus/runtime';
 import {
   createManualClock,
   createMemoryDisk,
@@ -17,6 +17,7 @@ import {
   createSeededRandom,
   type DiskLoss,
   type MemoryDisk,
+  type SeededRandom,
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { HighWatermarks } from '../disk/high-watermarks.ts';
@@ -43,7 +44,7 @@ const settings: PartitionSettings = {
 const brief = { limitMs: 5000 };
 
 /** One life of a broker: what it does ends with it. */
-async function start(disk: MemoryDisk, machine: MetadataStateMachine, journalBytes = 0) {
+async function start(disk: Disk, machine: MetadataStateMachine, journalBytes = 0, random = createSeededRandom(1)) {
   const clock = createManualClock();
   const logger = createRecordingLogger();
   const dependencies = { disk, clock, logger };
@@ -52,12 +53,12 @@ async function start(disk: MemoryDisk, machine: MetadataStateMachine, journalByt
   const journal = await clock.until(
     openPartitionJournal(
       { journalFolder: '/data/journal', topicsFolder, maxBytes: journalBytes },
-      { ...dependencies, store, random: createSeededRandom(1) },
+      { ...dependencies, store, random },
       new Closers(),
     ),
     brief,
   );
-  const memory = await HighWatermarks.open('/data/high-watermarks', true, dependencies);
+  const memory = await clock.until(HighWatermarks.open('/data/high-watermarks', true, dependencies), brief);
   const lost: string[] = [];
   const partitions = new PartitionManager(
     { nodeId: 1, folder: topicsFolder, lagTimeMaxMs: 30_000, settingsOf: () => settings },
@@ -71,14 +72,17 @@ async function start(disk: MemoryDisk, machine: MetadataStateMachine, journalByt
   );
   const folders = { nodeId: 1, path: '/data', topicsFolder, orphanFolder: '/data/orphans' };
   await clock.until(reconcileTopicFolders(folders, machine.state, { disk: new ReadAheadDisk(disk), logger, memory }));
-  const stop = machine.onDelta((delta, state) => partitions.follow(delta, state));
   partitions.follow(diffStates(emptyState(), machine.state), machine.state);
   await clock.until(partitions.allSettled(), brief);
+  const stop = machine.onDelta((delta, state) => partitions.follow(delta, state));
   return {
     partitions,
     lost,
     logger,
     stop,
+    async close(): Promise<void> {
+      for (const part of [partitions, memory, journal]) await clock.until(part.close(), brief);
+    },
     settle: () => clock.until(partitions.allSettled(), brief),
     async append(value: string, partition = 0): Promise<void> {
       const lookup = partitions.lookup('orders', partition);
@@ -259,3 +263,137 @@ it('reports ten logs that it recovers after a crash, and the number of the other
   expect(reports).toHaveLength(11);
   expect(reports.at(-1)?.fields).toEqual({ count: 4 });
 });
+
+/** The disk as one process sees it: once the process is dead, its calls never return. */
+function diskOfProcess(disk: MemoryDisk, isDead: () => boolean): Disk {
+  return new Proxy(disk, {
+    get(target, key) {
+      const value: unknown = Reflect.get(target, key);
+      if (typeof value !== 'function') return value;
+      return (...args: unknown[]) => (isDead() ? new Promise(() => {}) : value.apply(target, args));
+    },
+  });
+}
+
+type Broker = Awaited<ReturnType<typeof start>>;
+
+/** Runs a broker many times on one disk. Most processes are killed, and their unsynced changes stay unsynced. */
+class KillSequence {
+  readonly #random: SeededRandom;
+  readonly #disk: MemoryDisk;
+  readonly #machine = createBroker();
+  #process = { isDead: false, operationsLeft: -1 };
+  #topicCount = 0;
+  /** Bounds of the end offset of partition 0. */
+  #end = { min: 0, max: 0 };
+  /** Whether a process has finished the deletion of the replica since it was moved away. */
+  #isDeleted = false;
+
+  constructor(seed: number) {
+    this.#random = createSeededRandom(seed);
+    this.#disk = createMemoryDisk({
+      random: this.#random,
+      directories: [topicsFolder],
+      syncsOnKill: false,
+      beforeOperation: () => {
+        if (this.#process.operationsLeft-- === 0) this.#crash();
+      },
+    });
+    addBroker(this.#machine, 2);
+    this.#recreateTopic();
+  }
+
+  async runProcess(): Promise<void> {
+    const random = this.#random;
+    // A broker syncs these when it opens its data directory.
+    for (const directory of ['/data', topicsFolder]) await this.#disk.syncDirectory(directory);
+    const current = { isDead: false, operationsLeft: random.below(4) === 0 ? random.below(50) : -1 };
+    this.#process = current;
+    let broker: Broker | undefined;
+    try {
+      const disk = diskOfProcess(this.#disk, () => current.isDead);
+      broker = await start(disk, this.#machine, random.below(3) === 0 ? 0 : 131_072, random);
+      if (current.isDead) return;
+      this.#check(broker);
+      for (let left = random.below(8); left > 0 && !current.isDead; left--) {
+        if (left === 1) current.operationsLeft = random.below(20);
+        await this.#step(broker);
+      }
+      if (!current.isDead && random.below(4) === 0) await broker.close();
+    } catch (thrown) {
+      if (!current.isDead) throw thrown;
+    } finally {
+      broker?.stop();
+      if (!current.isDead) this.#crash();
+      current.operationsLeft = -1;
+    }
+    if (random.below(6) === 0 && this.#isHosted) this.#moveAway();
+  }
+
+  get #isHosted(): boolean {
+    return this.#machine.state.topics.get('orders')?.partitions[0]?.replicas.includes(1) === true;
+  }
+
+  #check({ lost, partitions, endOffset }: Broker): void {
+    expect([lost, [...partitions.offline()]]).toEqual([[], []]);
+    if (!this.#isHosted) {
+      this.#isDeleted = true;
+      return;
+    }
+    expect(endOffset()).toBeGreaterThanOrEqual(this.#end.min);
+    expect(endOffset()).toBeLessThanOrEqual(this.#end.max);
+  }
+
+  async #step(broker: Broker): Promise<void> {
+    const choice = this.#random.below(12);
+    if (choice === 0) this.#recreateTopic();
+    else if (!this.#isHosted) this.#moveBack();
+    else if (choice === 1) this.#moveAway();
+    else await this.#append(broker);
+    await broker.settle();
+    if (!this.#process.isDead) this.#check(broker);
+  }
+
+  async #append(broker: Broker): Promise<void> {
+    // Large records make the journal switch between its files.
+    const value = 'x'.repeat(this.#random.below(30_000));
+    if (this.#random.below(3) === 0) return broker.append(value, 1);
+    const endOffset = broker.endOffset() + 1;
+    this.#end.max = Math.max(this.#end.max, endOffset);
+    await broker.append(value);
+    this.#end = { min: endOffset, max: endOffset };
+  }
+
+  #recreateTopic(): void {
+    if (this.#topicCount > 0) this.#machine.apply({ kind: 'deleteTopic', name: 'orders' });
+    const topicId = `00000000-0000-4000-8000-${`${++this.#topicCount}`.padStart(12, '0')}`;
+    const placement = { kind: 'explicit', replicas: [[1], [1]] } as const;
+    expect(this.#machine.apply({ kind: 'createTopic', name: 'orders', topicId, placement }).status).toBe('applied');
+    this.#end = { min: 0, max: 0 };
+  }
+
+  #moveAway(): void {
+    for (const replicas of [[1, 2], [2]]) move(this.#machine, replicas);
+    this.#isDeleted = false;
+    // Old records may return. A follower would compare them with those of its leader.
+    this.#end.min = 0;
+  }
+
+  #moveBack(): void {
+    if (this.#isDeleted) for (const replicas of [[2, 1], [1]]) move(this.#machine, replicas);
+  }
+
+  #crash(): void {
+    this.#process.isDead = true;
+    const losses = ['none', 'none', 'none', 'unsynced', 'torn'] as const;
+    this.#disk.crash(losses[this.#random.below(losses.length)]);
+  }
+}
+
+it.each(Array.from({ length: 10 }, (_, seed) => seed))(
+  'a broker neither loses records nor reports a loss after kills that power failures follow (seed %i)',
+  async (seed) => {
+    const sequence = new KillSequence(seed);
+    for (let count = 0; count < 30; count++) await sequence.runProcess();
+  },
+);
