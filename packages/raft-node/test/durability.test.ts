@@ -29,7 +29,8 @@ interface Life {
   readonly disk: MortalDisk;
 }
 
-const losses: readonly DiskLoss[] = ['none', 'unsynced', 'torn'];
+/** Kills are frequent, so that a power failure often finds the unsynced changes of several processes. */
+const losses: readonly DiskLoss[] = ['none', 'none', 'none', 'unsynced', 'torn'];
 const windowSize = 20;
 
 /**
@@ -54,6 +55,7 @@ class Ordeal {
     this.#snapshotAfterEntries = 5 + this.#random.below(40);
     this.#disk = createMemoryDisk({
       random: this.#random,
+      syncsOnKill: false,
       beforeOperation: async () => {
         await this.#turns(2);
         if (this.#operationsLeft-- === 0) this.#crash();

@@ -35,8 +35,7 @@ function entries(first: number, last: number, atTerm: number): Entry[] {
   });
 }
 
-async function open(disk: MemoryDisk, whenEmpty: 'bootstrap' | 'join') {
-  const mortal = createMortalDisk(disk);
+async function open(disk: MemoryDisk, whenEmpty: 'bootstrap' | 'join', mortal = createMortalDisk(disk)) {
   const clock = createManualClock();
   const observer = { onFull: () => {}, onFailed: () => {} };
   const dependencies = { disk: mortal, clock, random: createSeededRandom(1), logger: silentLogger, observer };
@@ -107,7 +106,21 @@ async function installAndCrash(past: keyof typeof pasts, crashAt: number, loss: 
   const crashed = left < 0;
   left = Number.POSITIVE_INFINITY;
   if (!crashed) await clock.until(storage.close());
-  return { disk, whenEmpty, before, acknowledged, crashed };
+  /** Starts the node, and kills it before the operation of that number or after its start. */
+  const startAndKill = async (killAt: number): Promise<void> => {
+    const mortal = createMortalDisk(disk);
+    crash = () => {
+      mortal.kill();
+      disk.crash('none');
+    };
+    left = killAt;
+    await open(disk, whenEmpty, mortal).catch((thrown: unknown) => {
+      if (left >= 0) throw thrown;
+    });
+    if (left >= 0) crash();
+    left = Number.POSITIVE_INFINITY;
+  };
+  return { disk, whenEmpty, before, acknowledged, crashed, startAndKill };
 }
 
 describe('a leader’s snapshot that takes the place of', () => {
@@ -145,6 +158,25 @@ describe('a leader’s snapshot that takes the place of', () => {
       },
     );
   }
+
+  it.each(Object.keys(pasts) as (keyof typeof pasts)[])(
+    '%s: what a start finds after several kills survives a power failure',
+    async (past) => {
+      for (let seed = 0; seed < 25; seed++) {
+        const random = createSeededRandom(seed);
+        const { disk, whenEmpty, acknowledged, startAndKill } = await installAndCrash(past, random.below(25), 'none');
+        for (let kills = random.below(3); kills > 0; kills--) await startAndKill(random.below(60));
+        if (random.below(3) === 0) disk.crash('torn');
+        const { storage, kill } = await open(disk, whenEmpty);
+        expect(storage.view.lastIndex(), `seed ${seed}`).toBeGreaterThanOrEqual(acknowledged && 50 + 2 * acknowledged);
+        // A follower acknowledges these entries and repeats this vote without another write.
+        const found = contentOf(storage);
+        kill();
+        disk.crash(random.below(2) === 0 ? 'torn' : 'unsynced');
+        expect(contentOf((await open(disk, whenEmpty)).storage), `seed ${seed}`).toBe(found);
+      }
+    },
+  );
 
   it('a log survives a kill, a refused attempt to force a new cluster, and a power failure', async () => {
     for (let crashAt = 0; ; crashAt++) {
