@@ -15,6 +15,7 @@ import {
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports/dependencies.ts';
 import { returnCommands } from '../returning/begin-return.ts';
+import { adoptRules, noAdoptedRules } from '../rights/failback-rules.ts';
 import { isOtherSource, isSourceMark } from '../rights/source-marks.ts';
 import { nameSome } from '../topics/name-some.ts';
 import {
@@ -151,11 +152,14 @@ export class MirrorRequests {
     if (problem !== undefined) throw new Refusal('INVALID_REQUEST', problem);
     this.#requireUnused(name);
     const definition = readDefinition(name, settings);
-    const { returning, uncopied, warning } = await withSource(this.#dependencies, definition, async (source) => {
+    const { returning, uncopied, marks, warning } = await withSource(this.#dependencies, definition, async (source) => {
       await requireSettings(definition, source);
-      const warning = await describeUnmatchedNames(definition, source);
-      return { ...(await requireReturning(this.#dependencies, definition, source, mayTruncate)), warning };
+      const unmatched = await describeUnmatchedNames(definition, source);
+      const failback = await requireReturning(this.#dependencies, definition, source, mayTruncate);
+      const rules = failback.returning.length > 0 ? await adoptRules(definition, source, store.state) : noAdoptedRules;
+      return { ...failback, marks: rules.marks, warning: [unmatched, rules.warning].filter(Boolean).join('; ') };
     });
+    if (marks.length > 0) settings.set(copiedRulesKey, marks.join(','));
     const changes = Array.from(settings, ([key, value]) => ({ operation: 'set', key, value }) as const);
     // The checks of the source cluster can take long.
     requireUnchanged(await store.read({ barrier: true }), returning);

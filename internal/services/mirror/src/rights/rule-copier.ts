@@ -12,7 +12,7 @@ type Dependencies = Pick<MirrorDependencies, 'clock' | 'store' | 'allowsWithoutR
 
 const rulesPerCommand = 500;
 /** The marks of all ACLs must fit in one metadata log entry, which is limited to 1 MiB. */
-const maxRules = 60_000;
+export const maxRules = 60_000;
 
 /** The changes that give this cluster the ACLs of the source cluster. */
 export interface RulePlan {
@@ -80,7 +80,7 @@ const isOfRegistry = ({ resourceType }: AccessRule): boolean =>
  * A compact fingerprint of an ACL. Earlier versions do not read the source's registry ACLs, and would delete the copies
  * if they recognized their marks.
  */
-function markOf(rule: AccessRule): string {
+export function markOf(rule: AccessRule): string {
   const key = `${isOfRegistry(rule) ? 'registry ' : ''}${accessRuleKey(rule)}`;
   return createHash('sha256').update(key).digest('base64url').slice(0, 12);
 }

@@ -26,7 +26,8 @@ import { type AccessRule, accessRuleKey } from '@streambus/metadata';
 import { readCurrentMetadata } from './current-metadata.ts';
 import { FetchConnection } from './fetch-connection.ts';
 
-const copiedResources: ReadonlySet<AccessRule['resourceType']> = new Set([
+/** The types of resources whose ACLs a mirror copies. */
+export const copiedResources: ReadonlySet<AccessRule['resourceType']> = new Set([
   'topic',
   'group',
   'transactionalId',
