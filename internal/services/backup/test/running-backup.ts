@@ -21,6 +21,8 @@ export class World {
   });
   mounted: ObjectStore = createMemoryStore();
   log = new SimulatedLog(0, 0, [], 0);
+  /** Cleared when the partition moves to another broker. */
+  isLeader = true;
   /** Added to the wall clock. */
   aheadMs = 0;
 
@@ -98,7 +100,7 @@ export function startBackup(world: World, options: StartOptions = {}) {
         world.metadata = applyCommand(world.metadata, { kind: 'configureBroker', changes: [change] }).state;
       },
       isController: () => isController,
-      led: () => (otherLeader === undefined ? [{ topicId, log: world.log }] : []),
+      led: () => (otherLeader === undefined && world.isLeader ? [{ topicId, log: world.log }] : []),
       logStartOffsets: async () => new Map(otherLeader?.responds === true ? [['t-0', world.log.logStartOffset]] : []),
     },
   );

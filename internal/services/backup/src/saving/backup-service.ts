@@ -17,7 +17,7 @@ import type { ConfirmedLeaders, LedPartition } from './led-partition.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import { RemoteAudit } from './remote-audit.ts';
 import { MetadataSaver } from './save-metadata.ts';
-import { type SaveRecentOptions, saveRecent } from './save-recent.ts';
+import { needsSegments, type SaveRecentOptions, saveRecent } from './save-recent.ts';
 import { saveNextSegment } from './save-segments.ts';
 import { type CopiedRecords, keyOf, SavedState } from './saved-state.ts';
 import { findStalled, requireReplicated } from './unreplicated.ts';
@@ -57,6 +57,14 @@ interface Session {
   readonly audit: RemoteAudit;
 }
 
+/** A partition and the end of its acknowledged records at one moment. */
+interface Acknowledged {
+  readonly partition: LedPartition;
+  readonly untilOffset: number;
+}
+
+const recentTask = 'save the newest records';
+const segmentsTask = 'save segments';
 /** How often to check whether cleanup is due, since the controller may have changed. */
 const mayCleanEveryMs = 10 * 60_000;
 /** Infrequent work is retried within this time, because a failure is reported until the work succeeds. */
@@ -82,6 +90,10 @@ export class BackupService {
   readonly #cleaning: CleaningSchedule;
   readonly #ownEpochs = new Map<string, number>();
   readonly #passes = new SerialQueue();
+  /** Only one segment is in memory at a time, also during a shutdown. */
+  readonly #segments = new SerialQueue();
+  /** Aborting one of these starts the next run of its task early. */
+  readonly #wakeups = new Map<string, AbortController>();
   /** Resolves when the first pass has ended, with or without success. */
   readonly #firstPass = defer<void>();
   #running: Promise<unknown> | undefined;
@@ -91,6 +103,10 @@ export class BackupService {
   #passBeganMs: number | undefined;
   /** Monotonic time at which a shutdown stops waiting for the store. */
   #deadlineMs: number | undefined;
+  /** Set by {@link prepareStop}, since the broker may lead none of these partitions by the time it stops. */
+  #prepared: { readonly acknowledged: readonly Acknowledged[]; readonly saving: Promise<unknown> } | undefined;
+  /** Set once a shutdown has found a backlog, which then takes precedence over other segments. */
+  #isDraining = false;
   #savedBytes = 0;
   #savedObjects = 0;
   #hasSaved = false;
@@ -164,12 +180,14 @@ export class BackupService {
 
   start(): void {
     const { maxDelayMs } = this.#options;
-    const pass = (): Promise<void> =>
-      this.#passes.run(() => this.#saveNewest(false)).finally(() => this.#firstPass.resolve());
+    const pass = async (): Promise<void> => {
+      await this.#passes.run(() => this.#saveNewest(false)).finally(() => this.#firstPass.resolve());
+      if (this.#backlogged().length > 0) this.#wakeups.get(segmentsTask)?.abort();
+    };
     this.#running ??= Promise.all([
       // A record waits for the next pass, and then for its end.
-      this.#repeat('save the newest records', maxDelayMs / 2, pass),
-      this.#repeat('save segments', segmentIntervalMs, () => this.#saveSegments()),
+      this.#repeat(recentTask, maxDelayMs / 2, pass),
+      this.#repeat(segmentsTask, segmentIntervalMs, () => this.#saveSegments()),
       this.#repeat('find old records', auditIntervalMs, () => this.#audit()),
       this.#repeat('remove old objects', mayCleanEveryMs, () => this.#clean()),
       this.#repeat('keep up', maxDelayMs, async () => this.#requireSpeed()),
@@ -183,7 +201,16 @@ export class BackupService {
   async prepareStop(): Promise<void> {
     const { stopTimeoutMs } = this.#options;
     this.#deadlineMs ??= this.#dependencies.clock.monotonicMs() + stopTimeoutMs;
-    await this.#waitFor(this.#lastPass(), stopTimeoutMs / 4);
+    const acknowledged = this.#led().map((partition) => ({ partition, untilOffset: partition.log.latestOffset ?? 0 }));
+    const saving = this.#saveRemaining().catch((thrown: unknown) => void reportIfProgrammingError(thrown));
+    this.#prepared = { acknowledged, saving };
+    const ended = saving.then(() => true);
+    // Only a leader can save a backlog, so the leaderships are kept for longer while the store accepts objects.
+    for (let quarter = 1; quarter <= 3; quarter++) {
+      const objectsBefore = this.#savedObjects;
+      if (await this.#waitFor(ended, stopTimeoutMs / 4)) return;
+      if (!this.#isDraining || this.#savedObjects === objectsBefore) return;
+    }
   }
 
   /**
@@ -192,19 +219,41 @@ export class BackupService {
    */
   async stop(): Promise<void> {
     const { clock, logger, store } = this.#dependencies;
-    const isPrepared = this.#deadlineMs !== undefined;
+    const prepared = this.#prepared;
     this.#deadlineMs ??= clock.monotonicMs() + this.#options.stopTimeoutMs;
-    const last = isPrepared && this.#led().length === 0 ? this.#passes.run(async () => true) : this.#lastPass();
-    if ((await this.#waitFor(last, this.#deadlineMs - clock.monotonicMs())) !== true) {
+    const last =
+      prepared !== undefined && this.#led().length === 0
+        ? prepared.saving.then(() => this.#passes.run(async () => {}))
+        : this.#saveRemaining();
+    const isSaved = last.then(() => this.#isEverythingSaved());
+    if ((await this.#waitFor(isSaved, this.#deadlineMs - clock.monotonicMs())) !== true) {
       logger.warn({ location: store.location }, 'stopping before the backup has confirmed the newest records');
     }
     this.#stopping.abort();
+    for (const wakeup of this.#wakeups.values()) wakeup.abort();
     await store.close();
     await this.#waitFor(this.#running, endMs);
   }
 
-  #lastPass(): Promise<boolean> {
-    return this.#passes.run(() => this.#saveNewest(true)).then(() => !this.#led().some((one) => this.#isUnsaved(one)));
+  /** Saves the backlogs that a pass skips, and then the rest of their records. The caller limits the time. */
+  async #saveRemaining(): Promise<void> {
+    const pass = (): Promise<boolean> => this.#passes.run(() => this.#saveNewest(true));
+    // A round without segments is repeated once, since the segment task may have ended the backlog during the pass.
+    for (let idleRounds = 0; idleRounds < 2 && !(await pass()); ) {
+      this.#isDraining = true;
+      let turn = 0;
+      while (await this.#saveSegment(() => this.#backlogged(), turn)) turn++;
+      this.#stopping.signal.throwIfAborted();
+      idleRounds = turn === 0 ? idleRounds + 1 : 0;
+    }
+  }
+
+  /** Includes the records that partitions with a new leader had when the shutdown began. */
+  #isEverythingSaved(): boolean {
+    const { topicNamesById } = this.#dependencies.metadata();
+    const isLeft = ({ partition, untilOffset }: Acknowledged): boolean =>
+      topicNamesById.has(partition.topicId) && this.#isUnsaved(partition, untilOffset);
+    return !this.#led().some((one) => this.#isUnsaved(one)) && !this.#prepared?.acknowledged.some(isLeft);
   }
 
   /** @returns undefined if the work fails or takes longer */
@@ -260,8 +309,11 @@ export class BackupService {
     return this.#session;
   }
 
-  /** @param isLast - writes an object even if nothing has changed, to record until when everything is saved */
-  async #saveNewest(isLast: boolean): Promise<void> {
+  /**
+   * @param isLast - writes an object even if nothing has changed, to record until when everything is saved
+   * @returns false if the pass has skipped records, which usually need segments first
+   */
+  async #saveNewest(isLast: boolean): Promise<boolean> {
     const { clock, isController, metadata } = this.#dependencies;
     const objectsBefore = this.#savedObjects;
     this.#passBeganMs = clock.monotonicMs();
@@ -293,6 +345,7 @@ export class BackupService {
       if (this.#savedObjects === objectsBefore) await this.#location.require(session.identity);
       if (led.length < all.length) this.#requireOwnHistory(all.filter(leaders.isLeader), session);
       this.#hasSaved = true;
+      return isComplete;
     } finally {
       this.#passBeganMs = undefined;
     }
@@ -330,14 +383,25 @@ export class BackupService {
   }
 
   async #saveSegments(): Promise<void> {
-    const coversGaps = metadataLevel(this.#dependencies.metadata()) >= safeguardsFromLevel;
-    // The starting partition rotates, so that a busy one does not starve the others.
-    for (let turn = 0; this.#session !== undefined; turn++) {
-      const led = this.#ledAndKnown(this.#session.state);
+    for (let turn = 0; !this.#isDraining; turn++) {
+      const backlogged = this.#backlogged().length;
+      if (!(await this.#saveSegment(() => this.#ledAndKnown(), turn))) return;
+      // The rest of a backlog has already waited for one pass.
+      if (this.#backlogged().length < backlogged) this.#wakeups.get(recentTask)?.abort();
+    }
+  }
+
+  /** @returns whether there may be more to save */
+  #saveSegment(candidates: () => readonly LedPartition[], turn: number): Promise<boolean> {
+    return this.#segments.run(async () => {
+      if (this.#session === undefined) return false;
+      const coversGaps = metadataLevel(this.#dependencies.metadata()) >= safeguardsFromLevel;
+      const led = candidates();
+      // The starting partition rotates, so that a busy one does not starve the others.
       const first = turn % Math.max(1, led.length);
       const dependencies = { ...this.#saving(this.#session), coversGaps };
-      if (!(await saveNextSegment([...led.slice(first), ...led.slice(0, first)], dependencies))) return;
-    }
+      return saveNextSegment([...led.slice(first), ...led.slice(0, first)], dependencies);
+    });
   }
 
   async #audit(): Promise<void> {
@@ -400,6 +464,8 @@ export class BackupService {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       const beganMs = clock.monotonicMs();
+      const wakeup = new AbortController();
+      this.#wakeups.set(what, wakeup);
       let intervalMs = everyMs;
       try {
         await work();
@@ -410,7 +476,8 @@ export class BackupService {
         intervalMs = Math.min(everyMs, maxRetryDelayMs);
       }
       const restMs = intervalMs - (clock.monotonicMs() - beganMs);
-      await delay(clock, Math.max(minIntervalMs, restMs), signal).catch(() => {});
+      if (wakeup.signal.aborted) await delay(clock, minIntervalMs, signal).catch(() => {});
+      else await delay(clock, Math.max(minIntervalMs, restMs), wakeup.signal).catch(() => {});
     }
   }
 
@@ -428,13 +495,20 @@ export class BackupService {
     return this.#allLed().filter(({ log }) => log.latestOffset !== undefined);
   }
 
-  #ledAndKnown(state: SavedState): readonly LedPartition[] {
-    return this.#led().filter((partition) => state.isTaken(keyOf(partition), partition.log.leaderEpoch));
+  #ledAndKnown(): readonly LedPartition[] {
+    return this.#led().filter((partition) => this.#session?.state.isTaken(keyOf(partition), partition.log.leaderEpoch));
   }
 
-  #isUnsaved(partition: LedPartition): boolean {
-    const { latestOffset = 0, logStartOffset } = partition.log;
-    return latestOffset > Math.max(logStartOffset, this.#session?.state.positionOf(partition)?.endOffset ?? 0);
+  /** The partitions whose unsaved records a pass leaves to segments. */
+  #backlogged(): readonly LedPartition[] {
+    const state = this.#session?.state;
+    if (state === undefined) return [];
+    return this.#ledAndKnown().filter((partition) => this.#isUnsaved(partition) && needsSegments(partition, state));
+  }
+
+  #isUnsaved(partition: LedPartition, untilOffset: number = partition.log.latestOffset ?? 0): boolean {
+    const { logStartOffset } = partition.log;
+    return untilOffset > Math.max(logStartOffset, this.#session?.state.positionOf(partition)?.endOffset ?? 0);
   }
 
   /**

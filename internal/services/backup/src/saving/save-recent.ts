@@ -71,17 +71,12 @@ export async function saveRecent(
   );
   const isWaiting = ({ partition, untilOffset }: Waiting): boolean =>
     (state.positionOf(partition)?.endOffset ?? 0) < untilOffset;
-  const isForSegments = ({ partition }: Waiting): boolean => {
-    const position = state.positionOf(partition);
-    if (position === undefined || mayLackTombstones(partition.log, position.endOffset)) return true;
-    return state.isBehindSegments(partition) || bytesFrom(position.endOffset, partition.log) >= segmentBytes;
-  };
   for (const one of all) {
     const { partition } = one;
     if (isWaiting(one) || !isLeader(partition)) continue;
     state.update(keyOf(partition), partition.log.leaderEpoch, () => ({ completeMs: savedMs }));
   }
-  let waiting = all.filter((one) => isWaiting(one) && !isForSegments(one));
+  let waiting = all.filter((one) => isWaiting(one) && !needsSegments(one.partition, state));
   const hasNews =
     heartbeat.isDue || state.hasNewDivergence || led.some((partition) => state.hasNews(partition, heartbeat.everyMs));
   const written = waiting.length > 0 ? 'records' : hasNews ? 'positions' : 'nothing';
@@ -95,6 +90,13 @@ export async function saveRecent(
     );
   }
   return { isComplete: !all.some(isWaiting), written };
+}
+
+/** Whether {@link saveRecent} skips a partition until segments have advanced its position. */
+export function needsSegments(partition: LedPartition, state: SavedState): boolean {
+  const position = state.positionOf(partition);
+  if (position === undefined || mayLackTombstones(partition.log, position.endOffset)) return true;
+  return state.isBehindSegments(partition) || bytesFrom(position.endOffset, partition.log) >= segmentBytes;
 }
 
 /** Whether the position is no longer the place to continue, because of a new epoch, compaction or later segments. */
