@@ -168,6 +168,7 @@ async function send(
     const { offset } = await sender.send(topic.name, { partition, value, timestamp, headers, ...(key && { key }) });
     program.note(`${id}${key ? ` with key ${key}` : ''}${isDelayed ? ', delayed,' : ''} is at ${offset} of ${where}`);
     stage.count('records acknowledged');
+    record.isAcknowledged = true;
     record.stored ??= ledger.now;
     if (isDelayed || topic.state === 'gone') return;
     if ((record.offset ?? offset) !== offset) {

@@ -29,6 +29,8 @@ export interface SentRecord {
   offset?: number;
   /** When it was acknowledged or read. */
   stored?: Moment;
+  /** Its producer has got the acknowledgement, and no longer retries. */
+  isAcknowledged?: boolean;
   /** Its producer was told that it is certainly not written. */
   isRefused?: boolean;
 }
@@ -104,6 +106,11 @@ export class Ledger {
 export function promisedSince({ stored, transaction }: SentRecord): Moment | undefined {
   if (transaction === undefined || stored === undefined) return stored;
   return transaction.committed;
+}
+
+/** The records that a retry may still write to a later topic of this name, as in Kafka, even if they were read here. */
+export function unacknowledgedIn({ strays, records }: Topic): readonly (readonly [string, SentRecord])[] {
+  return [...strays, ...records].filter(([, { isAcknowledged }]) => isAcknowledged !== true);
 }
 
 export function isTombstone({ id }: SentRecord): boolean {

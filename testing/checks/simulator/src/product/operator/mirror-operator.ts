@@ -3,7 +3,7 @@ import type { Program } from '../clients/program.ts';
 import { absent, insistOnReading, type PartitionName, readPartition } from '../clients/read-partition.ts';
 import { checkSchemas } from '../clients/schemas.ts';
 import { describe, lackedBy, type Reading, recordsStay, seeAll } from '../model/check-reading.ts';
-import { idOf, type Moment, promisedSince, type Topic } from '../model/ledger.ts';
+import { idOf, type Moment, promisedSince, type Topic, unacknowledgedIn } from '../model/ledger.ts';
 import { chance } from '../setup/product-traits.ts';
 import type { Site } from '../stage/site.ts';
 import { insist, streambus, trueSuccess } from './command.ts';
@@ -207,6 +207,9 @@ export class MirrorOperator {
     const { site, name, topicId, source, partitions } = copy;
     // It was not truncated, so it is no copy.
     if (report.includes(`${name}: its failback has not begun`)) return await deleteTopic(program, copy);
+    // The copy has taken the place of an original, whose producers may still retry.
+    const originals = program.ledger.topics.filter((one) => one.site === site && one.name === name);
+    for (const [id, record] of originals.flatMap(unacknowledgedIn)) source.strays.set(id, record);
     const topic: Topic = {
       ...source,
       site,

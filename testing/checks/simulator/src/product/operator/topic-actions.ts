@@ -3,7 +3,7 @@ import { idForOutside } from '@streambus/metadata';
 import { errorName } from '../../kafka/kafka-client.ts';
 import { pick } from '../../setup/pick.ts';
 import type { Program } from '../clients/program.ts';
-import type { Topic, TopicKind } from '../model/ledger.ts';
+import { type Topic, type TopicKind, unacknowledgedIn } from '../model/ledger.ts';
 import { chance, dayMs, hourMs } from '../setup/product-traits.ts';
 import type { Site } from '../stage/site.ts';
 
@@ -37,9 +37,7 @@ export async function createTopic(program: Program, kind: TopicKind, earlier?: T
   const name = earlier?.name ?? `${kind}${ledger.nextNumber()}`;
   const retentionMs = kind === 'compacted' ? -1 : pick(random, [-1, -1, 365 * dayMs, 365 * dayMs, 2 * dayMs]);
   const numPartitions = 1 + random.below(2);
-  const strays = [...(earlier?.strays ?? []), ...(earlier?.records ?? [])].filter(
-    ([, { stored }]) => stored === undefined,
-  );
+  const strays = earlier === undefined ? [] : unacknowledgedIn(earlier);
   let hasLostRequest = false;
   while (!site.metadata?.topics.has(name)) {
     // A lost broker can get a replica until it is fenced. With only two replicas, the other one would be too few for ever.
