@@ -64,6 +64,35 @@ describe('a shutdown', () => {
     expect(warnings()).toEqual([]);
   });
 
+  it('leaves time for the later steps if the backlog is too large', async () => {
+    const world = new World();
+    const before = (request: string) => (request === 'put' ? delay(world.clock, 1100) : undefined);
+    const { handOver, stop, warnings } = await startWithBurst(world, 67, { before });
+    const beganMs = world.clock.monotonicMs();
+    await handOver();
+    expect(world.clock.monotonicMs() - beganMs).toBeLessThanOrEqual(2500);
+    await stop();
+    expect(warnings()).toContain(warning);
+  });
+
+  it('waits for its last read, since the logs are closed next', async () => {
+    const world = new World();
+    const { service, stop } = await startWithBurst(world, 34);
+    const read = world.log.read.bind(world.log);
+    let reading = 0;
+    Object.assign(world.log, {
+      async read(request: Parameters<typeof read>[0]) {
+        reading++;
+        await delay(world.clock, 700);
+        reading--;
+        return read(request);
+      },
+    });
+    await world.clock.until(service.prepareStop());
+    await stop();
+    expect(reading).toBe(0);
+  });
+
   it.each([
     { how: 'hangs', mebibytes: 34 },
     { how: 'fails', mebibytes: 34 },

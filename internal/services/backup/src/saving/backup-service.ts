@@ -205,12 +205,11 @@ export class BackupService {
     const saving = this.#saveRemaining().catch((thrown: unknown) => void reportIfProgrammingError(thrown));
     this.#prepared = { acknowledged, saving };
     const ended = saving.then(() => true);
-    // Only a leader can save a backlog, so the leaderships are kept for longer while the store accepts objects.
-    for (let quarter = 1; quarter <= 3; quarter++) {
-      const objectsBefore = this.#savedObjects;
-      if (await this.#waitFor(ended, stopTimeoutMs / 4)) return;
-      if (!this.#isDraining || this.#savedObjects === objectsBefore) return;
-    }
+    const objectsBefore = this.#savedObjects;
+    if (await this.#waitFor(ended, stopTimeoutMs / 4)) return;
+    // Only a leader can save a backlog, so the leaderships are kept for longer if the store accepts objects. The wait
+    // is extended only once, because disconnecting the clients can take another half of `shutdown.timeout.ms`.
+    if (this.#isDraining && this.#savedObjects > objectsBefore) await this.#waitFor(ended, stopTimeoutMs / 4);
   }
 
   /**
@@ -232,7 +231,8 @@ export class BackupService {
     this.#stopping.abort();
     for (const wakeup of this.#wakeups.values()) wakeup.abort();
     await store.close();
-    await this.#waitFor(this.#running, endMs);
+    // The uploads of a shutdown are not among the repeated tasks, and may still be reading a log.
+    await this.#waitFor(Promise.all([this.#running, this.#passes.idle(), this.#segments.idle()]), endMs);
   }
 
   /** Saves the backlogs that a pass skips, and then the rest of their records. The caller limits the time. */
