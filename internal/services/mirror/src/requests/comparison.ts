@@ -6,13 +6,13 @@ import { type Difference, difference, findMissing } from '../comparison/find-mis
 import { readSource, type SourceState } from '../comparison/read-source.ts';
 import { type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
-import type { DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
+import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { coordinatorsIn } from '../returning/return-topics.ts';
 import { openSource } from '../source/open-link.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { hasUnservedGroups } from '../source/source-groups.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
-import type { PartitionReports } from './partition-reports.ts';
+import { nameOf, type PartitionReports } from './partition-reports.ts';
 
 export interface ComparisonDependencies extends MirrorDependencies {
   readonly reports: PartitionReports;
@@ -27,9 +27,6 @@ export interface Verdict extends MirrorReport {
 
 /** A snapshot of the source cluster, or the error from reading it. */
 type Reading = (SourceState & { readonly deleted: readonly Difference[] }) | ClientError;
-
-export const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
-  `${topic}-${partition}`;
 
 interface ComparisonOptions {
   /** Of topics; none for the whole mirror. */

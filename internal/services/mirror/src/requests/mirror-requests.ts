@@ -26,10 +26,10 @@ import {
   requireUnchanged,
   withSource,
 } from './check-source.ts';
-import { Comparison, type ComparisonDependencies, nameOf } from './comparison.ts';
+import { Comparison, type ComparisonDependencies } from './comparison.ts';
 import { fitResponse, type MirrorResponse } from './fit-response.ts';
 import type { MirrorLocks } from './mirror-locks.ts';
-import type { MirrorRequest } from './partition-reports.ts';
+import { type MirrorRequest, nameOf } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
 import { stopTopics } from './stop-topics.ts';
 

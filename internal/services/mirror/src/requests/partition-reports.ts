@@ -19,7 +19,6 @@ import { discountMarkers } from '../returning/only-markers.ts';
 import type { RunningMirror } from '../running/running-mirror.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { callBroker } from './call-broker.ts';
-import { nameOf } from './comparison.ts';
 import { finishPartition, isAcknowledged, lossesOf, skipSchemaIds } from './end-partition.ts';
 import { fitResponse, type MirrorResponse } from './fit-response.ts';
 import { RemoteCheck } from './remote-check.ts';
@@ -216,3 +215,6 @@ export class PartitionReports {
     return nothing;
   }
 }
+
+export const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
+  `${topic}-${partition}`;

@@ -20,8 +20,8 @@ import {
   unknownTopicId,
   untruncatedNote,
 } from '../topics/topic-marks.ts';
-import { Comparison, type ComparisonDependencies, nameOf, type Verdict } from './comparison.ts';
-import type { ReportOptions } from './partition-reports.ts';
+import { Comparison, type ComparisonDependencies, type Verdict } from './comparison.ts';
+import { nameOf, type ReportOptions } from './partition-reports.ts';
 import { Refusal } from './refusal.ts';
 
 /** How long each step waits for partitions that get another leader. */
