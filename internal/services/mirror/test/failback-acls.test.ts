@@ -27,3 +27,23 @@ it('follows the ACLs that both clusters have in a failback, and names the others
   await expect.poll(() => back.stop()).toMatchObject({ isStopped: true });
   expect((await here.admin.accessRules({})).map(({ name }) => name).sort()).toEqual(['kept', 'revoked-before']);
 });
+
+it('follows shared ACLs even if no topic is left to truncate, and names them without a failback', async () => {
+  await using here = connect(first.broker.bootstrap);
+  await using there = connect(second.broker.bootstrap);
+  await here.admin.deleteAccessRules({ principal: 'User:guest' });
+  await there.admin.deleteAccessRules({ principal: 'User:guest' });
+  await there.admin.createTopic('anew');
+  for (const { admin } of [here, there]) await admin.addAccessRules([grant('shared')]);
+  const stays = /existing ACLs stay .*: allow User:guest read on topic shared$/;
+  const plain = mirrorCalls(first.client, 'plain');
+  expect((await plain.create(second.broker.bootstrap, 'none-*', { also: 'acls' })).problem).toMatch(stays);
+  await plain.succeed('alter', { also: '' });
+  expect((await plain.succeed('alter', { also: 'acls' })).problem).toMatch(stays);
+
+  const back = mirrorCalls(first.client, 'anew');
+  await back.create(second.broker.bootstrap, 'anew', { also: 'acls', truncate: 'true' });
+  await there.admin.deleteAccessRules({ name: 'shared' });
+  await expect.poll(() => back.stop()).toMatchObject({ isStopped: true });
+  expect(await here.admin.accessRules({})).toEqual([]);
+});

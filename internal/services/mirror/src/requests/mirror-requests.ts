@@ -15,7 +15,7 @@ import {
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports/dependencies.ts';
 import { returnCommands } from '../returning/begin-return.ts';
-import { adoptRules, noAdoptedRules } from '../rights/failback-rules.ts';
+import { adoptRules, keepRules } from '../rights/existing-rules.ts';
 import { isOtherSource, isSourceMark } from '../rights/source-marks.ts';
 import { nameSome } from '../topics/name-some.ts';
 import {
@@ -156,7 +156,10 @@ export class MirrorRequests {
       await requireSettings(definition, source);
       const unmatched = await describeUnmatchedNames(definition, source);
       const failback = await requireReturning(this.#dependencies, definition, source, mayTruncate);
-      const rules = failback.returning.length > 0 ? await adoptRules(definition, source, store.state) : noAdoptedRules;
+      // The operator may have deleted every topic of a failback here, so that all are copied again.
+      const rules = mayTruncate
+        ? await adoptRules(definition, source, store.state)
+        : keepRules(definition, store.state);
       return { ...failback, marks: rules.marks, warning: [unmatched, rules.warning].filter(Boolean).join('; ') };
     });
     if (marks.length > 0) settings.set(copiedRulesKey, marks.join(','));
@@ -204,7 +207,8 @@ export class MirrorRequests {
     await this.#dependencies.store.configureResource({ resource: 'mirror', name, changes });
     const dropped = before.also.filter((part) => !definition.also.includes(part));
     const notice = dropped.length > 0 && `it no longer copies ${dropped.join(' and ')}, which --also does not name`;
-    return [notice, warning].filter(Boolean).join('; ');
+    const kept = before.also.includes('acls') ? '' : keepRules(definition, this.#dependencies.store.state).warning;
+    return [notice, warning, kept].filter(Boolean).join('; ');
   }
 
   async #setState({ name, state }: MirrorDefinition, value: MirrorState): Promise<void> {
