@@ -3,7 +3,7 @@ import { type AccessRule, accessRuleKey, type MetadataState } from '@streambus/m
 import { copiedRulesKey, type MirrorDefinition } from '../definition/mirror-definition.ts';
 import { copiedResources, type SourceCluster } from '../source/source-cluster.ts';
 import { nameSome } from '../topics/name-some.ts';
-import { createRuleFilter, markOf, maxRules } from './rule-copier.ts';
+import { createRuleFilter, isMarkedAsCopy, markOf, maxRules } from './rule-copier.ts';
 import { sourceMarks } from './source-marks.ts';
 
 /** The first marks of a mirror, and what the operator has to check. */
@@ -49,7 +49,7 @@ function unmarkedRules(definition: MirrorDefinition, state: MetadataState): read
   const isCopied = createRuleFilter(definition, state);
   const marks = new Set(definition.settings.get(copiedRulesKey)?.split(','));
   return [...state.accessRules.values()].filter(
-    (rule) => copiedResources.has(rule.resourceType) && isCopied(rule) && !marks.has(markOf(rule)),
+    (rule) => copiedResources.has(rule.resourceType) && isCopied(rule) && !isMarkedAsCopy(rule, marks),
   );
 }
 

@@ -54,12 +54,16 @@ export function planRules(
     add.push(rule);
     return `${mark}${endings.changing}`;
   });
-  const remove = [...here.values()].filter((rule) => {
-    if (!isCopied(rule) || wanted.has(accessRuleKey(rule))) return false;
-    const mark = markOf(rule);
-    return before.has(mark) || before.has(`${mark}${endings.changing}`);
-  });
+  const remove = [...here.values()].filter(
+    (rule) => isCopied(rule) && !wanted.has(accessRuleKey(rule)) && isMarkedAsCopy(rule, before),
+  );
   return { add, remove, marks: marks.sort() };
+}
+
+/** Whether an ACL of this cluster is deleted when the source deletes it. */
+export function isMarkedAsCopy(rule: AccessRule, marks: ReadonlySet<string>): boolean {
+  const mark = markOf(rule);
+  return marks.has(mark) || marks.has(`${mark}${endings.changing}`);
 }
 
 /** Selects the ACLs of a mirror. Those of the schema registry apply only if it has the source's schemas. */
