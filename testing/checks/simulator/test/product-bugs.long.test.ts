@@ -10,7 +10,7 @@ vi.setConfig({ testTimeout: 900_000 });
  */
 const firstSeeds: Readonly<Record<string, number>> = {
   'empty-listing-expires': 320,
-  'empty-abort-hides': 20,
+  'empty-abort-hides': 34,
   'stop-at-stable-offset': 58,
   'cleaning-by-old-metadata': 10_346,
   'marker-repeated': 489,

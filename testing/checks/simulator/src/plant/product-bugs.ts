@@ -47,6 +47,12 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
         right: 'readEnds(source, topics, false)',
         wrong: 'readEnds(source, topics, true)',
       },
+      // Otherwise the log end offset would still reveal the missing records.
+      {
+        file: 'internal/services/mirror/src/comparison/read-source.ts',
+        right: 'await readLogEnds(source, topics, isStreamBus)',
+        wrong: 'await readEnds(source, topics, true)',
+      },
     ],
   },
   'cleaning-by-old-metadata': {
