@@ -34,10 +34,8 @@ export class LogTail implements MemoryHolder {
   /** All frames: the written ones, then the queued ones. */
   readonly #index = new TailIndex();
   #queue: TailFrame[] = [];
-  #waitingBytes = 0;
   /** Number of queued frames that are being written. */
   #inFlight = 0;
-  #writtenBytes = 0;
   #coveredFrom: number;
   #maxWrittenBytes: number;
   readonly #memory: TailMemory;
@@ -55,7 +53,7 @@ export class LogTail implements MemoryHolder {
   }
 
   get waitingBytes(): number {
-    return this.#waitingBytes;
+    return this.#memory.end - this.#index.position(this.#writtenFrames);
   }
 
   get waitingFrames(): number {
@@ -74,7 +72,6 @@ export class LogTail implements MemoryHolder {
     const chunks = this.#memory.store(frame.chunks, sizeBytes);
     this.#queue.push({ chunks, sizeBytes, firstOffset, nextOffset, maxTimestampMs });
     this.#index.push(firstOffset, nextOffset, this.#memory.end);
-    this.#waitingBytes += sizeBytes;
   }
 
   /** Marks the first `count` queued frames as being written. {@link dropWaiting} keeps them until the write ends. */
@@ -94,8 +91,6 @@ export class LogTail implements MemoryHolder {
     const first = this.#writtenFrames;
     const bytes = this.#index.position(first + count) - this.#index.position(first);
     this.#queue = this.#queue.slice(count);
-    this.#waitingBytes -= bytes;
-    this.#writtenBytes += bytes;
     this.#budget.charge(this, bytes);
     if (this.#writtenBytes > this.#maxWrittenBytes) this.shrink(this.#writtenBytes - this.#maxWrittenBytes);
   }
@@ -108,7 +103,6 @@ export class LogTail implements MemoryHolder {
   dropWaiting(): number | undefined {
     const kept = this.#writtenFrames + this.#inFlight;
     const position = this.#index.position(kept);
-    this.#waitingBytes -= this.#memory.end - position;
     this.#queue.length = this.#inFlight;
     this.#index.keepFirst(kept);
     this.#memory.releaseFrom(position);
@@ -164,13 +158,16 @@ export class LogTail implements MemoryHolder {
     return this.#index.length - this.#queue.length;
   }
 
+  get #writtenBytes(): number {
+    return this.#index.position(this.#writtenFrames) - this.#index.position(0);
+  }
+
   #evict(count: number): void {
     const position = this.#index.position(count);
     const freed = position - this.#index.position(0);
     if (count > 0) this.#coveredFrom = this.#index.nextOffset(count - 1);
     this.#index.removeFirst(count);
     this.#memory.releaseBefore(position);
-    this.#writtenBytes -= freed;
     if (freed > 0) this.#budget.charge(this, -freed);
   }
 }

@@ -27,7 +27,7 @@ export class TailIndex {
     return this.#numbers[this.#head + frame * numbersPerFrame + 1] as number;
   }
 
-  /** Where a frame starts; for {@link length}, where the last one ends. */
+  /** The start position of a frame; for {@link length}, the end position of the last one. */
   position(frame: number): number {
     return frame === 0 ? this.#startPosition : (this.#numbers[this.#head + frame * numbersPerFrame - 1] as number);
   }
