@@ -6,9 +6,7 @@ import {
   type EmptyBatchSpan,
   encodeEmptyBatch,
 } from '@streambus/kafka';
-
-/** Maximum number of offsets of one batch. */
-const maxSpan = 2 ** 31 - 1;
+import { maxSpan } from '../records/max-span.ts';
 
 /**
  * Keeps the offsets of a compacted log contiguous. Consecutive empty batches are merged, and missing offsets are

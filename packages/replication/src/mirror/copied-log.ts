@@ -11,6 +11,7 @@ import type { WriteGate, WriteGateDependencies } from '../append/write-gate.ts';
 import { partitionErrorOf } from '../errors/partition-error.ts';
 import { isWhole, type ReceivedBatch, readBatch } from '../follower/received-batches.ts';
 import { encodeEndOfMirror } from '../records/end-of-mirror.ts';
+import { maxSpan } from '../records/max-span.ts';
 
 export type CopyResult =
   /** The log ends at `endOffset`. `Partition.whenAcknowledged` resolves when all in-sync replicas have it. */
@@ -27,9 +28,6 @@ export interface CopiedLogDependencies extends WriteGateDependencies {
   /** The mirror that owns the partition. */
   mirroredBy(): string | undefined;
 }
-
-/** More offsets than this do not fit into one batch. */
-const maxSpan = 2 ** 31 - 1;
 
 /**
  * Appends the batches of another cluster's partition to the leader's log, with their offsets, timestamps and bytes.

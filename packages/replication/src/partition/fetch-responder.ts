@@ -10,6 +10,7 @@ import type {
   PartitionFetchRequest,
   ReadableEnds,
 } from '../fetch/partition-fetch.ts';
+import { maxSpan } from '../records/max-span.ts';
 import type { PartitionRead, PartitionReader } from '../records/partition-reader.ts';
 import type { RemoteLog } from '../remote/remote-log.ts';
 import type { AbortedTransactions } from '../state/aborted-transactions.ts';
@@ -26,9 +27,6 @@ export interface FetchResponderDependencies {
   readonly reader: PartitionReader;
   readonly remote: RemoteLog;
 }
-
-/** Maximum number of offsets of one batch. */
-const maxSpan = 2 ** 31 - 1;
 
 /** Serves the fetches of consumers and followers, and reports the progress of followers to the leader state. */
 export class FetchResponder implements FetchedReplica {
