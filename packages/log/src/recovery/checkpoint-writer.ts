@@ -18,7 +18,6 @@ export class CheckpointWriter {
   readonly #context: LogContext;
   readonly #state: LogState;
   readonly #saves = new SerialQueue();
-  #waiting: Promise<void> | undefined;
   #savedDurableBytes = 0;
   /** Calls of {@link invalidate}, and how many of them the last save has covered. */
   #invalidations = 0;
@@ -74,11 +73,7 @@ export class CheckpointWriter {
 
   /** Saves the state of the log at the time when the save starts, which is not before this call. */
   save(): Promise<void> {
-    this.#waiting ??= this.#saves.run(() => {
-      this.#waiting = undefined;
-      return this.#saveNow();
-    });
-    return this.#waiting;
+    return this.#saves.runShared(() => this.#saveNow());
   }
 
   /**

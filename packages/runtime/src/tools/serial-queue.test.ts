@@ -22,3 +22,21 @@ it('runs one task at a time in order, also after one that fails', async () => {
     { value: 'c' },
   ]);
 });
+
+it('shares a task between the calls that come before it starts', async () => {
+  const queue = new SerialQueue();
+  const [started, finish] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  let runs = 0;
+  const task = async (): Promise<void> => {
+    runs++;
+    started.resolve();
+    await finish.promise;
+  };
+  const calls = [queue.runShared(task), queue.runShared(task)];
+  await started.promise;
+  calls.push(queue.runShared(task), queue.runShared(task));
+  expect(runs).toBe(1);
+  finish.resolve();
+  await Promise.all(calls);
+  expect(runs).toBe(2);
+});

@@ -74,7 +74,6 @@ export class DelayQueue {
   readonly #manual = new SerialQueue();
   /** Searches for records of topics that were deleted. */
   readonly #searches = new SerialQueue();
-  #nextSearch: Promise<void> | undefined;
   /** The offsets of records that were delivered or deleted manually before they were due. */
   readonly #takenOut = new Set<number>();
   #advancing: Promise<void> | undefined;
@@ -126,11 +125,7 @@ export class DelayQueue {
    * records covers every topic that is deleted before it starts.
    */
   forgetDeleted(): Promise<void> {
-    this.#nextSearch ??= this.#searches.run(() => {
-      this.#nextSearch = undefined;
-      return this.#forgetDeleted();
-    });
-    return this.#nextSearch;
+    return this.#searches.runShared(() => this.#forgetDeleted());
   }
 
   async #forgetDeleted(): Promise<void> {
