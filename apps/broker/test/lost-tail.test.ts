@@ -64,3 +64,32 @@ describe('a copy that was in sync and comes back alone', () => {
     await expectBothInSync(machines, first, witness);
   });
 });
+
+it('does not lead without the files whose records the journal keeps, even without saved high watermarks', async () => {
+  await using machines = new Machines();
+  await Promise.all([1, 2, 3].map((id) => machines.start(id)));
+  {
+    await using client = await connectClient(machines.bootstrapOf(1));
+    await createTopic(client, topic, 1, {}, 1);
+  }
+  const { leader } = await toldOf(machines, topic, 1);
+  {
+    await using client = await connectClient(machines.bootstrapOf(leader));
+    await vi.waitFor(() => produceValues(client, topic, values), patience);
+  }
+  const disk = machines.diskOf(leader);
+  const topicFolder = `/data/topics/${topic}`;
+  const folder = `${topicFolder}/${given((await disk.list(topicFolder))[0]).name}/0`;
+  await machines.lose(leader, 'none');
+  await disk.rename(folder, '/data/unmounted');
+  await disk.remove('/data/high-watermarks');
+  for (let start = 0; start < 2; start++) {
+    await machines.start(leader);
+    expect((await toldOf(machines, topic, leader)).leader).toBe(-1);
+    await machines.lose(leader, 'none');
+  }
+  await disk.rename('/data/unmounted', folder);
+  await machines.start(leader);
+  await using client = await connectClient(machines.bootstrapOf(leader));
+  await vi.waitFor(async () => expect(await valuesFrom(client, topic)).toEqual(values), patience);
+});

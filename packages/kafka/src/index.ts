@@ -524,6 +524,7 @@ export {
   batchRecordCount,
   batchTimestampType,
   computeBatchCrc,
+  endOffsetOfBatches,
   nextBatch,
   stampBatch,
   type TimestampType,

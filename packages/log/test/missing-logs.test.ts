@@ -149,6 +149,32 @@ it.each([
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
 
+it.each(['append', 'reset'])('refuses to %s if the files replace the directory of an empty log', async (change) => {
+  const bench = await (await crashAndHide(folder)).start();
+  await bench.disk.makeDirectory(folder);
+  const empty = await bench.open('a', { lock: false });
+  await move(bench, folder, '/data/mount-point');
+  await move(bench, '/data/away', folder);
+  const changing = change === 'append' ? bench.append(empty) : bench.clock.until(empty.reset(7));
+  await expect(changing).rejects.toThrow('files appeared');
+  expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
+});
+
+it.each([false, true])('does not open a failed log without its files, lock %s', async (lock) => {
+  const bench = await Object.assign(new Bench(), { expectsLog: () => true }).start();
+  const log = await bench.open('a', { lock });
+  await bench.append(log, 3);
+  bench.disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: segment });
+  await expect(bench.clock.until(log.close())).rejects.toMatchObject({ code: 'LOG_FAILED' });
+  await (await bench.disk.open(segment, 'write')).truncate(0);
+  await move(bench, folder, '/data/away');
+  await expect(bench.open('a', { lock })).rejects.toThrow('only the journal has its latest frames');
+  await bench.clock.until(bench.journal.close());
+  await bench.disk.remove(folder);
+  await move(bench, '/data/away', folder);
+  expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
+});
+
 it('keeps nothing for a segment that retention has removed on a full disk', async () => {
   const bench = await crashAndHide(segment);
   await move(bench, '/data/away', `${segment}.deleted`);

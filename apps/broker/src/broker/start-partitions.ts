@@ -15,6 +15,7 @@ import {
   ReadAheadDisk,
   ReplicaRebuilds,
   reconcileTopicFolders,
+  replicasWithKeptRecords,
   startScrubber,
 } from '@streambus/partitions';
 import type { RemoteRecords } from '@streambus/replication';
@@ -70,7 +71,7 @@ export async function startPartitions(
   const readAhead = new ReadAheadDisk(disk);
   let withdrawals: Withdrawals | undefined;
   const { journal, resources } = await openResources(config, dependencies, closers);
-  const memory = await openHighWatermarks(folder, store, ports);
+  const memory = await openHighWatermarks(folder, store, journal, ports);
   closers.add(() => memory.close());
   const onFailing = (replica: FailingReplica): void => withdrawals?.failing.add(replica);
   const losses = new LossReports({
@@ -183,11 +184,13 @@ async function openReplicas(
 async function openHighWatermarks(
   folder: DataFolder,
   { state }: Pick<MetadataStore, 'state'>,
+  journal: Journal,
   ports: Pick<BrokerPorts, 'clock' | 'disk' | 'logger'>,
 ): Promise<HighWatermarks> {
   // After a power failure, a flush policy other than `acked` allows the loss of records.
   const isValid = folder.identity.knowsReplicas && !folder.unsynced.wereLost;
-  const memory = await HighWatermarks.open(folder.highWatermarksFile, isValid, ports);
+  const known = replicasWithKeptRecords(journal, folder.topicsFolder, state);
+  const memory = await HighWatermarks.open(folder.highWatermarksFile, isValid, ports, known);
   await folder.markReplicasKnown();
   memory.retain((topicId) => state.topicNamesById.has(topicId));
   return memory;

@@ -10,7 +10,7 @@ export { startMaintenance, startReplicaChecks } from './cleaning/maintenance.ts'
 export { watchDiskSpace } from './disk/disk-space.ts';
 export { HighWatermarks } from './disk/high-watermarks.ts';
 export { reconcileTopicFolders } from './disk/orphaned-files.ts';
-export { openPartitionJournal } from './disk/partition-journal.ts';
+export { openPartitionJournal, replicasWithKeptRecords } from './disk/partition-journal.ts';
 export { ReadAheadDisk } from './disk/read-ahead.ts';
 export { DiskWatchdog } from './failures/disk-watchdog.ts';
 export { type FailingReplica, FailingReplicas } from './failures/failing-replicas.ts';

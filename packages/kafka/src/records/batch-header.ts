@@ -141,6 +141,13 @@ export function batchDeleteHorizon(bytes: Uint8Array, at = 0): number | undefine
   return attributesOf(bytes, at) & batchAttributes.deleteHorizon ? batchBaseTimestamp(bytes, at) : undefined;
 }
 
+/** The offset after the last of these complete batches; 0 if there is none. */
+export function endOffsetOfBatches(records: Uint8Array): number {
+  let endOffset = 0;
+  for (let at = 0; at < records.length; at = nextBatch(records, at)) endOffset = batchLastOffset(records, at) + 1;
+  return endOffset;
+}
+
 /**
  * The position after the batch at `at`, which is complete.
  *

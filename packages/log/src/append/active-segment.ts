@@ -53,7 +53,7 @@ export class ActiveSegment {
   async prepare(): Promise<WriteTarget | undefined> {
     const isSyncedByWrite = this.#readPolicy();
     const { directory, folder, resources } = this.#context;
-    if (resources.journal?.kept.last(folder) !== undefined) await this.discardKeptEntries();
+    if (resources.journal?.lastKeptFrames(folder) !== undefined) await this.discardKeptEntries();
     if (this.#mustSave(isSyncedByWrite)) await this.#checkpoints.save();
     if (directory.mayBeUnsynced || directory.mayHaveUnsyncedSize) await this.syncInherited();
     // A background sync may fail during any wait, and a failure empties the queue.
@@ -67,7 +67,7 @@ export class ActiveSegment {
   /** Call before the log changes. Creating the directory first fails if the missing files have come back. */
   async discardKeptEntries(): Promise<void> {
     const { directory, folder, resources } = this.#context;
-    if (resources.journal?.kept.last(folder) === undefined) return;
+    if (resources.journal?.lastKeptFrames(folder) === undefined) return;
     await directory.make();
     await resources.journal.kept.discard(folder);
   }
@@ -182,6 +182,7 @@ export class ActiveSegment {
     const { folder, directory, disk, clock, resources } = this.#context;
     const path = `${folder}/${segmentFileName(baseOffset)}`;
     await directory.make();
+    directory.hasHadSegments = true;
     const lease = await resources.files.acquire(path, this.#modeOf({ revision: 0 }, isSyncedByWrite));
     try {
       if ((await lease.file.size()) > 0) await empty(lease.file);

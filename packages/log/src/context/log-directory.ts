@@ -17,6 +17,8 @@ export class LogDirectory {
   mayHaveUnsyncedSize = false;
   /** Set if the directory was found empty, except for its lock: a process may have been killed before it synced the name. */
   wasFoundEmpty = false;
+  /** Until this is set, a segment in the directory is not the log's: a disk may have been mounted there. */
+  hasHadSegments = false;
 
   constructor(disk: Disk, path: string) {
     this.#disk = disk;
@@ -42,18 +44,21 @@ export class LogDirectory {
     this.mayBeUnsynced = false;
   }
 
-  /** Creates the directory if it is missing, durably, so that it survives a power failure. */
+  /**
+   * Creates the directory if it is missing, durably, so that it survives a power failure. Call it before a file is
+   * created or replaced.
+   */
   async make(): Promise<void> {
     if (this.wasFoundEmpty) await syncName(this.#disk, this.#path);
     this.wasFoundEmpty = false;
-    if (this.#isThere) return;
-    const isNew = await makeDurableDirectory(this.#disk, this.#path);
+    if (this.hasHadSegments) return;
+    const isNew = !this.#isThere && (await makeDurableDirectory(this.#disk, this.#path));
     const found = isNew ? [] : await this.#disk.list(this.#path);
-    // A concurrent call may have created the directory.
-    if (!this.#isThere && found.some(({ name }) => name.endsWith('.log'))) {
+    // A concurrent call may have created the first segment.
+    if (!this.hasHadSegments && found.some(({ name }) => name.endsWith('.log'))) {
       throw new LogError('LOG_DISK', `files appeared in ${this.#path} after its log was opened; open it again`);
     }
+    this.#wasMade ||= !this.#isThere;
     this.#isThere = true;
-    this.#wasMade = true;
   }
 }

@@ -40,6 +40,8 @@ export interface JournaledWrite extends JournalEntry {
 
 /** The entries of earlier journals whose segments were missing. */
 export interface KeptEntries {
+  /** Whether the files of a log should exist. */
+  expects(logFolder: string): boolean;
   /** The frames of a log's last entry, if it has any. */
   last(logFolder: string): Uint8Array | undefined;
   /** Call before a log is opened. Replays its entries if their segments have come back. */

@@ -44,8 +44,7 @@ async function openToWrite(options: ResolvedOptions, dependencies: LogDependenci
     const { journal } = context.resources;
     await journal?.kept.restore(options.folder, disk);
     // After a failed sync the system may have dropped the pages.
-    if (journal?.findEarlier(options.folder)?.needsReplay())
-      await restoreClosedLog(journal.paths, disk, options.folder);
+    if (journal?.findEarlier(options.folder)?.needsReplay()) await restoreClosedLog(journal, disk, options.folder);
     const recovered = await recoverLog(context, options);
     const log = new SegmentedLog(context, dependencies.observer ?? {}, recovered);
     await log.settleRecovery(recovered);

@@ -36,7 +36,6 @@ export class MissingLogs implements KeptEntries {
   /** The ids of the journals whose files are kept. */
   readonly #ids = new Set<string>();
   readonly #saves = new SerialQueue();
-  #nextSave: Promise<void> | undefined;
 
   constructor(options: MissingLogsOptions, { disk, logger }: { readonly disk: Disk; readonly logger: Logger }) {
     this.#options = options;
@@ -85,6 +84,10 @@ export class MissingLogs implements KeptEntries {
     return true;
   }
 
+  expects(logFolder: string): boolean {
+    return this.#options.expectsLog(this.#nameOf(logFolder));
+  }
+
   last(logFolder: string): Uint8Array | undefined {
     return this.#entries.get(logFolder)?.at(-1)?.chunks[0];
   }
@@ -122,6 +125,10 @@ export class MissingLogs implements KeptEntries {
     }
   }
 
+  #nameOf(logFolder: string): string {
+    return logFolder.slice(this.#options.root.length + 1);
+  }
+
   #warnDiscarded(log: string): void {
     this.#logger.warn({ log }, 'discarded the kept records of a log that was deleted or has continued without them');
   }
@@ -143,11 +150,7 @@ export class MissingLogs implements KeptEntries {
 
   /** All callers that wait for the next save share it, because thousands of logs may be copied again at once. */
   #save(): Promise<void> {
-    this.#nextSave ??= this.#saves.run(() => {
-      this.#nextSave = undefined;
-      return this.#saveNow();
-    });
-    return this.#nextSave;
+    return this.#saves.runShared(() => this.#saveNow());
   }
 
   async #saveNow(): Promise<void> {
@@ -167,7 +170,7 @@ export class MissingLogs implements KeptEntries {
   #list(): MissingSegment[] {
     const segments = new Map<string, MissingSegment>();
     for (const [logFolder, entries] of this.#entries) {
-      const log = logFolder.slice(this.#options.root.length + 1);
+      const log = this.#nameOf(logFolder);
       for (const { id, baseOffset } of entries)
         segments.set(`${id} ${baseOffset} ${log}`, { journal: id, log, baseOffset });
     }

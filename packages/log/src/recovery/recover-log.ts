@@ -89,6 +89,7 @@ class Recovery {
     this.#checkpoint = await this.#loadCheckpoint(names);
     const found = await this.#findSegments(names);
     const { directory } = this.#context;
+    directory.hasHadSegments = found.length > 0;
     directory.mayBeUnsynced = names.includes(checkpointFileName) && !this.#isKnownSynced(found);
     directory.mayHaveUnsyncedSize = directory.mayBeUnsynced;
     directory.wasFoundEmpty = !isNew && !directory.wasMade && names.every((name) => name.startsWith('lock'));

@@ -2,6 +2,7 @@ import { type Clock, type Disk, DiskError, type Logger, mapLimited, toError } fr
 import { LogError } from '../context/errors.ts';
 import { syncName } from '../context/sync-name.ts';
 import { isLogName, parseJournalFileName, removeJournalFiles } from '../journal/journal-files.ts';
+import type { LogJournal } from '../journal/log-journal.ts';
 import type { MissingLogs } from './missing-logs.ts';
 import { byLog, type FoundEntry, type RestoredLog, readEntries, restoreLog } from './replay-entries.ts';
 
@@ -85,14 +86,21 @@ export async function restoreJournal(
   return { logs: written.length, bytes: written.reduce((total, bytes) => total + bytes, 0), failedLogs };
 }
 
-/** Replays the entries of one closed log while the journal is in use. They stay in it until the log is opened. */
+/**
+ * Replays the entries of one closed log while the journal is in use. They stay in it until the log is opened.
+ *
+ * @throws LogError `LOG_DISK` if segments of an expected log are missing
+ */
 export async function restoreClosedLog(
-  { folder, root }: { readonly folder: string; readonly root: string },
+  { paths: { folder, root }, kept }: Pick<LogJournal, 'paths' | 'kept'>,
   disk: Disk,
   logFolder: string,
 ): Promise<void> {
   const entries = await readEntries(disk, folder, await listFiles(disk, folder));
-  await restoreLog(disk, logFolder, byLog(entries).get(logFolder.slice(root.length + 1)) ?? []);
+  const { unfound } = await restoreLog(disk, logFolder, byLog(entries).get(logFolder.slice(root.length + 1)) ?? []);
+  if (unfound.length === 0 || !kept.expects(logFolder)) return;
+  const message = `files are missing in ${logFolder}, and only the journal has its latest frames. Restore them, or open the journal again`;
+  throw new LogError('LOG_DISK', message);
 }
 
 async function listFiles(disk: Disk, folder: string): Promise<string[]> {

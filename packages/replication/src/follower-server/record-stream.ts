@@ -1,4 +1,4 @@
-import { batchLastOffset, nextBatch } from '@streambus/kafka';
+import { endOffsetOfBatches } from '@streambus/kafka';
 import { type Clock, createTurns, type Timer } from '@streambus/runtime';
 import type { PartitionEnds, PartitionFetchAnswer } from '../fetch/partition-fetch.ts';
 import type {
@@ -231,7 +231,7 @@ export class RecordStream {
       const answer = this.#next(entry, maxMessageBytes - sizeBytes, sizeBytes === 0);
       if (answer === undefined) continue;
       const { highWatermark, logStartOffset, sizeBytes: size, chunks } = answer;
-      if (size > 0) entry.nextOffset = endOf(chunks);
+      if (size > 0) entry.nextOffset = endOffsetOfBatches(chunks.at(-1) as Uint8Array);
       if (entry.nextOffset < entry.partition.logEndOffset) later.push(entry);
       if (size === 0 && logStartOffset === entry.toldLogStartOffset) continue;
       this.#rememberSentEnds(entry, answer);
@@ -336,12 +336,4 @@ type RecordsResult = Extract<PartitionFetchAnswer, { readonly kind: 'records' }>
 
 function isStreamed(partition: ServedPartition): partition is StreamedPartition {
   return 'followerAdvanced' in partition;
-}
-
-/** The offset after the last batch. */
-function endOf(chunks: readonly Uint8Array[]): number {
-  const last = chunks.at(-1) ?? new Uint8Array(0);
-  let endOffset = 0;
-  for (let at = 0; at < last.length; at = nextBatch(last, at)) endOffset = batchLastOffset(last, at) + 1;
-  return endOffset;
 }

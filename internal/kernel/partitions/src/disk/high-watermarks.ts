@@ -23,6 +23,13 @@ export interface HighWatermarksDependencies {
   readonly logger: Logger;
 }
 
+/** A replica that is known to have had the records below an offset. */
+export interface KnownReplica {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly endOffset: number;
+}
+
 interface Entry {
   highWatermark: number;
   /** Leader epoch of the last record below the high watermark, if it is known. */
@@ -84,16 +91,22 @@ export class HighWatermarks {
   }
 
   /**
-   * Reads the file of an earlier process. Without `isValid`, the file is replaced by an empty one, and replicas count as complete as they are found.
+   * Reads the file of an earlier process. If it is missing or invalid, it is replaced by one with the `known` replicas.
+   * All others count as complete as they are found.
    *
    * @param isValid - whether the file is complete and no unsynced records were lost
    * @throws DiskError
    */
-  static async open(file: string, isValid: boolean, dependencies: HighWatermarksDependencies): Promise<HighWatermarks> {
+  static async open(
+    file: string,
+    isValid: boolean,
+    dependencies: HighWatermarksDependencies,
+    known: Iterable<KnownReplica> = [],
+  ): Promise<HighWatermarks> {
     const opened = new HighWatermarks(file, dependencies);
     const text = isValid ? await contentOf(dependencies, file) : undefined;
     if (text?.startsWith(header) === true) await opened.#read(text);
-    else await opened.#rewrite();
+    else await opened.#replaceWith(known);
     return opened;
   }
 
@@ -148,6 +161,12 @@ export class HighWatermarks {
     while (this.#writing !== undefined) await this.#writing;
     await this.#handle?.close();
     this.#handle = undefined;
+  }
+
+  #replaceWith(known: Iterable<KnownReplica>): Promise<void> {
+    for (const { topicId, partition, endOffset } of known)
+      this.#entries.set(`${topicId}/${partition}`, { highWatermark: endOffset });
+    return this.#rewrite();
   }
 
   async #read(text: string): Promise<void> {

@@ -1,6 +1,8 @@
+import { endOffsetOfBatches } from '@streambus/kafka';
 import { type Journal, openJournal } from '@streambus/log';
-import { journalFromLevel, type MetadataStore, metadataLevel } from '@streambus/metadata';
+import { journalFromLevel, type MetadataState, type MetadataStore, metadataLevel } from '@streambus/metadata';
 import type { Clock, Closers, Disk, Logger, Random } from '@streambus/runtime';
+import type { KnownReplica } from './high-watermarks.ts';
 import { wasMovedAway } from './orphaned-files.ts';
 
 /** Smaller files would be full after a few writes. */
@@ -68,4 +70,18 @@ export async function openPartitionJournal(
   );
   startOnceSupported();
   return journal;
+}
+
+/** The replicas whose latest records wait in the journal for missing files. */
+export function* replicasWithKeptRecords(
+  journal: Pick<Journal, 'lastKeptFrames'>,
+  topicsFolder: string,
+  { topics }: Pick<MetadataState, 'topics'>,
+): Generator<KnownReplica> {
+  for (const [name, { topicId, partitions }] of topics) {
+    for (let partition = 0; partition < partitions.length; partition++) {
+      const kept = journal.lastKeptFrames(`${topicsFolder}/${name}/${topicId}/${partition}`);
+      if (kept !== undefined) yield { topicId, partition, endOffset: endOffsetOfBatches(kept) };
+    }
+  }
 }

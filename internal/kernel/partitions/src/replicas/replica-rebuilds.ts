@@ -1,6 +1,6 @@
 import type { PeerRpc } from '@streambus/broker-api';
 import { callPeer, type PeerHandler, readSurvivingRecords } from '@streambus/broker-api';
-import { batchLastOffset, nextBatch, type ResponseOf } from '@streambus/kafka';
+import { endOffsetOfBatches, type ResponseOf } from '@streambus/kafka';
 import type { Journal } from '@streambus/log';
 import type { MetadataState, MetadataStore, Partition as PartitionMetadata } from '@streambus/metadata';
 import { latestRecords, type Partition, survivingBatches } from '@streambus/replication';
@@ -153,7 +153,7 @@ export class ReplicaRebuilds {
     let endOffset = this.#foundEnds.get(replica) ?? fromOffset;
     for (let before = -1; endOffset > before && !this.#stopping.signal.aborted; ) {
       before = endOffset;
-      endOffset = Math.max(before, ...(await this.#findRecords(replica, others, before)).map(endOf));
+      endOffset = Math.max(before, ...(await this.#findRecords(replica, others, before)).map(endOffsetOfBatches));
       this.#foundEnds.set(replica, endOffset);
     }
     return endOffset;
@@ -176,7 +176,10 @@ export class ReplicaRebuilds {
   #expectedEnd(replica: Omit<LostReplica, 'lacks'>): number {
     const { memory, journal } = this.#dependencies;
     const kept = journal.lastKeptFrames(this.#folderOf(replica));
-    return Math.max(memory.of(replica.topicId, replica.partition).highWatermark ?? -1, kept ? endOf(kept) : -1);
+    return Math.max(
+      memory.of(replica.topicId, replica.partition).highWatermark ?? -1,
+      kept ? endOffsetOfBatches(kept) : -1,
+    );
   }
 
   async #ownRecords(replica: Omit<LostReplica, 'lacks'>, fromOffset: number): Promise<Surviving> {
@@ -215,12 +218,6 @@ export class ReplicaRebuilds {
       `cannot rebuild a partition that has no complete replica; ${advice}`,
     );
   }
-}
-
-function endOf(batches: Uint8Array): number {
-  let endOffset = 0;
-  for (let at = 0; at < batches.length; at = nextBatch(batches, at)) endOffset = batchLastOffset(batches, at) + 1;
-  return endOffset;
 }
 
 function partitionOf(
