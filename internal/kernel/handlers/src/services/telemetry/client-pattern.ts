@@ -1,10 +1,11 @@
-import { createContext, Script } from 'node:vm';
+import { type Context, createContext, Script } from 'node:vm';
 
 /** No reasonable pattern takes longer; the event loop is blocked meanwhile. */
 const maxMatchMs = 100;
 
 const script = new Script('pattern.test(text)');
-const context = createContext({ pattern: /^$/, text: '' });
+/** Created at its first use, because it takes a millisecond and heap memory. */
+let context: Context | undefined;
 
 /** A timeout may only mean that the process was not scheduled on a busy machine, so the match is retried. */
 const maxAttempts = 5;
@@ -28,6 +29,7 @@ export function isPattern(pattern: string): boolean {
  */
 export function matchesWhole(pattern: string, text: string, onTooSlow: (pattern: string) => void): boolean {
   if (tooSlow.has(pattern) || !isPattern(pattern)) return false;
+  context ??= createContext();
   context['pattern'] = new RegExp(`^(?:${pattern})$`);
   context['text'] = text;
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
