@@ -1,6 +1,10 @@
-import type { DiskLoss } from '@streambus/runtime/testing';
+import { apis } from '@streambus/kafka';
+import { silentLogger } from '@streambus/runtime';
+import { createMemoryDisk, type DiskLoss } from '@streambus/runtime/testing';
+import { makeBrokerConfig } from '@streambus/settings';
 import { connectClient, createTopic, given, produceValues, valuesFrom } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
+import { runBroker } from '../src/broker/start.ts';
 import { Machines, toldOf } from './machines.ts';
 import { patience } from './patience.ts';
 
@@ -92,4 +96,28 @@ it('does not lead without the files whose records the journal keeps, even withou
   await machines.start(leader);
   await using client = await connectClient(machines.bootstrapOf(leader));
   await vi.waitFor(async () => expect(await valuesFrom(client, topic)).toEqual(values), patience);
+});
+
+it('notices missing files after a loss of power, and accepts the unsynced records that it has cost', async () => {
+  const disk = createMemoryDisk({ directories: ['/data'] });
+  const kafkaListen = { host: '127.0.0.1', port: 0 };
+  const config = makeBrokerConfig({ dataDir: '/data', kafkaListen, adminListen: undefined });
+  const policies = { unsynced: 'os', 'unsynced-missing': 'os', 'synced-missing': 'acked' };
+  const first = await runBroker(config, { logger: silentLogger, disk });
+  {
+    await using client = await connectClient(first.bootstrap);
+    for (const [name, policy] of Object.entries(policies)) {
+      await createTopic(client, name, 1, { 'streambus.flush': policy }, 1);
+      // Too large for the journal.
+      await produceValues(client, name, ['x'.repeat(20_000)]);
+    }
+  }
+  disk.crash('unsynced');
+  await first.close().catch(() => {});
+  for (const name of ['unsynced-missing', 'synced-missing']) await disk.remove(`/data/topics/${name}`);
+  await using broker = await runBroker(config, { logger: silentLogger, disk });
+  await using client = await connectClient(broker.bootstrap);
+  const { topics } = await client.call(apis.metadata, 9, { topics: Object.keys(policies).map((name) => ({ name })) });
+  expect(topics.map(({ partitions }) => partitions[0]?.leaderId)).toEqual([1, -1, -1]);
+  expect(await valuesFrom(client, 'unsynced')).toEqual([]);
 });

@@ -27,6 +27,7 @@ export {
   openJournal,
 } from './log/open-journal.ts';
 export { openLog } from './log/open-log.ts';
+export { wasWrittenUnsynced } from './recovery/checkpoint.ts';
 export { type LogDamage, type MoveDamagedPartOptions, moveDamagedPart } from './recovery/move-damaged-part.ts';
 export type { RecoveryReport } from './recovery/recovery-report.ts';
 export type { JournalRecovery } from './recovery/restore-journal.ts';

@@ -175,6 +175,20 @@ it.each([false, true])('does not open a failed log without its files, lock %s', 
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
 
+it('leaves no hole in a failed log whose damaged part was moved', async () => {
+  const bench = await Object.assign(new Bench(), { expectsLog: () => true }).start();
+  const log = await bench.open('a');
+  await bench.append(log);
+  const position = log.sizeBytes;
+  await bench.append(log, 1, 2000);
+  await bench.append(log);
+  bench.disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: segment });
+  await expect(bench.clock.until(log.close())).rejects.toMatchObject({ code: 'LOG_FAILED' });
+  await moveDamagedPart(bench.disk, { folder, damage: { file: segment, position }, to: `${folder}.damaged` });
+  await expect(bench.open('a')).rejects.toMatchObject({ code: 'LOG_DISK' });
+  expect(await bench.disk.stat(segment)).toMatchObject({ sizeBytes: position });
+});
+
 it('keeps nothing for a segment that retention has removed on a full disk', async () => {
   const bench = await crashAndHide(segment);
   await move(bench, '/data/away', `${segment}.deleted`);

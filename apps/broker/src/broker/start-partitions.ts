@@ -7,6 +7,7 @@ import type { MetadataStore } from '@streambus/metadata';
 import type { FailingReplica, Replication, TopicConfigs } from '@streambus/partitions';
 import {
   flushAndClose,
+  forgetUnsyncedReplicas,
   HighWatermarks,
   LossReports,
   leadRestoredReplicas,
@@ -187,11 +188,10 @@ async function openHighWatermarks(
   journal: Journal,
   ports: Pick<BrokerPorts, 'clock' | 'disk' | 'logger'>,
 ): Promise<HighWatermarks> {
-  // After a power failure, a flush policy other than `acked` allows the loss of records.
-  const isValid = folder.identity.knowsReplicas && !folder.unsynced.wereLost;
   const known = replicasWithKeptRecords(journal, folder.topicsFolder, state);
-  const memory = await HighWatermarks.open(folder.highWatermarksFile, isValid, ports, known);
+  const memory = await HighWatermarks.open(folder.highWatermarksFile, folder.identity.knowsReplicas, ports, known);
   await folder.markReplicasKnown();
   memory.retain((topicId) => state.topicNamesById.has(topicId));
+  if (folder.unsynced.wereLost) await forgetUnsyncedReplicas(memory, folder.topicsFolder, state, ports);
   return memory;
 }

@@ -12,6 +12,7 @@ export { HighWatermarks } from './disk/high-watermarks.ts';
 export { reconcileTopicFolders } from './disk/orphaned-files.ts';
 export { openPartitionJournal, replicasWithKeptRecords } from './disk/partition-journal.ts';
 export { ReadAheadDisk } from './disk/read-ahead.ts';
+export { forgetUnsyncedReplicas } from './disk/unsynced-replicas.ts';
 export { DiskWatchdog } from './failures/disk-watchdog.ts';
 export { type FailingReplica, FailingReplicas } from './failures/failing-replicas.ts';
 export { isrWithout, type PartitionsByTopic } from './failures/isr-without.ts';

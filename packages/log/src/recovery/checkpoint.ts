@@ -57,6 +57,17 @@ export async function loadCheckpoint(disk: Disk, path: string): Promise<SavedChe
   return bytes && decodeCheckpoint(bytes, path);
 }
 
+/**
+ * Whether the last owner of the closed log in this directory did not sync each write, so that a loss of power explains
+ * a missing end. False if the log's checkpoint is missing.
+ *
+ * @throws LogError `LOG_DAMAGED`; DiskError
+ */
+export async function wasWrittenUnsynced(disk: Disk, folder: string): Promise<boolean> {
+  const saved = await loadCheckpoint(disk, `${folder}/${checkpointFileName}`);
+  return saved !== undefined && !saved.checkpoint.syncedInOrder;
+}
+
 /** The end of the log when it was closed. */
 export interface ClosingMark {
   /** The checksum of the checkpoint that it extends. It is invalid with any other checkpoint. */

@@ -58,7 +58,7 @@ export class MissingLogs implements KeptEntries {
       for (const [name, segments] of Map.groupBy(ofJournal, ({ log }) => log)) {
         const offsets = new Set(segments.map(({ baseOffset }) => baseOffset));
         const entries = withoutObsolete(logs.get(name) ?? []).filter(({ baseOffset }) => offsets.has(baseOffset));
-        const { unfound } = await restoreLog(this.#disk, `${root}/${name}`, entries, true);
+        const { unfound } = await restoreLog(this.#disk, `${root}/${name}`, entries, 'replaced');
         if (expectsLog(name)) this.#add(name, unfound);
         else if (unfound.length > 0) this.#warnDiscarded(`${root}/${name}`);
       }
@@ -95,7 +95,7 @@ export class MissingLogs implements KeptEntries {
   async restore(logFolder: string, disk: Disk): Promise<void> {
     const entries = this.#entries.get(logFolder);
     if (entries === undefined) return;
-    const { unfound } = await restoreLog(disk, logFolder, entries, true);
+    const { unfound } = await restoreLog(disk, logFolder, entries, 'replaced');
     if (unfound.length < entries.length) await this.#replace(logFolder, unfound);
   }
 

@@ -52,14 +52,16 @@ export function byLog(entries: readonly FoundEntry[]): Map<string, FoundEntry[]>
 /**
  * Writes the needed entries of one log to its segments, and syncs these.
  *
- * @param mayBeOtherCopy - whether a file with the name of a segment may be a copy from another time or replica
+ * @param doubt - what may have happened to a segment's file since its entries were written: it was truncated, or
+ * replaced by a copy from another time or replica
  */
 export async function restoreLog(
   disk: Disk,
   folder: string,
   entries: readonly FoundEntry[],
-  mayBeOtherCopy = false,
+  doubt?: 'truncated' | 'replaced',
 ): Promise<RestoredLog> {
+  const mayBeOtherCopy = doubt === 'replaced';
   const checkpoint = await readCheckpoint(disk, folder);
   if (checkpoint?.resetting === true) return { bytes: 0, unfound: [] };
   const live = withoutObsolete(entries).filter((entry) => !isMarked(checkpoint, entry));
@@ -70,7 +72,9 @@ export async function restoreLog(
   for (const baseOffset of new Set(needed.map((entry) => entry.baseOffset))) {
     const path = `${folder}/${segmentFileName(baseOffset)}`;
     const ofSegment = needed.filter((entry) => entry.baseOffset === baseOffset);
-    if ((await disk.stat(path)) === undefined || (mayBeOtherCopy && !(await isContinuedBy(disk, path, ofSegment)))) {
+    const sizeBytes = (await disk.stat(path))?.sizeBytes;
+    const isUsable = sizeBytes !== undefined && (doubt === undefined || !leavesHole(sizeBytes, ofSegment));
+    if (!isUsable || (mayBeOtherCopy && !(await changesOnlyZeros(disk, path, ofSegment)))) {
       if (checkpoint === undefined || !(await wasRetired(disk, folder, baseOffset)))
         unfound = unfound.concat(ofSegment);
       continue;
@@ -114,19 +118,26 @@ async function wasRetired(disk: Disk, folder: string, baseOffset: number): Promi
   return files.some(({ name }) => name.endsWith(deletedSuffix) && Number.parseInt(name, 10) >= baseOffset);
 }
 
-/** Whether a replay leaves no hole, and changes only zeros, which a power loss leaves in place of unsynced bytes. */
-async function isContinuedBy(disk: Disk, path: string, entries: readonly FoundEntry[]): Promise<boolean> {
+function leavesHole(fileBytes: number, entries: readonly FoundEntry[]): boolean {
+  let endBytes = fileBytes;
+  for (const { position, sizeBytes } of entries) {
+    if (position > endBytes) return true;
+    endBytes = Math.max(endBytes, position + sizeBytes);
+  }
+  return false;
+}
+
+/** A power loss leaves zeros in place of unsynced bytes. */
+async function changesOnlyZeros(disk: Disk, path: string, entries: readonly FoundEntry[]): Promise<boolean> {
   const file = await disk.open(path, 'read');
   try {
-    let endBytes = await file.size();
     for (let at = 0; at < entries.length; ) {
       const { position } = entries[at] as FoundEntry;
       const count = adjacentEntries(entries, at);
       const wanted = Buffer.concat(entries.slice(at, at + count).flatMap(({ chunks }) => chunks));
       const found = new Uint8Array(wanted.length);
       await file.read(found, position);
-      if (position > endBytes || found.some((byte, index) => byte !== 0 && byte !== wanted[index])) return false;
-      endBytes = Math.max(endBytes, position + wanted.length);
+      if (found.some((byte, index) => byte !== 0 && byte !== wanted[index])) return false;
       at += count;
     }
     return true;

@@ -89,7 +89,7 @@ export async function restoreJournal(
 /**
  * Replays the entries of one closed log while the journal is in use. They stay in it until the log is opened.
  *
- * @throws LogError `LOG_DISK` if segments of an expected log are missing
+ * @throws LogError `LOG_DISK` if segments of an expected log are missing or too short
  */
 export async function restoreClosedLog(
   { paths: { folder, root }, kept }: Pick<LogJournal, 'paths' | 'kept'>,
@@ -97,9 +97,11 @@ export async function restoreClosedLog(
   logFolder: string,
 ): Promise<void> {
   const entries = await readEntries(disk, folder, await listFiles(disk, folder));
-  const { unfound } = await restoreLog(disk, logFolder, byLog(entries).get(logFolder.slice(root.length + 1)) ?? []);
-  if (unfound.length === 0 || !kept.expects(logFolder)) return;
-  const message = `files are missing in ${logFolder}, and only the journal has its latest frames. Restore them, or open the journal again`;
+  const ofLog = byLog(entries).get(logFolder.slice(root.length + 1)) ?? [];
+  const isExpected = kept.expects(logFolder);
+  const { unfound } = await restoreLog(disk, logFolder, ofLog, isExpected ? 'truncated' : undefined);
+  if (unfound.length === 0 || !isExpected) return;
+  const message = `files in ${logFolder} are missing or too short, and only the journal has its latest frames. Restore them, or restart`;
   throw new LogError('LOG_DISK', message);
 }
 

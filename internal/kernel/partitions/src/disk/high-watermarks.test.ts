@@ -44,6 +44,14 @@ describe('the list of replicas with records', () => {
     expect(await found(disk)).toEqual([undefined, undefined, undefined]);
   });
 
+  it('is not replaced after a read error', async () => {
+    const disk = createMemoryDisk({ directories: ['/data'] });
+    await (await open(disk)).of(topicId, 0).begin();
+    disk.failNext({ operation: 'read', code: 'DISK_IO' });
+    await expect(open(disk)).rejects.toThrow(`or remove ${file}`);
+    expect(await found(disk)).toEqual([0, undefined, undefined]);
+  });
+
   it('is read from a full disk that cannot sync it', async () => {
     const disk = createMemoryDisk({ directories: ['/data'] });
     await (await open(disk)).of(topicId, 0).begin();

@@ -23,11 +23,12 @@ export interface HighWatermarksDependencies {
   readonly logger: Logger;
 }
 
-/** A replica that is known to have had the records below an offset. */
+/** A replica that is known to have had records. */
 export interface KnownReplica {
   readonly topicId: string;
   readonly partition: number;
-  readonly endOffset: number;
+  /** A lower bound. */
+  readonly highWatermark: number;
 }
 
 interface Entry {
@@ -94,7 +95,7 @@ export class HighWatermarks {
    * Reads the file of an earlier process. If it is missing or invalid, it is replaced by one with the `known` replicas.
    * All others count as complete as they are found.
    *
-   * @param isValid - whether the file is complete and no unsynced records were lost
+   * @param isValid - whether the earlier process maintained the file
    * @throws DiskError
    */
   static async open(
@@ -105,7 +106,7 @@ export class HighWatermarks {
   ): Promise<HighWatermarks> {
     const opened = new HighWatermarks(file, dependencies);
     const text = isValid ? await contentOf(dependencies, file) : undefined;
-    if (text?.startsWith(header) === true) await opened.#read(text);
+    if (text !== undefined) await opened.#read(text);
     else await opened.#replaceWith(known);
     return opened;
   }
@@ -133,9 +134,9 @@ export class HighWatermarks {
   }
 
   /**
-   * Removes replicas whose files are about to be deleted. A stale high watermark would make a replica that is moved
-   * back appear to have lost records. Resolves when this is durable, or after a second, because on a full disk only the
-   * deletion frees space.
+   * Removes replicas whose records are no longer expected. Call it before their files are deleted: a stale high
+   * watermark would make a replica that is moved back appear to have lost records. Resolves when this is durable, or
+   * after a second, because on a full disk only the deletion frees space.
    */
   async forget(isGone: (topicId: string, partition: number) => boolean): Promise<void> {
     const turns = createTurns(this.#dependencies.clock);
@@ -164,8 +165,8 @@ export class HighWatermarks {
   }
 
   #replaceWith(known: Iterable<KnownReplica>): Promise<void> {
-    for (const { topicId, partition, endOffset } of known)
-      this.#entries.set(`${topicId}/${partition}`, { highWatermark: endOffset });
+    for (const { topicId, partition, highWatermark } of known)
+      this.#entries.set(`${topicId}/${partition}`, { highWatermark });
     return this.#rewrite();
   }
 
@@ -326,15 +327,18 @@ export class HighWatermarks {
   }
 }
 
+/** @returns undefined if the file is missing or has another format */
 async function contentOf({ disk, logger }: HighWatermarksDependencies, file: string): Promise<string | undefined> {
+  const consequence = 'partitions with missing files are treated as new';
   try {
-    return new TextDecoder().decode(await readWholeFile(disk, file));
-  } catch (thrown) {
-    reportIfProgrammingError(thrown);
-    if (!(thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND')) {
-      const consequence = 'partitions with missing files are treated as new';
-      logger.warn({ err: thrown, file }, `cannot read saved high watermarks: ${consequence}`);
-    }
+    const text = new TextDecoder().decode(await readWholeFile(disk, file));
+    if (text.startsWith(header)) return text;
+    logger.warn({ file, reason: 'its first line is damaged' }, `cannot read saved high watermarks: ${consequence}`);
     return undefined;
+  } catch (thrown) {
+    if (!(thrown instanceof DiskError)) throw thrown;
+    if (thrown.code === 'DISK_NOT_FOUND') return undefined;
+    const message = `${thrown.message}. Repair that and start again, or remove ${file}: then ${consequence}`;
+    throw new DiskError(thrown.code, message, { cause: thrown });
   }
 }

@@ -79,9 +79,11 @@ export function* replicasWithKeptRecords(
   { topics }: Pick<MetadataState, 'topics'>,
 ): Generator<KnownReplica> {
   for (const [name, { topicId, partitions }] of topics) {
-    for (let partition = 0; partition < partitions.length; partition++) {
+    for (const [partition, { replicas }] of partitions.entries()) {
       const kept = journal.lastKeptFrames(`${topicsFolder}/${name}/${topicId}/${partition}`);
-      if (kept !== undefined) yield { topicId, partition, endOffset: endOffsetOfBatches(kept) };
+      if (kept === undefined) continue;
+      // Other replicas may not have received these records.
+      yield { topicId, partition, highWatermark: replicas.length === 1 ? endOffsetOfBatches(kept) : 0 };
     }
   }
 }

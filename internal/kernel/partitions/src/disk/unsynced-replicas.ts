@@ -1,0 +1,28 @@
+import { wasWrittenUnsynced } from '@streambus/log';
+import type { MetadataState } from '@streambus/metadata';
+import { type Clock, type Disk, fallbackTo, mapLimited } from '@streambus/runtime';
+import type { HighWatermarks } from './high-watermarks.ts';
+
+const maxConcurrentReads = 16;
+
+/**
+ * Call after a power failure. Removes the saved high watermarks of replicas whose flush policy allowed the loss of
+ * their latest records. A replica whose files are missing or unreadable keeps its own, so that its loss is reported.
+ */
+export async function forgetUnsyncedReplicas(
+  memory: Pick<HighWatermarks, 'forget' | 'of'>,
+  topicsFolder: string,
+  { topics }: Pick<MetadataState, 'topics'>,
+  { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
+): Promise<void> {
+  const replicas = [...topics].flatMap(([name, { topicId, partitions }]) =>
+    partitions.flatMap((_, partition) =>
+      memory.of(topicId, partition).highWatermark === undefined ? [] : { name, key: `${topicId}/${partition}` },
+    ),
+  );
+  const unsynced = new Set<string>();
+  await mapLimited(clock, replicas, maxConcurrentReads, async ({ name, key }) => {
+    if (await wasWrittenUnsynced(disk, `${topicsFolder}/${name}/${key}`).catch(fallbackTo(false))) unsynced.add(key);
+  });
+  await memory.forget((topicId, partition) => unsynced.has(`${topicId}/${partition}`));
+}
