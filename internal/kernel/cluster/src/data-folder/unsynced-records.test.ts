@@ -25,6 +25,14 @@ describe('acknowledged records that are not synced', () => {
     expect([records.mayBeLost, await afterLoss('none')]).toEqual([false, false]);
   });
 
+  it('are noted by a later call if the first one fails', async () => {
+    const records = await open();
+    disk.failNext({ operation: 'open', code: 'DISK_TOO_MANY_FILES' });
+    await expect(records.markWritten()).rejects.toMatchObject({ code: 'DISK_TOO_MANY_FILES' });
+    await records.markWritten();
+    expect(await afterLoss('unsynced')).toBe(true);
+  });
+
   it('are safe after a clean shutdown', async () => {
     const records = await open();
     await records.markWritten();

@@ -48,9 +48,14 @@ export class UnsyncedRecords {
     this.#mayBeLost = false;
   }
 
-  /** Resolves when the file is on disk. Await it before the first unsynced record is acknowledged. */
+  /** Resolves when the file is on disk. Await it before the first unsynced record is acknowledged, and again if it fails. */
   markWritten(): Promise<void> {
-    this.#noted ??= replaceFile(this.#disk, this.#file, new TextEncoder().encode(this.#bootId ?? ''));
+    this.#noted ??= replaceFile(this.#disk, this.#file, new TextEncoder().encode(this.#bootId ?? '')).catch(
+      (thrown: unknown) => {
+        this.#noted = undefined;
+        throw thrown;
+      },
+    );
     return this.#noted;
   }
 

@@ -44,6 +44,14 @@ describe('the list of replicas with records', () => {
     expect(await found(disk)).toEqual([undefined, undefined, undefined]);
   });
 
+  it('is continued after a line with damaged bytes', async () => {
+    const disk = createMemoryDisk({ directories: ['/data'] });
+    await (await open(disk)).close();
+    await (await disk.open(file, 'write')).write([Uint8Array.of(0xff, 0x0a)], (await disk.stat(file))?.sizeBytes ?? 0);
+    await (await open(disk)).of(topicId, 0).begin();
+    expect(await found(disk)).toEqual([0, undefined, undefined]);
+  });
+
   it('is not replaced after a read error', async () => {
     const disk = createMemoryDisk({ directories: ['/data'] });
     await (await open(disk)).of(topicId, 0).begin();

@@ -44,6 +44,7 @@ interface Pending {
 }
 
 const header = 'streambus high watermarks 1\n';
+const lineFeed = 0x0a;
 
 /**
  * The interval between writes and the high watermarks per write limit the file to a few hundred kilobytes per second.
@@ -105,8 +106,8 @@ export class HighWatermarks {
     known: Iterable<KnownReplica> = [],
   ): Promise<HighWatermarks> {
     const opened = new HighWatermarks(file, dependencies);
-    const text = isValid ? await contentOf(dependencies, file) : undefined;
-    if (text !== undefined) await opened.#read(text);
+    const content = isValid ? await contentOf(dependencies, file) : undefined;
+    if (content !== undefined) await opened.#read(content);
     else await opened.#replaceWith(known);
     return opened;
   }
@@ -170,10 +171,11 @@ export class HighWatermarks {
     return this.#rewrite();
   }
 
-  async #read(text: string): Promise<void> {
-    const end = text.lastIndexOf('\n') + 1;
+  async #read(content: Uint8Array): Promise<void> {
+    this.#sizeBytes = content.lastIndexOf(lineFeed) + 1;
+    const text = new TextDecoder().decode(content.subarray(0, this.#sizeBytes));
     const turns = createTurns(this.#dependencies.clock);
-    for (const line of text.slice(header.length, end).split('\n')) {
+    for (const line of text.slice(header.length).split('\n')) {
       if (turns.isOver()) await turns.next();
       const [, key, value] = /^([0-9a-f-]{36}\/\d+) (\d+|-|epoch \d+ \d+)$/.exec(line) ?? [];
       if (key === undefined || value === undefined) continue;
@@ -181,7 +183,6 @@ export class HighWatermarks {
       else if (value === '-') this.#entries.delete(key);
       else this.#entries.set(key, { highWatermark: Number(value) });
     }
-    this.#sizeBytes = new TextEncoder().encode(text.slice(0, end)).length;
     await this.#syncInherited();
   }
 
@@ -328,11 +329,11 @@ export class HighWatermarks {
 }
 
 /** @returns undefined if the file is missing or has another format */
-async function contentOf({ disk, logger }: HighWatermarksDependencies, file: string): Promise<string | undefined> {
+async function contentOf({ disk, logger }: HighWatermarksDependencies, file: string): Promise<Uint8Array | undefined> {
   const consequence = 'partitions with missing files are treated as new';
   try {
-    const text = new TextDecoder().decode(await readWholeFile(disk, file));
-    if (text.startsWith(header)) return text;
+    const content = await readWholeFile(disk, file);
+    if (new TextDecoder().decode(content).startsWith(header)) return content;
     logger.warn({ file, reason: 'its first line is damaged' }, `cannot read saved high watermarks: ${consequence}`);
     return undefined;
   } catch (thrown) {

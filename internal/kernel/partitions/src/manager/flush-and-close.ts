@@ -8,11 +8,13 @@ interface UnsyncedRecords {
 
 /** Syncs and closes all partitions, so that a power failure after the shutdown costs no records. */
 export async function flushAndClose(
-  partitions: Pick<PartitionManager, 'open' | 'close'>,
+  partitions: Pick<PartitionManager, 'areAllOpen' | 'open' | 'close'>,
   unsynced: UnsyncedRecords,
 ): Promise<void> {
   if (!unsynced.areWritten) return partitions.close();
+  // A killed process may have left unsynced records in the others.
+  const { areAllOpen } = partitions;
   const flushes = await Promise.allSettled(Array.from(partitions.open(), (partition) => partition.flush()));
   await partitions.close();
-  if (flushes.every(({ status }) => status === 'fulfilled')) await unsynced.markSynced();
+  if (areAllOpen && flushes.every(({ status }) => status === 'fulfilled')) await unsynced.markSynced();
 }

@@ -2,9 +2,10 @@ import { createCompression, encodeRecordBatch } from '@streambus/kafka';
 import { createLogResources } from '@streambus/log';
 import { createMetadataStateMachine, type MetadataStateMachine } from '@streambus/metadata';
 import type { PartitionSettings } from '@streambus/replication';
-import { silentLogger } from '@streambus/runtime';
+import { DiskError, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, type ManualClock, type MemoryDisk } from '@streambus/runtime/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { flushAndClose } from './flush-and-close.ts';
 import { PartitionManager } from './partition-manager.ts';
 
 const folder = '/data/topics';
@@ -35,7 +36,7 @@ interface Bench {
   createTopic(name: string, partitionCount: number): void;
 }
 
-function createBench(msPerLook = 0): Bench {
+function createBench(msPerLook = 0, beforeUnsynced = async () => {}): Bench {
   let held: { pathIncludes: string; until: Promise<void> } | undefined;
   let release = (): void => {};
   const disk = createMemoryDisk({
@@ -49,7 +50,11 @@ function createBench(msPerLook = 0): Bench {
       nodeId: 1,
       folder,
       lagTimeMaxMs: 30_000,
-      settingsOf: (_state, topic) => ({ ...settings, minInsyncReplicas: topic.configs.size + 1 }),
+      settingsOf: (_state, topic) => ({
+        ...settings,
+        log: topic.configs.has('streambus.flush') ? { sync: { kind: 'os' } } : {},
+        minInsyncReplicas: topic.configs.size + 1,
+      }),
     },
     {
       disk,
@@ -57,6 +62,7 @@ function createBench(msPerLook = 0): Bench {
       logger: silentLogger,
       compression: createCompression(),
       resources: createLogResources({ disk }),
+      beforeUnsynced,
     },
   );
   machine.onDelta((delta, state) => partitions.follow(delta, state));
@@ -387,3 +393,32 @@ it('closes many partitions in several turns of the event loop', async () => {
   expect(clock.turn - begun).toBeGreaterThanOrEqual(10);
   expect([...partitions.open()]).toEqual([]);
 });
+
+it('syncs every write of a topic that no longer requires it, until that has been recorded', async () => {
+  const record = vi.fn(async () => {}).mockRejectedValueOnce(new DiskError('DISK_FULL', 'the disk is full'));
+  const { clock, machine, partitions, createTopic } = createBench(0, record);
+  createTopic('orders', 2);
+  await clock.until(partitions.settled('orders'));
+  const changes = [{ operation: 'set', key: 'streambus.flush', value: 'os' }] as const;
+  machine.apply({ kind: 'configureTopic', name: 'orders', changes });
+  const applied = () =>
+    Array.from(partitions.open(), (each) => [each.settings.log.sync?.kind, each.settings.minInsyncReplicas].join());
+  await clock.advance(1000);
+  expect(applied()).toEqual(['acked,2', 'acked,2']);
+  await clock.advance(5000);
+  expect(applied()).toEqual(['os,2', 'os,2']);
+  await clock.until(partitions.close());
+});
+
+it.each([false, true])(
+  'counts all records as synced after a shutdown only if all logs were open: %s',
+  async (isOpen) => {
+    const { disk, clock, partitions, createTopic } = createBench();
+    if (!isOpen) disk.failNext({ operation: 'makeDirectory', code: 'DISK_FULL', pathIncludes: '/orders/' });
+    createTopic('orders', 1);
+    await clock.until(partitions.settled('orders'));
+    const unsynced = { areWritten: true, markSynced: vi.fn(async () => {}) };
+    await clock.until(flushAndClose(partitions, unsynced));
+    expect(unsynced.markSynced).toHaveBeenCalledTimes(isOpen ? 1 : 0);
+  },
+);

@@ -15,7 +15,6 @@ import { type HostedReplica, type HostedTopic, lookupOf, type PartitionLookup } 
 import { ReplicaDeletions } from './replica-deletions.ts';
 import { ReplicaFailures } from './replica-failures.ts';
 import {
-  isUnsynced,
   ReplicaLifecycle,
   type ReplicaLifecycleDependencies,
   type ReplicaLifecycleOptions,
@@ -166,6 +165,11 @@ export class PartitionManager {
     this.#lifecycle.openInBackground();
   }
 
+  /** Whether no replica is offline or waits to be opened. */
+  get areAllOpen(): boolean {
+    return this.#replicas().every(({ state }) => state.kind === 'open');
+  }
+
   /** All partitions that are open. */
   *open(): Generator<Partition> {
     for (const { state } of this.#replicas()) if (state.kind === 'open') yield state.partition;
@@ -304,28 +308,15 @@ export class PartitionManager {
     if (topic === undefined || hosted === undefined || hosted.topicId !== topic.topicId) return;
     const settings = this.#options.settingsOf(state, topic);
     hosted.settings = settings;
-    if (isUnsynced(settings)) this.#noteUnsynced(name);
     for (const replica of hosted.replicas) {
       if (replica === undefined) continue;
       replica.settings = settings;
       replica.role = roleOf(topic, replica.partition, state, this.#options.nodeId);
       if (replica.state.kind !== 'open') continue;
-      replica.state.partition.configure(settings);
-      this.#lifecycle.update(replica);
+      this.#lifecycle.configure(replica);
       yield;
     }
     yield;
-  }
-
-  #noteUnsynced(topic: string): void {
-    const { beforeUnsynced, logger } = this.#dependencies;
-    beforeUnsynced?.().catch((thrown: unknown) => {
-      reportIfProgrammingError(thrown);
-      logger.warn(
-        { err: thrown, topic },
-        'cannot record that a topic is written without flushing: records lost in a power failure may go undetected',
-      );
-    });
   }
 
   #host(topic: Topic, partition: number, state: MetadataState): void {

@@ -9,15 +9,7 @@ import {
   type PartitionSettings,
   type RemoteRecords,
 } from '@streambus/replication';
-import {
-  type Clock,
-  type Disk,
-  fallbackTo,
-  type Logger,
-  reportIfProgrammingError,
-  StreamBusError,
-  toError,
-} from '@streambus/runtime';
+import { type Disk, fallbackTo, reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
 import { damageIn } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { FailingReplica } from '../failures/failing-replicas.ts';
@@ -25,6 +17,7 @@ import { applyRole, type PartitionFollowers } from './apply-role.ts';
 import type { HostedReplica } from './hosted-replica.ts';
 import { OpeningQueue } from './opening-queue.ts';
 import type { ReplicaLosses } from './replica-losses.ts';
+import { UnsyncedGate, type UnsyncedGateDependencies } from './unsynced-gate.ts';
 
 /**
  * Limit on replicas that open concurrently. Each makes its disk calls sequentially, so it takes more replicas than I/O
@@ -44,10 +37,8 @@ export interface ReplicaLifecycleOptions {
   readonly lagTimeMaxMs: number;
 }
 
-export interface ReplicaLifecycleDependencies {
+export interface ReplicaLifecycleDependencies extends UnsyncedGateDependencies {
   readonly disk: Disk;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly compression: Compression;
   readonly resources?: LogResources;
   readonly observer?: PartitionObserver;
@@ -57,8 +48,6 @@ export interface ReplicaLifecycleDependencies {
    * High watermarks that are saved outside the replicas' directories. Default: none, and missing files are not noticed.
    */
   readonly memory?: Pick<HighWatermarks, 'of'>;
-  /** Awaited before unsynced records are acknowledged. */
-  readonly beforeUnsynced?: () => Promise<void>;
   /** Default: no other brokers. */
   readonly brokers?: BrokerDirectory;
   /** Opens a partition in the remote storage. By default there is no remote storage. */
@@ -73,6 +62,7 @@ export class ReplicaLifecycle {
   readonly #dependencies: ReplicaLifecycleDependencies;
   readonly #losses: ReplicaLosses;
   readonly #queue: OpeningQueue;
+  readonly #unsynced: UnsyncedGate;
   #openingCount = 0;
   /** The number of logs recovered since the last time that no log was waiting to be opened. */
   #recoveredCount = 0;
@@ -83,6 +73,7 @@ export class ReplicaLifecycle {
     this.#dependencies = dependencies;
     this.#losses = losses;
     this.#queue = new OpeningQueue(maxConcurrentOpens, dependencies.clock);
+    this.#unsynced = new UnsyncedGate(dependencies);
   }
 
   get isOpening(): boolean {
@@ -126,6 +117,12 @@ export class ReplicaLifecycle {
     this.applyRole(replica);
   }
 
+  /** Applies the current settings and the role of a replica. */
+  configure(replica: HostedReplica): void {
+    this.#unsynced.configure(replica);
+    this.update(replica);
+  }
+
   /** Makes a replica leader or follower if it is open. */
   applyRole(replica: HostedReplica): void {
     if (replica.state.kind === 'open') applyRole(replica, replica.state.partition, this.#dependencies.followers);
@@ -157,6 +154,7 @@ export class ReplicaLifecycle {
   /** Opens no more replicas. */
   stop(): void {
     this.#isStopped = true;
+    this.#unsynced.stop();
     // The queued tasks have nothing left to do.
     this.#queue.isInBackground = false;
   }
@@ -165,19 +163,19 @@ export class ReplicaLifecycle {
     if (replica.state.kind !== 'opening' || this.#isStopped) return;
     const { settings } = replica;
     try {
-      if (isUnsynced(settings)) await this.#dependencies.beforeUnsynced?.();
-      const partition = await this.#openLog(replica);
+      await this.#unsynced.pass(settings);
+      const partition = await this.#openLog(replica, settings);
       replica.state = { kind: 'open', partition };
       this.update(replica);
-      if (replica.settings !== settings) partition.configure(replica.settings);
+      if (replica.settings !== settings) this.#unsynced.configure(replica);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#onOpenFailed(replica, toError(thrown));
     }
   }
 
-  async #openLog(replica: HostedReplica): Promise<Partition> {
-    const { topic, partition, settings } = replica;
+  async #openLog(replica: HostedReplica, settings: PartitionSettings): Promise<Partition> {
+    const { topic, partition } = replica;
     const { logger, memory: memories, remote } = this.#dependencies;
     const { nodeId: brokerId, lagTimeMaxMs } = this.#options;
     const folder = topic.folder.pathOf(partition);
@@ -235,9 +233,4 @@ export class ReplicaLifecycle {
     replica.work = replica.work.then(work);
     return replica.work;
   }
-}
-
-/** Whether the flush policy acknowledges records before they are synced. */
-export function isUnsynced({ log }: PartitionSettings): boolean {
-  return log.sync !== undefined && log.sync.kind !== 'acked';
 }
