@@ -71,3 +71,18 @@ it('does not get truncated frames back behind journaled ones, if a kill left the
   bench.disk.crash('unsynced');
   expect(await bench.offsets(await (await bench.start()).open('a'))).toEqual([0, 1]);
 });
+
+it('gets the space of a failed log back when that is destroyed', async () => {
+  const bench = await new Bench().start();
+  const [failing, other] = [await bench.open('a'), await bench.open('other')];
+  await bench.append(failing);
+  bench.disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: segmentOfA });
+  const usesJournal = async (): Promise<boolean> => {
+    bench.operations.length = 0;
+    await bench.append(other);
+    return bench.operations.some(({ kind, path }) => kind === 'write' && path.startsWith(journalFolder));
+  };
+  while (await usesJournal());
+  await bench.clock.until(failing.destroy());
+  expect(await usesJournal()).toBe(true);
+});

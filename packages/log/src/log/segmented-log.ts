@@ -291,6 +291,10 @@ export class SegmentedLog implements Log {
       await disk.remove(folder);
       for (const { path } of this.#state.segments) this.#context.resources.sentEnds.delete(path);
       await disk.syncDirectory(parentDirectory(folder));
+      // The journal does not ask a log again that has failed to sync.
+      const { journal } = this.#context.resources;
+      const earlier = this.failure && journal?.findEarlier(folder);
+      if (earlier !== undefined) journal?.abandon(earlier);
     } catch (error) {
       throw toLogError(error, `the log in ${folder} cannot be removed`);
     }
