@@ -115,6 +115,8 @@ it('notices missing files after a loss of power, and accepts the unsynced record
   disk.crash('unsynced');
   await first.close().catch(() => {});
   for (const name of ['unsynced-missing', 'synced-missing']) await disk.remove(`/data/topics/${name}`);
+  disk.failNext({ operation: 'read', code: 'DISK_IO', pathIncludes: 'high-watermarks' });
+  await expect(runBroker(config, { logger: silentLogger, disk })).rejects.toThrow('high-watermarks');
   await using broker = await runBroker(config, { logger: silentLogger, disk });
   await using client = await connectClient(broker.bootstrap);
   const { topics } = await client.call(apis.metadata, 9, { topics: Object.keys(policies).map((name) => ({ name })) });

@@ -193,5 +193,7 @@ async function openHighWatermarks(
   await folder.markReplicasKnown();
   memory.retain((topicId) => state.topicNamesById.has(topicId));
   if (folder.unsynced.wereLost) await forgetUnsyncedReplicas(memory, folder.topicsFolder, state, ports);
+  // The registration has told the controller.
+  await folder.unsynced.markReported();
   return memory;
 }

@@ -41,7 +41,7 @@ export class UnsyncedRecords {
     return this.#noted !== undefined;
   }
 
-  /** Records that the controller has been told that records may be lost. */
+  /** Call once the controller and the saved high watermarks account for the records that may be lost. */
   async markReported(): Promise<void> {
     if (!this.#mayBeLost) return;
     await this.markSynced();

@@ -28,7 +28,7 @@ class Bench {
         folder: {
           incarnations: noted,
           saveIncarnation: async (incarnation) => void noted.push(incarnation),
-          unsynced: { mayBeLost: false, markReported: async () => {} },
+          unsynced: { mayBeLost: false },
         },
         clock: this.clock,
         random: this.#random.fork(),

@@ -33,8 +33,6 @@ export interface IncarnationRecord {
 export interface UnsyncedRecordsStatus {
   /** Whether a power failure may have cost records and the controller does not know it yet. */
   readonly mayBeLost: boolean;
-  /** Records that the controller has been told that records may be lost. */
-  markReported(): Promise<void>;
 }
 
 export interface BrokerSessionOptions {
@@ -139,7 +137,7 @@ export class BrokerSession {
           'the machine was restarted without a clean shutdown: unflushed records may be lost, so other replicas are preferred as leaders',
         );
       }
-      return folder.unsynced.markReported();
+      return;
     }
     throw new BrokerError(
       'BROKER_NOT_REGISTERED',

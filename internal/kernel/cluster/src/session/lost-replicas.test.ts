@@ -50,7 +50,7 @@ async function cluster(level: 0 | 1) {
 function session(brokerId: number, store: MetadataStore): BrokerSession {
   const incarnations: string[] = [];
   const noteIncarnation = async (incarnation: string): Promise<void> => void incarnations.push(incarnation);
-  const unsynced = { mayBeLost: false, markReported: async () => {} };
+  const unsynced = { mayBeLost: false };
   const onReplaced = (error: Error): void => {
     throw error;
   };
