@@ -2,16 +2,19 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wri
 import { isAbsolute, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
+  type CodeSplittingGroup,
   type LogLevel,
   type LogOrStringHandler,
   type OutputChunk,
   type Plugin,
+  type RolldownBuild,
   type RolldownLog,
   rolldown,
 } from 'rolldown';
 import { minifySync } from 'rolldown/utils';
 import { dts } from 'rolldown-plugin-dts';
 import { build } from 'vite';
+import { groupStartModules } from './start-chunks.ts';
 
 /**
  * Makes the files of the published package: what the `streambus` binary runs, and what `import` and `require` get, with
@@ -93,6 +96,11 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     experimental: { attachDebugInfo: 'none' },
     resolve: { conditionNames: ['@streambus/source', 'node', 'import', 'default'] },
   });
+  const chunks = await generateChunks(bundle, groupStartModules(await generateChunks(bundle, [])));
+  return chunks.map((chunk) => ({ ...chunk, code: toAscii(removeWhitespace(chunk)) }));
+}
+
+async function generateChunks(bundle: RolldownBuild, groups: readonly CodeSplittingGroup[]): Promise<OutputChunk[]> {
   // Not minified: the compile cache makes up for it, and a stack trace says where.
   const { output } = await bundle.generate({
     format: 'cjs',
@@ -102,14 +110,9 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     dynamicImportInCjs: false,
     // Every start reads them; the licences are in a file of their own.
     comments: false,
-    codeSplitting: {
-      groups: [
-        { name: 'wire', test: wireModule },
-        { name: 'apis', test: apiModule },
-      ],
-    },
+    codeSplitting: { groups: [{ name: 'wire', test: wireModule }, { name: 'apis', test: apiModule }, ...groups] },
   });
-  return output.flatMap((each) => (each.type === 'chunk' ? [{ ...each, code: toAscii(removeWhitespace(each)) }] : []));
+  return output.filter((each) => each.type === 'chunk');
 }
 
 /** Takes the ES modules of the AWS SDK, from which unused code can be removed. */
