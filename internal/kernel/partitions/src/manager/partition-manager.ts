@@ -167,7 +167,7 @@ export class PartitionManager {
 
   /** Whether no replica is offline or waits to be opened. */
   get areAllOpen(): boolean {
-    return this.#replicas().every(({ state }) => state.kind === 'open');
+    return [...this.#replicas()].every(({ state }) => state.kind === 'open');
   }
 
   /** All partitions that are open. */
