@@ -26,7 +26,7 @@ export function printStarts(report: BrokerReport): void {
   const { starts = [], idleResidentBytes = Number.NaN, bareResidentBytes = Number.NaN } = report;
   printTable(
     'Spawn to ready, ms',
-    ['folder', 'starts', 'median', 'min', 'max', 'own clock', 'processor'],
+    ['folder', 'starts', 'median', 'min', 'max', 'own clock', 'processor', 'Node alone'],
     starts.map((one) => [
       one.folder,
       `${one.starts}`,
@@ -35,6 +35,7 @@ export function printStarts(report: BrokerReport): void {
       one.maxMs,
       one.reportedMedianMs,
       one.processorMedianMs,
+      one.bareMedianMs,
     ]),
   );
   console.log(

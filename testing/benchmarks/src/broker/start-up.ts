@@ -17,6 +17,8 @@ export interface StartTimes {
   readonly reportedMedianMs: number;
   /** Processor time until it is ready: other programs on the machine matter less for it. */
   readonly processorMedianMs: number;
+  /** Of Node with an empty server, started before each broker. */
+  readonly bareMedianMs: number;
 }
 
 /** Times starts on new folders, and on one that has been used. */
@@ -41,15 +43,24 @@ export async function measureIdleMemory(idleMs: number): Promise<number> {
 }
 
 /** The resident memory of Node with an idle server, in bytes: the part that no broker can do without. */
-export async function measureBareMemory(idleMs: number): Promise<number> {
+export function measureBareMemory(idleMs: number): Promise<number> {
+  return withBareServer(async (pid) => {
+    await new Promise((resolve) => setTimeout(resolve, idleMs));
+    return residentBytes(pid);
+  });
+}
+
+/** Calls a function when Node listens with an empty server. */
+async function withBareServer(measure: (pid: number) => number | Promise<number>): Promise<number> {
   const program = "require('node:net').createServer().listen(0, '127.0.0.1', () => console.log('ready'))";
   const server = spawn(process.execPath, ['-e', program], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const exited = once(server, 'exit');
   try {
     await once(server.stdout, 'data');
-    await new Promise((resolve) => setTimeout(resolve, idleMs));
-    return residentBytes(server.pid ?? 0);
+    return await measure(server.pid ?? 0);
   } finally {
     server.kill('SIGKILL');
+    await exited;
   }
 }
 
@@ -83,15 +94,19 @@ interface OneStart {
   readonly readyMs: number;
   readonly reportedReadyMs: number;
   readonly processorMs: number;
+  readonly bareMs: number;
 }
 
 async function startOnce(dataDir?: string, newTopic?: string): Promise<OneStart> {
+  const spawnedMs = performance.now();
+  const bareMs = await withBareServer(() => performance.now() - spawnedMs);
   await using folder = dataDir === undefined ? await makeTemporaryFolder() : undefined;
   await using broker = await startBrokerProcess({ dataDir: dataDir ?? folder?.path ?? '' });
   const start = {
     readyMs: broker.readyMs,
     reportedReadyMs: broker.reportedReadyMs,
     processorMs: processorMs(broker.pid),
+    bareMs,
   };
   if (newTopic !== undefined) await createTopic(broker.port, newTopic);
   await broker.stop();
@@ -108,5 +123,6 @@ function summary(folder: StartTimes['folder'], starts: readonly OneStart[]): Sta
     maxMs: Math.max(...times),
     reportedMedianMs: median(starts.map(({ reportedReadyMs }) => reportedReadyMs)),
     processorMedianMs: median(starts.map((start) => start.processorMs)),
+    bareMedianMs: median(starts.map(({ bareMs }) => bareMs)),
   };
 }
