@@ -101,6 +101,7 @@ describe('records of concurrent callers', () => {
   it('do not wait under light load, with much data, or for a flush', () => {
     expect(start(3).core.plan(1).requests).toHaveLength(1);
     expect(start(6, 150_000).core.plan(1).requests).toHaveLength(1);
+    expect(start(501).core.plan(1).requests).toHaveLength(1);
     const { core } = start(6);
     core.hurry();
     expect(core.plan(1).requests).toHaveLength(1);

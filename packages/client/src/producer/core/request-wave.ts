@@ -1,5 +1,7 @@
 /** With fewer records in flight the load is light, and waiting would only add latency. */
 const minRecords = 4;
+/** With more, requests are large anyway, and waiting doubles the client's CPU time per record. */
+const maxRecords = 500;
 /** The longest delay that a slow broker causes for the records of other brokers. */
 const maxWaitMs = 10;
 
@@ -19,7 +21,7 @@ export class RequestWave {
   /** Replaces the previous wave, so that a broker that has stopped responding delays records only once. */
   begin(requests: readonly object[], records: number, nowMs: number): void {
     this.end();
-    if (records < minRecords) return;
+    if (records < minRecords || records > maxRecords) return;
     for (const request of requests) this.#unanswered.add(request);
     this.#endsMs = nowMs + maxWaitMs;
   }
