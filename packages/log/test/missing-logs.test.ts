@@ -166,7 +166,9 @@ it.each([false, true])('does not open a failed log without its files, lock %s', 
   await bench.append(log, 3);
   bench.disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: segment });
   await expect(bench.clock.until(log.close())).rejects.toMatchObject({ code: 'LOG_FAILED' });
-  await (await bench.disk.open(segment, 'write')).truncate(0);
+  const file = await bench.disk.open(segment, 'write');
+  await file.truncate(0);
+  await file.close();
   await move(bench, folder, '/data/away');
   await expect(bench.open('a', { lock })).rejects.toThrow('only the journal has its latest frames');
   await bench.clock.until(bench.journal.close());
