@@ -56,8 +56,11 @@ export async function awaitBrokerConvergence(parts: BrokerConvergenceParts): Pro
   // Neither lost disks nor transactions concern it, and it takes as long as all the rest.
   if (configuration.focus === 'everything') await demandQuiet(parts);
   await demandService(parts);
-  if (configuration.brokers.transactions !== undefined) await auditTransactions(parts);
+  // While brokers deliver records that are due, some replica is always behind.
   if (configuration.brokers.delays !== undefined) await world.run(deliveredWithinUs);
+  // The followers hear of the new high watermark with their next fetch.
+  await demandAgreement(parts);
+  if (configuration.brokers.transactions !== undefined) await auditTransactions(parts);
   await compareReplicas(parts);
   // Leaderships may be given back at any time.
   await demandAgreement(parts);
@@ -163,8 +166,6 @@ async function demandService(parts: BrokerConvergenceParts): Promise<void> {
   await world.runUntil(() => refusals !== undefined, world.nowUs + serviceLimitUs);
   const [refusal] = refusals ?? ['records are not acknowledged'];
   if (refusal !== undefined) throw new Violation(name, `in a healthy cluster ${refusal}`);
-  // The followers hear of the new high watermark with their next fetch.
-  await demandAgreement(parts);
 }
 
 /** All brokers get to know what one of them has just been told. */
