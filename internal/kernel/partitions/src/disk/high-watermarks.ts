@@ -333,7 +333,7 @@ async function contentOf({ disk, logger }: HighWatermarksDependencies, file: str
   const consequence = 'partitions with missing files are treated as new';
   try {
     const content = await readWholeFile(disk, file);
-    if (new TextDecoder().decode(content).startsWith(header)) return content;
+    if (new TextDecoder().decode(content.subarray(0, content.indexOf(lineFeed) + 1)) === header) return content;
     logger.warn({ file, reason: 'its first line is damaged' }, `cannot read saved high watermarks: ${consequence}`);
     return undefined;
   } catch (thrown) {
