@@ -1,7 +1,7 @@
 import { sep } from 'node:path';
 import type { CodeSplittingGroup, OutputChunk } from 'rolldown';
 
-/** Programs that share few modules with a broker, and must not load more. Each includes those of the earlier ones. */
+/** Programs that share few modules with a broker, and must not load more. */
 const smallPrograms = {
   base: /(?:write-worker|small-file-worker|load-bundle)\.ts$/,
   'command-base': /cli[\\/]main\.ts$/,
