@@ -7,7 +7,7 @@ const maxWaitMs = 10;
 
 /**
  * The requests that were sent together last. Under load, further records wait for their responses, so that they share
- * the next requests (docs/decisions/0103-a-client-sends-one-batch-of-a-partition-at-a-time.md).
+ * the next requests (docs/decisions/0103).
  */
 export class RequestWave {
   readonly #unanswered = new Set<object>();
