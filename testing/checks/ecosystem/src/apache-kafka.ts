@@ -1,8 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import { connect } from '@streambus/client';
-import { freePort, type LineProcess, startLineProcess } from '@streambus-testing/harness';
-import { run } from './fetch.ts';
+import { freePort, type LineProcess, runOrThrow, startLineProcess } from '@streambus-testing/harness';
 import { javaLibraries } from './java.ts';
 
 /** How brokers of Apache Kafka are started. */
@@ -61,7 +60,14 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
     await mkdir(data, { recursive: true });
     await writeFile(file, lines.join(''));
     const quiet = '-Dlog4j2.level=ERROR';
-    await run('java', '-cp', classPath, quiet, 'kafka.tools.StorageTool', ...['format', '-t', clusterId, '-c', file]);
+    await runOrThrow(
+      'java',
+      '-cp',
+      classPath,
+      quiet,
+      'kafka.tools.StorageTool',
+      ...['format', '-t', clusterId, '-c', file],
+    );
     return processes.use(startLineProcess('java', [...javaOptions, '-cp', classPath, quiet, 'kafka.Kafka', file]));
   };
   const running = await Promise.all(brokers.map(start));

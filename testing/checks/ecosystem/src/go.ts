@@ -1,9 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cached } from './cache.ts';
+import { cached, fetchBy, runOrThrow } from '@streambus-testing/harness';
 import type { ClientCommand } from './client-program.ts';
-import { fetchBy, run } from './fetch.ts';
 
 const programs = fileURLToPath(new URL('../programs/go', import.meta.url));
 
@@ -19,7 +18,7 @@ export async function goCommand(program: string): Promise<ClientCommand> {
 export async function goFileCommand(file: string): Promise<ClientCommand> {
   await fetchBy('go', '-C', programs, 'mod', 'download');
   const binary = join(dirname(file), 'program');
-  await run('go', '-C', programs, 'build', '-o', binary, file);
+  await runOrThrow('go', '-C', programs, 'build', '-o', binary, file);
   return { command: binary, parameters: [] };
 }
 
@@ -27,7 +26,7 @@ export async function goFileCommand(file: string): Promise<ClientCommand> {
 export async function goTestCommand(file: string): Promise<ClientCommand> {
   await fetchBy('go', '-C', programs, 'mod', 'download');
   const binary = join(dirname(file), 'tests');
-  await run('go', '-C', programs, 'test', '-c', '-vet=off', '-o', binary, file);
+  await runOrThrow('go', '-C', programs, 'test', '-c', '-vet=off', '-o', binary, file);
   return { command: binary, parameters: ['-test.v'] };
 }
 
@@ -40,6 +39,6 @@ async function build(): Promise<string> {
   return cached('go', contents, async (folder) => {
     await fetchBy('go', '-C', programs, 'mod', 'download');
     const packages = ['franz-go', 'franz-go-registry', 'franz-go-transactions', 'sarama', 'sarama-transactions'];
-    await run('go', '-C', programs, 'build', '-o', `${folder}/`, ...packages.map((name) => `./${name}`));
+    await runOrThrow('go', '-C', programs, 'build', '-o', `${folder}/`, ...packages.map((name) => `./${name}`));
   });
 }

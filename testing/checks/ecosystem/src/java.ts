@@ -1,9 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cached } from './cache.ts';
+import { cached, fetchBy, runOrThrow } from '@streambus-testing/harness';
 import type { ClientCommand } from './client-program.ts';
-import { fetchBy, run } from './fetch.ts';
 
 const programs = fileURLToPath(new URL('../programs/java', import.meta.url));
 
@@ -28,7 +27,7 @@ export async function javaClassPath(program: string, pom: string, ...options: re
   const libraries = await javaLibraries(pom, ...options);
   const source = resolve(programs, `${program}.java`);
   const classes = await cached('java-classes', [libraries, await readFile(source)], async (folder) => {
-    await run('javac', '-nowarn', '-cp', `${libraries}/*`, '-d', folder, source);
+    await runOrThrow('javac', '-nowarn', '-cp', `${libraries}/*`, '-d', folder, source);
   });
   return `${classes}:${libraries}/*`;
 }

@@ -1,8 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { cached } from './cache.ts';
+import { cached, fetchBy, MissingError } from '@streambus-testing/harness';
 import type { ClientCommand } from './client-program.ts';
-import { fetchBy, MissingError } from './fetch.ts';
 
 const programs = fileURLToPath(new URL('../programs/python', import.meta.url));
 

@@ -1,8 +1,7 @@
 import { copyFile, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { cached } from './cache.ts';
+import { cached, fetchBy } from '@streambus-testing/harness';
 import type { ClientCommand } from './client-program.ts';
-import { fetchBy } from './fetch.ts';
 import { goCommand } from './go.ts';
 import { javaCommand } from './java.ts';
 import { pythonCommand } from './python.ts';

@@ -2,12 +2,11 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { startLineProcess } from '@streambus-testing/harness';
+import { skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { type ClientCommand, goFileCommand, javaCommand, pythonCommand } from '../src/index.ts';
 import { type SecuredBroker, startSecuredBroker } from './support/secured-broker.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 /** Programs for Node find their packages from here. */
 const here = fileURLToPath(new URL('.', import.meta.url));

@@ -1,11 +1,10 @@
 import { fileURLToPath } from 'node:url';
-import { runProgram } from '@streambus-testing/harness';
+import { runProgram, skipMissing } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, type TestContext } from 'vitest';
 import { type ClientCommand, javaCommand, KafkaTools, pythonCommand } from '../src/index.ts';
 import { GroupMembers } from './support/group-members.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 /** Clients with `group.protocol=consumer`. */
 const clients = [

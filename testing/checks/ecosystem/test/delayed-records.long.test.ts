@@ -1,9 +1,8 @@
-import { runProgram } from '@streambus-testing/harness';
+import { runProgram, skipMissing } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { startBroker, type TestBroker } from 'streambus/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type ClientCommand, javaCommand, pythonCommand } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const clients: readonly { readonly name: string; prepare(): Promise<ClientCommand> }[] = [
   { name: 'Java', prepare: () => javaCommand('DelayedRecords', 'clients.xml', '-Dkafka.version=4.4.0') },

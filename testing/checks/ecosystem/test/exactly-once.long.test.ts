@@ -4,13 +4,13 @@ import {
   freePort,
   type LineProcess,
   makeTemporaryFolder,
+  skipMissing,
   startBrokerProcess,
   startLineProcess,
 } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it, type TestContext } from 'vitest';
 import { type ClientCommand, javaCommand } from '../src/index.ts';
 import { CommittedRecords } from './support/committed-records.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 // Another cluster may be given, to compare with.
 let bootstrap = process.env['TEST_BOOTSTRAP'] ?? '';

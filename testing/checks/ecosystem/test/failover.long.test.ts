@@ -1,8 +1,8 @@
+import { skipMissing } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, it } from 'vitest';
 import { type Client, type ClientCommand, ClientProgram, clients, MissingError } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 import { Story } from './support/story.ts';
 
 const brokerLines: string[] = [];

@@ -1,9 +1,8 @@
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryFolder, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { javaCommand, pythonCommand } from '../src/index.ts';
 import { GroupMembers } from './support/group-members.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const partitionCount = 6;
 const settings = ['group.consumer.min.heartbeat.interval.ms=500', 'group.consumer.heartbeat.interval.ms=1000'];

@@ -2,12 +2,11 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { startLineProcess } from '@streambus-testing/harness';
+import { skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ClientCommand, goFileCommand, javaCommand, KafkaTools, pythonCommand } from '../src/index.ts';
 import { type SecuredBroker, startSecuredBroker } from './support/secured-broker.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const readPage = (name: string): Promise<string> =>
   readFile(new URL(`../../../../docs/${name}`, import.meta.url), 'utf8');

@@ -1,10 +1,9 @@
 import { open } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runProgram, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const patience = { timeout: 90_000, interval: 300 };

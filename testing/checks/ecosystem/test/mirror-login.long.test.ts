@@ -1,10 +1,15 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePort, makeTemporaryFolder, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  freePort,
+  makeTemporaryFolder,
+  runProgram,
+  skipMissing,
+  startBrokerProcesses,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 import { startSecuredBroker } from './support/secured-broker.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const patience = { timeout: 90_000, interval: 300 };

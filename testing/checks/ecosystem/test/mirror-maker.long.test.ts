@@ -1,9 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
-import { freePort, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { freePort, makeTemporaryFolder, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { ClientProgram, javaCommand } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const topic = 'orders';
 const group = 'kitchen';

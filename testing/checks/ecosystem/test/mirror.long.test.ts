@@ -1,9 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
-import { makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runProgram, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs, { CompressionTypes } from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const patience = { timeout: 90_000, interval: 300 };
 const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;

@@ -1,10 +1,9 @@
 import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { delimiter } from 'node:path';
-import { makeTemporaryFolder, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runProgram, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const root = new URL('../../../../', import.meta.url).pathname;
 const patience = { timeout: 90_000, interval: 300 };

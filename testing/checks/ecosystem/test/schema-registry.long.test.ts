@@ -1,7 +1,7 @@
+import { skipMissing } from '@streambus-testing/harness';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ClientProgram, MissingError, type RegistryClient, registryClients } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const runs = new Map<RegistryClient, Promise<void>>();
 let cluster: RunningCluster;

@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { skipMissing } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Client, type ClientCommand, ClientProgram, clients, KafkaTools } from '../src/index.ts';
 import { type SecuredBroker, startSecuredBroker } from './support/secured-broker.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'] as const;
 

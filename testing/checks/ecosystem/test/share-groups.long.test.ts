@@ -1,9 +1,8 @@
-import { type LineProcess, startLineProcess } from '@streambus-testing/harness';
+import { type LineProcess, skipMissing, startLineProcess } from '@streambus-testing/harness';
 import kafkajs, { type Admin, type Producer } from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type ClientCommand, javaCommand, pythonCommand } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const clients: readonly { readonly name: string; prepare(): Promise<ClientCommand> }[] = [
   {

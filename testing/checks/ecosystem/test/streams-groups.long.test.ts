@@ -1,13 +1,13 @@
 import {
   type LineProcess,
   makeTemporaryFolder,
+  skipMissing,
   startBrokerProcess,
   startLineProcess,
 } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it, type TestContext } from 'vitest';
 import { type ClientCommand, javaCommand } from '../src/index.ts';
 import { CommittedRecords } from './support/committed-records.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 /** An instance that was killed is replaced soon. */
 const settings = [

@@ -1,10 +1,9 @@
 import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runProgram, skipMissing } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { type ClientCommand, goTestCommand, javaClassPath, pythonCommand } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 

@@ -1,9 +1,8 @@
 import { writeFile } from 'node:fs/promises';
-import { makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryFolder, skipMissing, type TemporaryFolder } from '@streambus-testing/harness';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { KafkaTools } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 
 const patience = { timeout: 60_000, interval: 200 };
 

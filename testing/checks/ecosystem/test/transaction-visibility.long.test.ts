@@ -1,7 +1,6 @@
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryFolder, skipMissing } from '@streambus-testing/harness';
 import { it, type TestContext } from 'vitest';
 import { ClientProgram, javaCommand, startApacheKafka } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 import { Comparison, type OpenReader, openClientReader } from './visibility/comparison.ts';
 import { generateHistory } from './visibility/history.ts';
 import { countSituations } from './visibility/model.ts';

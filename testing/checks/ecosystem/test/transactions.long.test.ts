@@ -1,8 +1,8 @@
+import { skipMissing } from '@streambus-testing/harness';
 import kafkajs, { type Admin } from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { type Client, type ClientCommand, clients, MissingError } from '../src/index.ts';
-import { skipMissing } from './support/skip-missing.ts';
 import { TransactionStory } from './support/transaction-story.ts';
 
 const brokerLines: string[] = [];

@@ -7,12 +7,15 @@ export {
   fileHeavySettings,
   startBrokerProcesses,
 } from './broker-processes.ts';
+export { cached } from './cache.ts';
+export { fetchBy, MissingError, runOrThrow, skipMissing } from './fetch.ts';
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { ignoreKafkajsTimerWarning } from './kafkajs-warning.ts';
 export { type LineProcess, startLineProcess } from './line-process.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
 export { hasPostgres, type PostgresServer, startPostgres } from './postgres.ts';
 export { hasProgram, type ProgramOptions, type ProgramResult, runProgram } from './program.ts';
+export { buildRelease, lastRelease, type Release, releases } from './releases.ts';
 export { type Api, answerCalls, type Remote, type RemoteOptions, startRemote } from './remote-process.ts';
 export {
   type BrokerReady,

@@ -4,8 +4,8 @@ import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-/** Packages of other languages are kept here, outside of the repository. */
-const cacheFolder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-ecosystem');
+/** What tests fetch or build is kept here, outside the repository. */
+const cacheFolder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-tests');
 
 /**
  * Resolves with a folder that `fill` has filled for the same `inputs`, now or in an earlier run. A fill that fails leaves nothing

@@ -1,0 +1,42 @@
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { cached } from './cache.ts';
+import { MissingError, runOrThrow } from './fetch.ts';
+import { runProgram } from './program.ts';
+
+/** The commits of the releases from which a cluster can be upgraded, oldest first. RELEASING.md says when to add one. */
+export const releases = ['4ebdeab2', '8f72f70e', 'caf1b635', '6609b860'] as const;
+
+/** The commit of a release. */
+export type Release = (typeof releases)[number];
+
+/** The release that most clusters are upgraded from. */
+export const lastRelease: Release = releases.reduce((_, later) => later);
+
+const repository = fileURLToPath(new URL('../../../..', import.meta.url));
+
+/**
+ * Builds the broker of a release from the repository's history, once per machine; resolves with its `bin/streambus.js`.
+ *
+ * @throws MissingError if the clone lacks the commit
+ */
+export async function buildRelease(commit: Release): Promise<string> {
+  const directory = await cached(`release-${commit}`, [process.platform, process.arch], async (checkout) => {
+    await extract(commit, checkout);
+    const { packageManager } = JSON.parse(await readFile(join(checkout, 'package.json'), 'utf8'));
+    const install = ['install', '--frozen-lockfile', '--ignore-scripts', '--filter', 'streambus...'];
+    await runOrThrow('npx', '--yes', packageManager, '--dir', checkout, ...install);
+    await runOrThrow(process.execPath, join(checkout, 'apps/broker/scripts/bundle.ts'));
+  });
+  return join(directory, 'apps/broker/bin/streambus.js');
+}
+
+async function extract(commit: Release, directory: string): Promise<void> {
+  const found = await runProgram('git', ['-C', repository, 'cat-file', '-e', `${commit}^{commit}`]).catch(() => {});
+  if (found?.code !== 0) throw new MissingError(`this clone lacks the commit ${commit}: run git fetch --unshallow`);
+  const archive = join(directory, 'source.tar');
+  await runOrThrow('git', '-C', repository, 'archive', '--output', archive, commit);
+  await runOrThrow('tar', '-xf', archive, '-C', directory);
+  await rm(archive);
+}
