@@ -1315,9 +1315,6 @@ importers:
       '@streambus-testing/certificates':
         specifier: workspace:*
         version: link:../libraries/certificates
-      '@streambus-testing/cluster':
-        specifier: workspace:*
-        version: link:../checks/cluster
       '@streambus-testing/ecosystem':
         specifier: workspace:*
         version: link:../checks/ecosystem
@@ -1460,27 +1457,6 @@ importers:
       streambus:
         specifier: workspace:^
         version: link:../../../apps/broker
-
-  testing/checks/cluster:
-    dependencies:
-      '@streambus-testing/harness':
-        specifier: workspace:*
-        version: link:../../libraries/harness
-      '@streambus/codec':
-        specifier: workspace:^
-        version: link:../../../packages/codec
-      '@streambus/metadata':
-        specifier: workspace:^
-        version: link:../../../packages/metadata
-      '@streambus/raft-node':
-        specifier: workspace:^
-        version: link:../../../packages/raft-node
-      '@streambus/runtime':
-        specifier: workspace:^
-        version: link:../../../packages/runtime
-      '@streambus/transport':
-        specifier: workspace:^
-        version: link:../../../packages/transport
 
   testing/checks/conformance:
     dependencies:

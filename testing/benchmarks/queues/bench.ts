@@ -1,16 +1,24 @@
 import { parseArgs } from 'node:util';
 import { hasPostgres, hasProgram, makeTemporaryFolder } from '@streambus-testing/harness';
 import { printMachine } from '../src/machine.ts';
-import { readNumber, readParts } from '../src/options.ts';
+import { readNumber, readNumbers, readParts } from '../src/options.ts';
 import { startBullMq } from '../src/queues/bullmq.ts';
-import type { Contender } from '../src/queues/contender.ts';
-import { type Load, measureBacklog, measureLatency, measureThroughput, type Plan } from '../src/queues/measure.ts';
+import type { Contender, WorkQueue } from '../src/queues/contender.ts';
+import {
+  type Load,
+  measureBacklog,
+  measureDrain,
+  measureLatency,
+  measureThroughput,
+  type Plan,
+} from '../src/queues/measure.ts';
 import { startPgBoss } from '../src/queues/pg-boss.ts';
+import { openShareGroup, partitions } from '../src/queues/share-group.ts';
 import { startStreamBus } from '../src/queues/streambus.ts';
 import { median } from '../src/statistics.ts';
 import { printTable } from '../src/table.ts';
 
-/** Job queues: throughput, latency, and a large backlog of delayed jobs. */
+/** Job queues: throughput, latency, a large backlog of delayed jobs, and share groups as work queues. */
 const { values } = parseArgs({
   options: {
     only: { type: 'string' },
@@ -22,10 +30,15 @@ const { values } = parseArgs({
     'retry-seconds': { type: 'string', default: '1' },
     rate: { type: 'string', default: '200' },
     'delayed-jobs': { type: 'string', default: '1000000' },
+    workers: { type: 'string', default: '1,10,100' },
+    batch: { type: 'string', default: '1,100' },
+    jobs: { type: 'string' },
+    'delay-ms': { type: 'string' },
+    'fail-once': { type: 'boolean', default: false },
   },
 });
 const products = readParts('only', values.only, ['streambus', 'bullmq', 'pg-boss']);
-const cells = readParts('cells', values.cells, ['plain', 'ids', 'retry', 'latency', 'backlog']);
+const cells = readParts('cells', values.cells, ['plain', 'ids', 'retry', 'latency', 'backlog', 'share-groups']);
 const rounds = readNumber('rounds', values.rounds);
 const delayedJobs = readNumber('delayed-jobs', values['delayed-jobs']);
 const plan: Plan = {
@@ -39,7 +52,8 @@ const plan: Plan = {
 await using stack = new AsyncDisposableStack();
 const directory = stack.use(await makeTemporaryFolder()).path;
 const contenders: Contender[] = [];
-if (products.includes('streambus')) contenders.push(stack.use(await startStreamBus(directory)));
+const streamBus = products.includes('streambus') ? stack.use(await startStreamBus(directory)) : undefined;
+if (streamBus !== undefined) contenders.push(streamBus);
 if (products.includes('bullmq')) {
   if (!hasProgram('redis-server')) console.log('BullMQ is skipped: redis-server is not installed');
   else
@@ -78,6 +92,41 @@ async function compare(
   );
 }
 
+/** Compares share groups, filled with batches of several sizes, with the peers' queues. */
+async function compareShareGroups(): Promise<void> {
+  const delayMs = values['delay-ms'] === undefined ? undefined : readNumber('delay-ms', values['delay-ms']);
+  const topicOptions = { retrySeconds: plan.retrySeconds, isDelaying: delayMs !== undefined };
+  const entries = contenders.flatMap((contender) => {
+    if (contender !== streamBus) {
+      const open = (name: string): Promise<WorkQueue> => contender.openQueue(name, plan.retrySeconds);
+      return { name: contender.name, callers: 1000, open };
+    }
+    return readNumbers('batch', values.batch).map((batch) => ({
+      name: `StreamBus, sent ${batch} at a time`,
+      callers: batch * partitions,
+      open: (name: string) => openShareGroup(streamBus.bootstrap, name, topicOptions),
+    }));
+  });
+  const rows: (string | number)[][] = [];
+  for (const workers of readNumbers('workers', values.workers)) {
+    for (const { name, callers, open } of entries) {
+      const measure = async (round: string, jobs: number): Promise<number> => {
+        await using queue = await open(`drain-${rows.length}-${round}`);
+        return await measureDrain(queue, { jobs, workers, callers, delayMs, failsOnce: values['fail-once'] });
+      };
+      const leastJobs = 1000 + 100 * workers;
+      const jobs =
+        values.jobs === undefined
+          ? Math.max(leastJobs, Math.ceil((await measure('trial', leastJobs)) * plan.seconds))
+          : readNumber('jobs', values.jobs);
+      const figures: number[] = [];
+      for (let round = 0; round < rounds; round++) figures.push(await measure(String(round), jobs));
+      rows.push([name, String(workers), median(figures)]);
+    }
+  }
+  printTable('Workers empty a full queue', ['product', 'workers', 'jobs/s'], rows);
+}
+
 const titles: Readonly<Record<Load, string>> = {
   plain: 'Jobs without ids',
   ids: 'Jobs with ids',
@@ -88,7 +137,8 @@ printMachine();
 for (const contender of contenders)
   await measureThroughput(contender, { ...plan, seconds: Math.min(plan.seconds, 1) }, 'plain');
 for (const cell of cells) {
-  if (cell === 'backlog') {
+  if (cell === 'share-groups') await compareShareGroups();
+  else if (cell === 'backlog') {
     const rows: (string | number)[][] = [];
     for (const contender of contenders) {
       const { cancel, counts, serverMiB } = await measureBacklog(contender, plan, delayedJobs);

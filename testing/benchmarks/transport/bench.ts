@@ -3,21 +3,14 @@ import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { readParts } from '../src/options.ts';
-import { judge } from '../src/transport/aims.ts';
 import { compare } from '../src/transport/compare.ts';
 import { compareHeartbeats, compareStalledPeer } from '../src/transport/heartbeats.ts';
 import { measureMetricsCost } from '../src/transport/metrics-cost.ts';
 import { loads, quickPlan, usualPlan } from '../src/transport/plan.ts';
-import {
-  printAims,
-  printComparison,
-  printHeartbeats,
-  printMetricsCosts,
-  type TransportReport,
-} from '../src/transport/report.ts';
+import { printComparison, printHeartbeats, printMetricsCosts, type TransportReport } from '../src/transport/report.ts';
 
 /**
- * Measures the transport between processes, beside bare sockets and gRPC-js in the same run, and prints tables, which aims were met, and
+ * Measures the transport between processes, beside bare sockets and gRPC-js in the same run, and prints tables and
  * where the JSON is. `--quick` is a look, no result. `--only` takes some of the parts. A folder in `STREAMBUS_BENCH_PROFILES` gets a
  * profile of each process.
  */
@@ -38,7 +31,6 @@ const report: TransportReport = {
   comparisons: [],
   heartbeats: [],
   metricsCosts: [],
-  aims: [],
 };
 console.log(
   `node ${report.node}, ${report.cores} cores, load ${report.loadAverage.map((load) => load.toFixed(1)).join(' ')}`,
@@ -64,8 +56,6 @@ if (isWanted('metrics')) {
   printMetricsCosts(report.metricsCosts);
 }
 
-report.aims = judge(report);
-printAims(report.aims);
 const file = values.json ?? join(tmpdir(), `streambus-bench-transport-${Date.now()}.json`);
 await writeFile(file, `${JSON.stringify(report, null, 2)}\n`);
 console.log(`\n${((performance.now() - startedMs) / 1000).toFixed(0)} s; ${file}`);

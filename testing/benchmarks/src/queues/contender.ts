@@ -15,10 +15,13 @@ export interface Contender extends AsyncDisposable {
   openQueue(name: string, retrySeconds: number): Promise<JobQueue>;
 }
 
-export interface JobQueue extends AsyncDisposable {
+export interface WorkQueue extends AsyncDisposable {
   add(data: JobData, options: { readonly id?: string; readonly delayMs?: number }): Promise<unknown>;
   /** Starts a worker. @returns a function that stops it, once the server has the results of its jobs */
   work(concurrency: number, handler: (data: JobData) => Promise<void>): Promise<() => Promise<unknown>>;
+}
+
+export interface JobQueue extends WorkQueue {
   /** @returns whether the job was cancelled */
   cancel(id: string): Promise<boolean>;
   /** Reads the counts of all states. @returns the number of delayed jobs */

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { residentBytes } from '../broker/process-usage.ts';
 import { Latencies, type LatencySummary } from '../statistics.ts';
-import type { Contender, JobData, JobQueue } from './contender.ts';
+import type { Contender, JobData, JobQueue, WorkQueue } from './contender.ts';
 
 export interface Plan {
   readonly callers: number;
@@ -101,6 +101,52 @@ export async function measureLatency(contender: Contender, plan: Plan): Promise<
   await Promise.all(adds);
   await worker.stopAfter(jobs);
   return latencies.summary();
+}
+
+export interface DrainPlan {
+  readonly jobs: number;
+  readonly workers: number;
+  /** Calls of `add` in flight while the queue is filled. */
+  readonly callers: number;
+  /** All jobs are due at the same moment, this long after the first `add`. */
+  readonly delayMs: number | undefined;
+  readonly failsOnce: boolean;
+}
+
+/**
+ * Workers with one job each empty a full queue. Timing starts when delayed jobs are due, when the workers of failing
+ * jobs start, and otherwise after a tenth of the jobs, which the workers need to join.
+ *
+ * @returns jobs per second until the server has the result of the last one
+ */
+export async function measureDrain(queue: WorkQueue, plan: DrainPlan): Promise<number> {
+  const { jobs, workers, callers, delayMs, failsOnce } = plan;
+  const dueMs = delayMs === undefined ? undefined : Date.now() + delayMs;
+  let added = 0;
+  const call = async (): Promise<void> => {
+    for (let index = added++; index < jobs; index = added++)
+      await queue.add({ index, padding }, dueMs === undefined ? {} : { delayMs: Math.max(0, dueMs - Date.now()) });
+  };
+  await Promise.all(Array.from({ length: callers }, call));
+  if (dueMs !== undefined && Date.now() > dueMs)
+    throw new Error('jobs were due before all were added: raise --delay-ms');
+  const untimedJobs = dueMs === undefined && !failsOnce ? Math.floor(jobs / 10) : 0;
+  const failed = new Set<number>();
+  const done = Promise.withResolvers<void>();
+  let startMs = dueMs ?? Date.now();
+  let finished = 0;
+  const handler = async ({ index }: JobData): Promise<void> => {
+    if (failsOnce && !failed.has(index)) {
+      failed.add(index);
+      throw new Error('the first attempt fails');
+    }
+    if (++finished === untimedJobs) startMs = Date.now();
+    if (finished === jobs) done.resolve();
+  };
+  const stops = await Promise.all(Array.from({ length: workers }, () => queue.work(1, handler)));
+  await done.promise;
+  await Promise.all(stops.map((stop) => stop()));
+  return ((jobs - untimedJobs) / (Date.now() - startMs)) * 1000;
 }
 
 export interface BacklogFigures {

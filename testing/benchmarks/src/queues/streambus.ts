@@ -3,12 +3,13 @@ import { startBrokerProcess } from '@streambus-testing/harness';
 import type { Contender, JobData } from './contender.ts';
 
 /** Starts one broker with its default settings, which sync before they acknowledge. */
-export async function startStreamBus(directory: string): Promise<Contender> {
+export async function startStreamBus(directory: string): Promise<Contender & { readonly bootstrap: string }> {
   const broker = await startBrokerProcess({ dataDir: `${directory}/streambus` });
   return {
     name: 'StreamBus',
     isDurable: true,
     pid: broker.pid,
+    bootstrap: broker.bootstrap,
     async openQueue(name, retrySeconds) {
       const cluster = connect(broker.bootstrap);
       const backoff = { initialMs: retrySeconds * 1000, maxMs: retrySeconds * 1000 };

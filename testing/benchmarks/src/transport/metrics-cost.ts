@@ -18,7 +18,7 @@ export interface MetricsCost {
 }
 
 /** On each side. */
-export const metricsReadsPerSecond = 1000;
+const metricsReadsPerSecond = 1000;
 const timedReads = 20_000;
 
 /** Measures the transport without and with reading, in turns. */

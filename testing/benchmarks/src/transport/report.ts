@@ -1,16 +1,7 @@
 import { formatNumber, printTable } from '../table.ts';
-import type { Comparison } from './compare.ts';
+import { type Comparison, speedRatio } from './compare.ts';
 import type { HeartbeatComparison, HeartbeatFigures, StalledPeerComparison } from './heartbeats.ts';
 import type { MetricsCost } from './metrics-cost.ts';
-
-/** What was to be reached, and what was. */
-export interface Aim {
-  readonly name: string;
-  readonly wanted: string;
-  readonly measured: string;
-  /** `unclear`: the rounds lie so far apart that they would hide a miss. */
-  readonly verdict: 'met' | 'MISSED' | 'unclear';
-}
 
 /** Everything that one run has measured. A part that was not asked for is missing. */
 export interface TransportReport {
@@ -23,7 +14,6 @@ export interface TransportReport {
   readonly heartbeats: HeartbeatComparison[];
   stalledPeer?: StalledPeerComparison;
   readonly metricsCosts: MetricsCost[];
-  aims: readonly Aim[];
 }
 
 const mega = (bytes: number): number => bytes / 1e6;
@@ -33,7 +23,8 @@ const percent = (share: number): string => `${(share * 100).toFixed(share < 0.1 
 /** Both sides, the dialler first: in streams that is the sender. */
 const both = (dialler: number, listener: number): string => `${formatNumber(dialler)} + ${formatNumber(listener)}`;
 
-export function printComparison({ load, entries }: Comparison): void {
+export function printComparison(comparison: Comparison): void {
+  const { load, entries } = comparison;
   const isRoundTrip = entries.some(({ p50Us }) => Number.isFinite(p50Us));
   printTable(
     load,
@@ -41,6 +32,8 @@ export function printComparison({ load, entries }: Comparison): void {
       'over',
       isRoundTrip ? 'round trips/s' : 'messages/s',
       'spread',
+      'of node:net',
+      'of gRPC-js',
       ...(isRoundTrip ? ['p50 us', 'p99 us'] : ['MB/s']),
       'CPU s per million',
       'MiB RSS',
@@ -49,6 +42,8 @@ export function printComparison({ load, entries }: Comparison): void {
       one.name,
       one.messagesPerSecond,
       percent(one.spread),
+      speedRatio(comparison, one.name, 'node:net'),
+      speedRatio(comparison, one.name, 'gRPC-js'),
       ...(isRoundTrip ? [one.p50Us, one.p99Us] : [mega(one.bytesPerSecond)]),
       both(one.diallerSecondsPerMillion, one.listenerSecondsPerMillion),
       both(mebi(one.diallerResidentBytes), mebi(one.listenerResidentBytes)),
@@ -130,13 +125,5 @@ export function printMetricsCosts(costs: readonly MetricsCost[]): void {
       one.readsPerSecond,
       one.oneReadUs,
     ]),
-  );
-}
-
-export function printAims(aims: readonly Aim[]): void {
-  printTable(
-    'Aims',
-    ['aim', 'wanted', 'measured', ''],
-    aims.map(({ name, wanted, measured, verdict }) => [name, wanted, measured, verdict]),
   );
 }

@@ -103,8 +103,8 @@ function checkErrorClasses({ directory, manifest, files }: WorkspacePackage): Vi
 
 /**
  * Libraries that are pinned because later versions are slower. `@node-rs/crc32` checks 11.8 GB/s in 1.10.7 and 1.9 GB/s
- * in 1.10.8 (Linux, x64). Upgrade it once `pnpm bench codec CRC` shows more than six times the speed of `node:zlib` with
- * 64 KiB.
+ * in 1.10.8 (Linux, x64). Upgrade it once a loop of its `crc32c` over a buffer of 64 KiB is more than six times as fast
+ * as the same loop of `crc32` from `node:zlib`.
  */
 const heldVersions: Readonly<Record<string, string>> = { '@node-rs/crc32': '1.10.7' };
 

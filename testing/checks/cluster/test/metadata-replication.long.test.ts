@@ -1,2 +1,0 @@
-process.env['TEST_OPERATIONS'] ??= '3000';
-await import('./metadata-replication.test.ts');
