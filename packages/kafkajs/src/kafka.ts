@@ -2,12 +2,15 @@ import { nodeClock } from '@streambus/runtime/node';
 import { adminEvents } from './admin/admin-events.ts';
 import type { Admin, AdminConfig } from './admin/admin-types.ts';
 import { createAdmin } from './admin/create-admin.ts';
-import { copyConsumerConfig, copyKafkaConfig, copyProducerConfig } from './arguments/copy-options.ts';
+import { checkString, invalid } from './arguments/check.ts';
+import { copyConsumerConfig, copyKafkaConfig, copyProducerConfig, copyRunConfig } from './arguments/copy-options.ts';
 import { withDefaults } from './arguments/with-defaults.ts';
 import type { RequestEvents } from './connection/observe-requests.ts';
 import { retriesOf } from './connection/retry-times.ts';
 import { Session } from './connection/session.ts';
-import { createConsumer } from './consumer/create-consumer.ts';
+import { checkOffset, checkPlace } from './consumer/check-arguments.ts';
+import { type ConsumerDependencies, ConsumerLifecycle, consumerSettings } from './consumer/consumer-lifecycle.ts';
+import { emitFetchEvent } from './consumer/fetch-events.ts';
 import { RunningMembers } from './consumer/running-members.ts';
 import { Emitter } from './events/emitter.ts';
 import { consumerEvents, producerEvents } from './events/event-names.ts';
@@ -71,4 +74,36 @@ function openSession(
   const retry = config.retry || ownRetry ? withDefaults(config.retry ?? {}, ownRetry) : undefined;
   const session = new Session({ config, retry, logger, emitter, events });
   return { session, emitter, logger, members, retry };
+}
+
+function createConsumer(dependencies: ConsumerDependencies): Consumer {
+  const { session, emitter, logger, config } = dependencies;
+  const { groupId, heartbeatInterval, sessionTimeout } = consumerSettings(config);
+  checkString(groupId, 'groupId');
+  if (heartbeatInterval >= sessionTimeout)
+    throw invalid('heartbeatInterval', heartbeatInterval, `less than sessionTimeout (${sessionTimeout})`);
+  session.onRequest = (apiName, id, duration) => {
+    if (apiName === 'Fetch') emitFetchEvent(emitter, id ?? -1, duration);
+  };
+  const lifecycle = new ConsumerLifecycle(dependencies);
+  return {
+    connect: () => lifecycle.connect(),
+    disconnect: () => lifecycle.disconnect(),
+    subscribe: (subscription) => lifecycle.subscribe(subscription),
+    stop: () => lifecycle.stop(),
+    run: async (run = {}) => lifecycle.run(copyRunConfig(run)),
+    commitOffsets: (offsets = []) => lifecycle.commitOffsets(offsets),
+    seek: (place) => {
+      checkPlace(place);
+      checkOffset(place.offset, true);
+      lifecycle.seek(place);
+    },
+    describeGroup: () => lifecycle.describeGroup(),
+    pause: (selections = []) => lifecycle.changePauses(selections, 'pause'),
+    paused: () => lifecycle.paused(),
+    resume: (selections = []) => lifecycle.changePauses(selections, 'resume'),
+    on: (name: string, listener: (event: never) => void) => emitter.on(name, listener as () => void),
+    events: consumerEvents,
+    logger: () => logger,
+  };
 }

@@ -1,19 +1,23 @@
 import {
   assert,
   type Clock,
+  inputError,
   Listeners,
   type Logger,
+  reportIfProgrammingError,
   type SocketAddress,
   silentLogger,
   type TlsCertificate,
   type TlsCredentials,
   type TlsPeer,
+  toError,
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from './api/channel.ts';
 import { listedNames } from './api/channel-places.ts';
 import { TransportError } from './api/errors.ts';
 import type { TransportMetrics } from './api/metrics.ts';
 import type { NodeId, Peer, TransportOptions } from './api/options.ts';
+import type { AnswerQuestion, Asker } from './api/question.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from './api/resolve-options.ts';
 import type {
   MessageHandler,
@@ -29,14 +33,13 @@ import { Acceptor, type Admission } from './handshake/acceptor.ts';
 import { checkCredentials } from './handshake/check-credentials.ts';
 import { checkHello } from './handshake/check-hello.ts';
 import { type DialResult, dial } from './handshake/dial.ts';
-import { respondToQuestion } from './handshake/respond-to-question.ts';
 import type { LinkSecurity } from './handshake/secure-link.ts';
 import { checkPeerCertificate } from './handshake/verify-certificate.ts';
 import { peerMetrics } from './peer/peer-metrics.ts';
 import { RemotePeer, type RemotePeerDependencies } from './peer/remote-peer.ts';
 import { RefusalLog } from './refusal-log.ts';
 import { LogLimit } from './tools/log-limit.ts';
-import { type Hello, protocolVersion, type Refusal } from './wire/hello.ts';
+import { type Hello, maxBodyBytes, protocolVersion, type Refusal } from './wire/hello.ts';
 
 /**
  * Creates a transport. It does nothing before {@link Transport.start}.
@@ -359,4 +362,23 @@ function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
 
 function refuse(reason: Refusal['reason'], detail: string): Admission {
   return { type: 'refuse', refusal: { reason, detail } };
+}
+
+/** Returns the response to a one-off request, or the reason for rejecting it. */
+async function respondToQuestion(
+  request: Uint8Array,
+  asker: Asker,
+  answer: AnswerQuestion | undefined,
+  logger: Logger,
+): Promise<Uint8Array | Refusal> {
+  if (answer === undefined) return { reason: 'unknown-node', detail: 'this node accepts no one-off requests' };
+  try {
+    const content = await answer(request, asker);
+    if (content.length <= maxBodyBytes) return content;
+    throw inputError(new RangeError(`the response has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
+  } catch (thrown) {
+    reportIfProgrammingError(thrown);
+    logger.warn({ err: toError(thrown), address: asker.address }, 'could not handle a one-off request');
+    return { reason: 'stopping', detail: 'this node cannot respond now' };
+  }
 }

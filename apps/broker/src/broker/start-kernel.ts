@@ -1,9 +1,11 @@
+import { crc32 } from 'node:zlib';
 import type { PeerHandler } from '@streambus/broker-api';
 import { ControllerContact, PendingElections } from '@streambus/cluster';
 import { type Coordinators, startCoordinators } from '@streambus/coordination';
-import { createProducerIdAllocator } from '@streambus/coordinator';
+import { createProducerIdAllocator, type ProducerIdBlockSource } from '@streambus/coordinator';
 import { type BrokerServices, ClientTelemetry, createBrokerAuthorizer, followLostBrokers } from '@streambus/handlers';
 import { createCompression } from '@streambus/kafka';
+import type { MetadataStore } from '@streambus/metadata';
 import {
   createReplicaPositions,
   createReplication,
@@ -16,9 +18,16 @@ import { createBrokerConfigs, reportSettings } from '@streambus/settings';
 import type { Listeners } from './bind-listeners.ts';
 import type { Foundation } from './foundation.ts';
 import type { Member } from './join-cluster.ts';
-import { producerIdBlocks } from './producer-ids.ts';
 import { type PartitionsDependencies, startPartitions } from './start-partitions.ts';
 import { version } from './version.ts';
+
+const blockLength = 1000;
+
+/** Apache Kafka and older StreamBus versions count producer ids from 0 and never reach this value. */
+const counterRange = 2 ** 40;
+
+/** Spreads the first ids of clusters over 2^51 values, so that every id is a safe integer. */
+const clusterSpacing = 2 ** 19;
 
 /** Everything that request handlers and services work on. */
 export interface Kernel extends BrokerServices, Omit<ServiceKernel, keyof BrokerServices> {
@@ -143,4 +152,29 @@ function startCoordination(
     { ...ports, logger: loggers.groups, store, partitions, peers, producerIds, contact, onCommitLatency },
     closers,
   );
+}
+
+interface ProducerIdOwner {
+  readonly clusterId: string;
+  readonly brokerId: number;
+}
+
+/**
+ * Allocates blocks of producer ids from a range that depends on the cluster id. A producer keeps its id when it fails
+ * over to a restored cluster or a mirror. If a new producer got the same id there, the records of one of them would be
+ * dropped as duplicates.
+ */
+function producerIdBlocks(
+  store: Pick<MetadataStore, 'allocateProducerIds'>,
+  session: { readonly incarnation: string },
+  { clusterId, brokerId }: ProducerIdOwner,
+): ProducerIdBlockSource {
+  const firstOfCluster = counterRange + crc32(clusterId) * clusterSpacing;
+  return {
+    async allocateBlock() {
+      const block = await store.allocateProducerIds({ brokerId, count: blockLength, incarnation: session.incarnation });
+      // A restore continues the counter after the highest id that was saved.
+      return { firstProducerId: firstOfCluster + (block.firstProducerId % counterRange), length: block.count };
+    },
+  };
 }

@@ -1,9 +1,7 @@
-import { createServer, type IncomingMessage } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { getRequestListener, type HttpBindings } from '@hono/node-server';
 import type { Hono } from 'hono';
-import { allowSlowResponse } from './delayed-response.ts';
-import { useOriginForm } from './origin-form.ts';
 
 /** The context that routes get with each request. */
 export interface AdminEnvironment {
@@ -72,4 +70,28 @@ export function createHttpServer(
 function dropUnusableHost({ headers }: IncomingMessage): void {
   const { host = '' } = headers;
   if (URL.parse(`http://${host}`)?.hostname !== host.replace(/:\d+$/, '').toLowerCase()) delete headers.host;
+}
+
+/**
+ * Keeps a connection open while its request is handled, which may take longer than the idle timeout. Without this, the
+ * server would close it without a response.
+ */
+function allowSlowResponse(request: IncomingMessage, response: ServerResponse): void {
+  response.on('timeout', () => {
+    const isWorking = request.complete && !response.headersSent;
+    if (!isWorking) request.socket.destroy();
+  });
+}
+
+/** Rewrites a request target in absolute form to its path. Its authority replaces the Host header (RFC 9112, section 3.2.2). */
+function useOriginForm(request: IncomingMessage): void {
+  // Avoid `URL`, which would resolve dot segments: `..` is a valid subject name.
+  const [, authority, rest = ''] = /^https?:\/\/([^/?#@]+)([/?].*)?$/i.exec(request.url ?? '') ?? [];
+  if (authority === undefined) return;
+  request.headers.host = authority;
+  // Hono reads the raw headers.
+  const { rawHeaders } = request;
+  for (let at = 0; at < rawHeaders.length; at += 2)
+    if (rawHeaders[at]?.toLowerCase() === 'host') rawHeaders[at + 1] = authority;
+  request.url = rest.startsWith('/') ? rest : `/${rest}`;
 }

@@ -41,7 +41,9 @@ import { securityHandlers } from './security/security-handlers.ts';
 import type { BrokerServices } from './services/services.ts';
 import { shareFetchHandlers } from './share-fetch/share-handlers.ts';
 import type { ShareHooks } from './share-fetch/shared-partition.ts';
-import { shareGroupHandlers } from './share-groups/share-group-handlers.ts';
+import { alterShareGroupOffsetsHandler, deleteShareGroupOffsetsHandler } from './share-groups/change-offsets.ts';
+import { describeShareGroupOffsetsHandler } from './share-groups/describe-offsets.ts';
+import { shareGroupDescribeHandler, shareGroupHeartbeatHandler } from './share-groups/membership.ts';
 import { streamsGroupDescribeHandler } from './streams-groups/describe.ts';
 import { streamsGroupHeartbeatHandler } from './streams-groups/heartbeat.ts';
 import { updateTopologyDescriptionHandler } from './streams-groups/update-description.ts';
@@ -155,4 +157,15 @@ export function createHandlers(
       audit === undefined ? withRefusals(handler, refusals, services) : withAudit(handler, audit, services);
     return withNodeZero(logged, services.store);
   });
+}
+
+/** The membership and admin handlers of share groups. The handlers that deliver records are in `share-fetch`. */
+function shareGroupHandlers(services: BrokerServices): readonly Handler[] {
+  return [
+    shareGroupHeartbeatHandler(services),
+    shareGroupDescribeHandler(services),
+    describeShareGroupOffsetsHandler(services),
+    alterShareGroupOffsetsHandler(services),
+    deleteShareGroupOffsetsHandler(services),
+  ] as unknown as readonly Handler[];
 }

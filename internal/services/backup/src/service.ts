@@ -1,9 +1,10 @@
 import { describeBackup } from '@streambus/broker-api';
 import { errorCode } from '@streambus/kafka';
+import { declareMetric, type MetricFamily, secondsPerMs } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import { defineApi, type ServiceApi, type ServiceDefinition } from '@streambus/service';
 import { nameSome } from './restoring/describe-losses.ts';
-import { backupMetrics } from './service/backup-metrics.ts';
+import type { BackupStatus } from './saving/backup-service.ts';
 import type { RemoteStorageLink } from './service/open-remote-storage.ts';
 import { remoteStorageMetrics } from './service/remote-storage-metrics.ts';
 import type { RunningBackup } from './service/start-backup.ts';
@@ -60,4 +61,40 @@ export function backup(remote?: RemoteStorageLink): ServiceDefinition<RunningBac
     },
     prepareStop: ({ service }) => service.prepareStop(),
   };
+}
+
+/** @param backup - returns undefined without a backup; the metrics have no values then */
+function backupMetrics(backup: () => BackupStatus | undefined): readonly MetricFamily[] {
+  return [
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_backup_lag_seconds',
+      help: 'Age of the oldest acknowledged record of the partitions led by this broker that is not in the backup; 0 without one.',
+      source: () => {
+        const lagMs = backup()?.lagMs;
+        return lagMs === undefined ? undefined : lagMs * secondsPerMs;
+      },
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_backup_failing',
+      help: '1 while this broker cannot write to the backup, otherwise 0. The log has the reason.',
+      source: () => {
+        const sample = backup();
+        return sample && (sample.failure === undefined ? 0 : 1);
+      },
+    }),
+    declareMetric({
+      type: 'counter',
+      name: 'streambus_backup_saved_bytes_total',
+      help: 'Bytes that this broker has written to the backup.',
+      source: () => backup()?.savedBytes,
+    }),
+    declareMetric({
+      type: 'counter',
+      name: 'streambus_backup_saved_objects_total',
+      help: 'Objects that this broker has written to the backup. Object stores charge for each.',
+      source: () => backup()?.savedObjects,
+    }),
+  ];
 }

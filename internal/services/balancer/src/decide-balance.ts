@@ -1,6 +1,5 @@
-import { BalanceBoard } from './balance-board.ts';
-import type { BalanceDecision, BalanceView } from './balance-view.ts';
-import { relieveDisks } from './relieve-disks.ts';
+import { BalanceBoard, type MovablePartition } from './balance-board.ts';
+import { type BalanceDecision, type BalanceView, partitionKey } from './balance-view.ts';
 import { replaceAbsent } from './replace-absent.ts';
 import { serveNewcomers } from './serve-newcomers.ts';
 import { spreadTraffic } from './spread-traffic.ts';
@@ -28,4 +27,34 @@ export function decideBalance(view: BalanceView): BalanceDecision {
   const served = serveNewcomers(board);
   if (view.isTrafficNew) spreadTraffic(board);
   return { moves: board.moves, cancelled, served, unserved, waitsFor };
+}
+
+/** Moves partitions off disks that are almost full, the largest first, which needs the fewest moves. */
+function relieveDisks(board: BalanceBoard): void {
+  const { reports, fullPercent } = board.view;
+  for (const [from, { sizes }] of reports) {
+    const percent = board.usedPercent(from) ?? 0;
+    if (percent < fullPercent) continue;
+    const reason = `the disk of broker ${from} is ${Math.floor(percent)} % full`;
+    for (const [key] of [...sizes].sort(([, one], [, other]) => other - one)) {
+      if (!board.hasRoom) return;
+      if ((board.usedPercent(from) ?? 0) < board.roomPercent) break;
+      const moved = board.findMovable(key);
+      if (!moved?.replicas.includes(from) || board.isRecent(moved, from)) continue;
+      const to = emptiestDiskFor(board, moved, from);
+      if (to !== undefined) board.move(moved, from, to, reason);
+    }
+  }
+}
+
+function emptiestDiskFor(board: BalanceBoard, moved: MovablePartition, from: number): number | undefined {
+  const size = board.sizeOf(partitionKey(moved.topic.topicId, moved.partition), moved.replicas);
+  let best: { readonly id: number; readonly percent: number } | undefined;
+  for (const id of board.view.steady) {
+    // Processes of one machine share its disk.
+    const percent = board.sharesMachine(id, from) ? undefined : board.usedPercent(id, size);
+    if (percent === undefined || (best && percent >= best.percent)) continue;
+    if (!board.isRecent(moved, id) && board.canTake(moved, from, id)) best = { id, percent };
+  }
+  return best?.id;
 }

@@ -1,11 +1,49 @@
-import { collectDelays, manageDelayedRecords, manageSchedules, readClock } from '@streambus/broker-api';
-import { delaysTopicName, isInternalTopic } from '@streambus/kafka';
+import {
+  collectDelays,
+  delayedRecordActions,
+  manageDelayedRecords,
+  manageSchedules,
+  readClock,
+} from '@streambus/broker-api';
+import { delaysTopicName, errorCode, isInternalTopic } from '@streambus/kafka';
 import { declareMetric } from '@streambus/runtime';
-import { definePeerApi, type ServiceContext, type ServiceDefinition } from '@streambus/service';
+import {
+  defineApi,
+  definePeerApi,
+  type ServiceApi,
+  type ServiceContext,
+  type ServiceDefinition,
+} from '@streambus/service';
 import type { DelayService } from './delay-service.ts';
 import { isDelaying } from './headers/is-delaying.ts';
-import { manageDelayedRecordsApi } from './manage-delayed-records.ts';
 import { manageSchedulesApi } from './manage-schedules.ts';
+
+/** The permissions are the same as for records that are in their topic. */
+const operations = { list: 'read', deliver: 'write', delete: 'delete' } as const;
+
+/** Lists, delivers and deletes delayed records. */
+const manageDelayedRecordsApi: ServiceApi<DelayService> = defineApi({
+  api: manageDelayedRecords,
+  permissions: ['read topic', 'write topic', 'delete topic'],
+  audit: {
+    action: 'manage delayed record',
+    changesOf({ action: code, topic, queue, offset }, { errorCode, errorMessage }) {
+      const action = delayedRecordActions[code];
+      const fields = { action, topic, record: `${queue}-${offset}` };
+      return action === 'list' ? [] : [{ fields, errorCode, errorMessage }];
+    },
+  },
+  async handle(request, { allows, client, load }) {
+    const action = delayedRecordActions[request.action];
+    if (action === undefined) {
+      const errorMessage = `there is no action ${request.action}`;
+      return { errorCode: errorCode('INVALID_REQUEST'), errorMessage, records: [] };
+    }
+    if (!allows(operations[action], 'topic', request.topic))
+      return { errorCode: errorCode('TOPIC_AUTHORIZATION_FAILED'), records: [] };
+    return (await load()).records.answer(request, client.signal);
+  },
+});
 
 /** The simulator calls this before a run, in which nothing may take real time. */
 export async function loadDelayService(): Promise<(context: ServiceContext) => DelayService> {

@@ -1,9 +1,8 @@
 import { isQueue } from '@streambus/metadata';
-import { advancedClock } from '@streambus/runtime';
+import { advancedClock, declareMetric, type MetricFamily } from '@streambus/runtime';
 import type { ServiceContext, ServiceDefinition } from '@streambus/service';
 import { manageQueueApi } from './manage-queue.ts';
-import { queueMetrics } from './metrics.ts';
-import type { QueueService } from './queue-service.ts';
+import type { QueueFigures, QueueService } from './queue-service.ts';
 
 /** The simulator calls this before a run, in which nothing may take real time. */
 export async function loadQueueService(): Promise<(context: ServiceContext) => QueueService> {
@@ -37,3 +36,38 @@ export const queues: ServiceDefinition<QueueService> = {
   catchUp: (service, timeMs) => service.catchUp(timeMs),
   metrics: (service) => queueMetrics(service?.figures() ?? []),
 };
+
+function queueMetrics(queues: readonly QueueFigures[]): readonly MetricFamily[] {
+  const byKey = (of: (queue: QueueFigures) => object) => () =>
+    queues.flatMap((queue) => Object.entries(of(queue)).map(([key, value]) => ({ labels: [queue.name, key], value })));
+  return [
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs',
+      help: 'Jobs in the partitions that this broker leads, by state: waiting, active, delayed or failed.',
+      labels: ['queue', 'state'],
+      source: byKey(({ counts }) => counts),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs_oldest_waiting_seconds',
+      help: 'For how long the oldest waiting job of a queue has been due.',
+      labels: ['queue'],
+      source: () => queues.map(({ name, oldestWaitingMs }) => ({ labels: [name], value: oldestWaitingMs / 1000 })),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs_paused',
+      help: '1 if a queue is paused, otherwise 0.',
+      labels: ['queue'],
+      source: () => queues.map(({ name, isPaused }) => ({ labels: [name], value: isPaused ? 1 : 0 })),
+    }),
+    declareMetric({
+      type: 'counter',
+      name: 'streambus_job_attempts_total',
+      help: 'Attempts of jobs, by outcome: completed, retried, or failed for good.',
+      labels: ['queue', 'outcome'],
+      source: byKey(({ outcomes }) => outcomes),
+    }),
+  ];
+}

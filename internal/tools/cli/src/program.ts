@@ -1,11 +1,15 @@
 import { textForOutside } from '@streambus/metadata';
 import { manualPage, toError } from '@streambus/runtime';
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Help } from 'commander';
 import type { CliContext } from './base/context.ts';
 import { CliError, exitCodes } from './base/errors.ts';
 import { addExamples } from './options/examples.ts';
-import { helpLayout } from './options/help.ts';
 import { readKafkaActions } from './options/kafka-options.ts';
+
+/** Longer flags have a line of their own, so that descriptions fit into 80 columns. */
+const maxTermWidth = 27;
+
+const standard = new Help();
 
 /**
  * Adds the options, arguments, subcommands and action of a command, when it is used.
@@ -244,3 +248,16 @@ function report(thrown: unknown, context: CliContext): number {
   const isUsage = error.name === 'ConfigError' || (error instanceof CliError && error.code === 'CLI_USAGE');
   return isUsage ? exitCodes.usage : exitCodes.failed;
 }
+
+/** The layout of help texts. */
+const helpLayout: Partial<Help> = {
+  /** `create <TOPIC...>`, without `[options]`. */
+  subcommandTerm: (command: Command) =>
+    `${command.name()} ${command.usage().replace(/\[(options|command)\] ?/g, '')}`.trim(),
+  padWidth: (command, helper) => Math.min(maxTermWidth, standard.padWidth(command, helper)),
+  formatItem(term, width, description, helper) {
+    standard.prepareContext({ helpWidth: helper.helpWidth ?? 80 });
+    if (term.length <= width) return standard.formatItem(term, width, description, helper);
+    return `  ${term}\n${standard.formatItem('', width, description, helper)}`;
+  },
+};

@@ -12,7 +12,6 @@ import { ClusterView, type TopicView } from './cluster-view.ts';
 import { Connections, closedError, type Lane } from './connections.ts';
 import { Coordinators, type CoordinatorType } from './coordinators.ts';
 import { MetadataLoader } from './metadata-loader.ts';
-import { confirmMissing } from './missing-topics.ts';
 import { type BrokerQuery, queryBrokers } from './query-brokers.ts';
 import { type RetryDeadline, retryDeadlineFrom, retryUntilDeadline } from './retry-deadline.ts';
 import { withoutStaleIds } from './stale-topic-ids.ts';
@@ -340,4 +339,23 @@ function describeMissing(name: string, partition: number, topic: TopicView | und
   return topic === undefined
     ? `the topic ${name} does not exist`
     : `the topic ${name} has no partition ${partition}; it has ${topic.partitions.length}, from 0`;
+}
+
+/**
+ * Asks several brokers about a partition that one broker does not know. If any broker knows the partition, its metadata
+ * is applied to the view.
+ * @returns whether a majority responded and none of them knows the partition
+ */
+async function confirmMissing(
+  view: ClusterView,
+  query: BrokerQuery,
+  name: string,
+  partition: number,
+): Promise<boolean> {
+  if (query.brokers.length < 2) return true;
+  const responses = await queryBrokers(query, [name]);
+  const received = responses.filter((response) => response !== undefined);
+  const found = received.filter(({ topics }) => (topics[0]?.partitions.length ?? 0) > partition);
+  for (const response of found) view.apply(await withoutStaleIds(view, response, async () => responses));
+  return found.length === 0 && received.length > responses.length / 2;
 }

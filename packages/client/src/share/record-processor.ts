@@ -12,10 +12,12 @@ import { warnOnce } from '../options/warn-once.ts';
 import { CallbackTimeouts } from '../reading/callback-timeouts.ts';
 import { DecodedRecord, type LimitCodec } from '../reading/received-record.ts';
 import type { Subscription } from '../topics/subscription.ts';
-import { type Delivery, DeliveryAttempt } from './delivery.ts';
-import { Postponements } from './postponements.ts';
+import { type Delivery, DeliveryAttempt, keyOf } from './delivery.ts';
 import { type Processor, type ProcessorHost, ShareConsumption } from './share-consumption.ts';
 import type { WorkOptions } from './work-options.ts';
+
+/** Above this limit, the oldest records are forgotten, and their counts restart. */
+const maxRecords = 10_000;
 
 export interface RecordProcessorDependencies {
   readonly link: ClusterLink;
@@ -293,4 +295,22 @@ function archivedError(
   const what = `the record at offset ${offset} of partition ${partition} of ${topic}`;
   const message = `the group ${group} ${isCertain ? 'archives' : 'may archive'} ${what} after ${deliveryCount} deliveries (share.delivery.count.limit): ${messageOf(cause)}`;
   return new ClientError('CLIENT_ABORTED', message, { cause });
+}
+
+/** Counts the deliveries that this worker has postponed, which the broker does not report. */
+class Postponements {
+  readonly #counts = new Map<string, number>();
+
+  countOf(record: Delivery): number {
+    return this.#counts.get(keyOf(record)) ?? 0;
+  }
+
+  set(record: Delivery, count: number): void {
+    const key = keyOf(record);
+    this.#counts.delete(key);
+    this.#counts.set(key, count);
+    if (this.#counts.size <= maxRecords) return;
+    const [oldest = key] = this.#counts.keys();
+    this.#counts.delete(oldest);
+  }
 }

@@ -34,13 +34,15 @@ import type {
   SyncGroupResponse,
   TxnOffsetCommitRequest,
 } from '../api/requests.ts';
+import type { ShareStateStore } from '../api/share-state.ts';
 import type { CommittedOffset, GroupCoordinatorStatistics } from '../api/statistics.ts';
 import type { StreamsGroups } from '../api/streams-groups.ts';
+import { joinError, syncError } from '../groups/members.ts';
 import type { GroupCalls, Unserved } from '../managed/calls.ts';
 import { createConsumerGroups } from '../managed/consumer/consumer-groups.ts';
-import { noShareState } from '../managed/share/no-share-state.ts';
 import { DrivenShareGroups } from '../managed/share/share-groups.ts';
 import { createStreamsGroups } from '../managed/streams/streams-groups.ts';
+import { commitError } from '../offsets/committed-offsets.ts';
 import { markerError } from '../partition/appends.ts';
 import type { PartitionCore } from '../partition/partition-core.ts';
 import { groupPartition } from '../records/group-partition.ts';
@@ -52,13 +54,6 @@ import type { OpenCalls } from './open-calls.ts';
 import { PartitionDriver } from './partition-driver.ts';
 import { PendingResponses } from './pending-responses.ts';
 import { sumFigures } from './statistics-sum.ts';
-import {
-  unservedCommit,
-  unservedDescription,
-  unservedHeartbeat,
-  unservedJoin,
-  unservedSync,
-} from './unserved-responses.ts';
 
 /**
  * Makes a group coordinator without any loaded partition.
@@ -314,3 +309,43 @@ class DrivenGroupCoordinator implements GroupCoordinator {
 function closedError(): CoordinatorError {
   return new CoordinatorError('COORDINATOR_CLOSED', 'the group coordinator is closed');
 }
+
+/** The response to JoinGroup. */
+function unservedJoin(request: JoinGroupRequest, error: Unserved): JoinGroupResponse {
+  return joinError(request.memberId, error);
+}
+
+/**
+ * The response to SyncGroup. Older clients do not expect COORDINATOR_LOAD_IN_PROGRESS here, but they can join again.
+ */
+function unservedSync(error: Unserved): SyncGroupResponse {
+  return syncError(error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'REBALANCE_IN_PROGRESS' : error);
+}
+
+/** The response to Heartbeat. A member loses nothing by waiting while its group is loaded. */
+function unservedHeartbeat(error: Unserved): HeartbeatResponse {
+  return { error: error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'NONE' : error };
+}
+
+/** The response to OffsetCommit and TxnOffsetCommit. */
+function unservedCommit(request: OffsetCommitRequest | TxnOffsetCommitRequest, error: Unserved): OffsetCommitResponse {
+  return commitError(request, error);
+}
+
+/** The response to DescribeGroups. */
+function unservedDescription(groupId: string, error: Unserved): DescribedGroup {
+  return { error, groupId, state: '', protocolType: '', protocolData: '', members: [] };
+}
+
+async function unavailable(): Promise<never> {
+  throw new CoordinatorError('COORDINATOR_NOT_AVAILABLE', 'the deliveries of share groups are not stored here');
+}
+
+/** The fallback when no {@link ShareStateStore} is configured. */
+const noShareState: ShareStateStore = {
+  initialize: unavailable,
+  read: unavailable,
+  write: unavailable,
+  summarize: async () => undefined,
+  delete: unavailable,
+};

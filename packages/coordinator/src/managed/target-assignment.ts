@@ -2,11 +2,10 @@ import type { OffsetsRecord } from '../api/offsets-log.ts';
 import { Deadline } from '../state/deadlines.ts';
 import type { AnswerEffect, CallToken } from '../state/effects.ts';
 import type { Group, RunningAssignment, WaitingHeartbeat } from '../state/group.ts';
-import type { ManagedGroup } from '../state/managed-group.ts';
-import type { Turn } from '../state/partition-state.ts';
+import type { ManagedGroup, ManagedType } from '../state/managed-group.ts';
+import { notice, type Turn } from '../state/partition-state.ts';
 import type { PartitionsByTopic } from './assignors/assignor.ts';
 import type { Steps } from './assignors/steps.ts';
-import { noteAssignment } from './note-assignment.ts';
 
 /** Later steps may be larger than the first by this factor, because warmed-up code runs much faster. */
 const maxGrowth = 4;
@@ -145,4 +144,19 @@ export function isSameTarget(one: PartitionsByTopic, other: PartitionsByTopic): 
     if (partitions.some((partition, index) => partition !== others[index])) return false;
   }
   return true;
+}
+
+/** Counts a new target assignment, and writes it to the operator's log. */
+function noteAssignment(
+  turn: Turn,
+  group: {
+    readonly groupId: string;
+    readonly type: ManagedType;
+    readonly assignmentEpoch: number;
+    readonly memberCount: number;
+  },
+): void {
+  const { groupId, type: groupType, assignmentEpoch, memberCount: members } = group;
+  turn.state.counters.assignmentsByType[groupType]++;
+  notice(turn, { type: 'notice', event: 'assigned', groupId, groupType, assignmentEpoch, members });
 }

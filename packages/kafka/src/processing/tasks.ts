@@ -1,9 +1,16 @@
 import { assert } from '@streambus/runtime';
+import { readInt16, writeInt16, writeInt32 } from '../bytes/integers.ts';
 import type { Compression, CompressionCodec } from '../compression/compression.ts';
-import type { CompressionType } from '../compression/compression-type.ts';
-import { batchCompression } from '../records/batch-header.ts';
+import { type CompressionType, compressionTypes } from '../compression/compression-type.ts';
+import {
+  batchAttributes,
+  batchCompression,
+  batchHeaderBytes,
+  batchLengthPrefixBytes,
+  batchPlaces,
+  computeBatchCrc,
+} from '../records/batch-header.ts';
 import { inspectRecords, type RecordLimits, type RecordSummary } from '../records/inspect-records.ts';
-import { recompressBatch } from '../records/recompress-batch.ts';
 import {
   decodeRecords,
   findTimestamp,
@@ -126,4 +133,22 @@ async function loadCheck(module: string): Promise<RecordCheck> {
   const check = loaded.check ?? loaded.default?.check;
   assert(check !== undefined, () => `${module} exports the function check`);
   return check;
+}
+
+/**
+ * Replaces the compression of a batch.
+ *
+ * @param section - the decompressed records: {@link recordSection}
+ * @throws KafkaError `KAFKA_COMPRESSION_FAILED`
+ */
+function recompressBatch(batch: Uint8Array, section: Uint8Array, codec: CompressionCodec, level?: number): Uint8Array {
+  const records = codec.compress(section, level);
+  const result = new Uint8Array(batchHeaderBytes + records.length);
+  result.set(batch.subarray(0, batchHeaderBytes));
+  result.set(records, batchHeaderBytes);
+  const others = readInt16(batch, batchPlaces.attributes) & ~batchAttributes.compression;
+  writeInt16(result, batchPlaces.attributes, others | compressionTypes.indexOf(codec.type));
+  writeInt32(result, batchPlaces.length, result.length - batchLengthPrefixBytes);
+  writeInt32(result, batchPlaces.crc, computeBatchCrc(result) | 0);
+  return result;
 }

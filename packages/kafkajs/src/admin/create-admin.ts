@@ -1,7 +1,7 @@
 import { readMetadata, withRetries } from '@streambus/client/admin';
 import type { ClusterLink } from '@streambus/client/parts';
 import { checkArray } from '../arguments/check.ts';
-import { snapshot } from '../arguments/snapshot.ts';
+import { type Fields, snapshot } from '../arguments/snapshot.ts';
 import type { Session } from '../connection/session.ts';
 import { describeGroups } from '../consumer/describe-groups.ts';
 import { converting } from '../errors/convert-error.ts';
@@ -11,7 +11,6 @@ import type { Logger } from '../types/logger.ts';
 import { createAcls, deleteAcls, describeAcls } from './acls.ts';
 import { adminEvents } from './admin-events.ts';
 import type { Admin } from './admin-types.ts';
-import { argumentFields } from './argument-fields.ts';
 import { alterConfigs, describeConfigs } from './configs.ts';
 import { deleteTopicRecords } from './delete-records.ts';
 import { deleteGroups, fetchOffsets, listGroups, resetOffsets, setOffsets } from './groups.ts';
@@ -89,3 +88,44 @@ async function describeCluster(link: ClusterLink): ReturnType<Admin['describeClu
     clusterId: clusterId ?? '',
   };
 }
+
+type Argument = Parameters<Admin[Exclude<keyof Admin, 'on' | 'events'>]>[0];
+
+/** The fields in the arguments of all admin calls. */
+const argumentFields: Fields<Argument> = {
+  acl: true,
+  assignments: true,
+  configEntries: true,
+  configNames: true,
+  count: true,
+  earliest: true,
+  filters: true,
+  groupId: true,
+  host: true,
+  includeSynonyms: true,
+  name: true,
+  numPartitions: true,
+  offset: true,
+  operation: true,
+  partition: true,
+  partitionAssignment: true,
+  partitions: true,
+  permissionType: true,
+  principal: true,
+  replicaAssignment: true,
+  replicas: true,
+  replicationFactor: true,
+  resolveOffsets: true,
+  resourceName: true,
+  resourcePatternType: true,
+  resourceType: true,
+  resources: true,
+  timeout: true,
+  topic: true,
+  topicPartitions: true,
+  topics: true,
+  type: true,
+  validateOnly: true,
+  value: true,
+  waitForLeaders: true,
+};

@@ -1,11 +1,18 @@
 import { type ClientPorts, ClusterLink, nodePorts, readOptions, type TlsOptions } from '@streambus/client/parts';
-import { type Clock, type Connection, formatAddress, type SocketAddress } from '@streambus/runtime';
+import {
+  type Clock,
+  type Connection,
+  formatAddress,
+  type LogFields,
+  type Logger as RuntimeLogger,
+  type SocketAddress,
+  toError,
+} from '@streambus/runtime';
 import { connectWithSocket, nodeClock } from '@streambus/runtime/node';
 import { withDefaults } from '../arguments/with-defaults.ts';
 import { convertError, converting } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
-import { clientLogger } from '../logging/client-logger.ts';
 import type { KafkaConfig, RetryOptions } from '../types/connection.ts';
 import type { Logger } from '../types/logger.ts';
 import { BootstrapRefresher, resolveBrokers } from './bootstrap.ts';
@@ -151,4 +158,20 @@ export class Session {
 
 function tlsOf({ ssl }: KafkaConfig): TlsOptions | undefined {
   return ssl === true ? {} : ((ssl || undefined) as TlsOptions | undefined);
+}
+
+/** Forwards the log lines of `@streambus/client` to the kafkajs logger. */
+function clientLogger(logger: Logger, common: LogFields = {}): RuntimeLogger {
+  const extraOf = ({ err, ...fields }: LogFields): object => ({
+    ...common,
+    ...fields,
+    ...(err !== undefined && { error: toError(err).message }),
+  });
+  return {
+    debug: (fields, message) => logger.debug(message, extraOf(fields)),
+    info: (fields, message) => logger.info(message, extraOf(fields)),
+    warn: (fields, message) => logger.warn(message, extraOf(fields)),
+    error: (fields, message) => logger.error(message, extraOf(fields)),
+    child: (fields) => clientLogger(logger, { ...common, ...fields }),
+  };
 }

@@ -4,10 +4,11 @@ import { checkArray, invalid } from '../arguments/check.ts';
 import { withDefaults } from '../arguments/with-defaults.ts';
 import { backoffAfter } from '../connection/retry-times.ts';
 import type { Session } from '../connection/session.ts';
-import { convertError } from '../errors/convert-error.ts';
+import { convertError, converting } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
 import { consumerEvents } from '../events/event-names.ts';
+import { describeTopics } from '../topics/describe-topics.ts';
 import type { Assigner } from '../types/cluster.ts';
 import type { RetryOptions } from '../types/connection.ts';
 import type { Consumer, ConsumerConfig, ConsumerRunConfig, GroupDescription } from '../types/consumer.ts';
@@ -21,7 +22,6 @@ import { describeGroups } from './describe-groups.ts';
 import { PartitionAssigners } from './partition-assigners.ts';
 import { PausedPartitions } from './paused-partitions.ts';
 import type { RunningMembers } from './running-members.ts';
-import { Subscriptions } from './subscriptions.ts';
 
 export interface ConsumerDependencies {
   readonly session: Session;
@@ -342,4 +342,45 @@ function mayRestart(error: Error): boolean {
   for (let each: unknown = error; typeof each === 'object' && each !== null; each = Reflect.get(each, 'cause'))
     if ('retriable' in each && each.retriable === true) return true;
   return false;
+}
+
+/** The topics of a consumer. `run` sees all earlier `subscribe` calls, even those that were not awaited. */
+class Subscriptions {
+  readonly #connect: () => Promise<ClusterLink>;
+  readonly #mayCreate: boolean;
+  readonly #topics = new Map<string, boolean>();
+  readonly #pending = new Set<Promise<void>>();
+
+  constructor(connect: () => Promise<ClusterLink>, mayCreate: boolean) {
+    this.#connect = connect;
+    this.#mayCreate = mayCreate;
+  }
+
+  /** As in kafkajs, a name stays subscribed even if this rejects. @throws a kafkajs error */
+  add(topics: readonly (string | RegExp)[], fromBeginning: boolean): Promise<void> {
+    for (const topic of topics) if (typeof topic === 'string') this.#topics.set(topic, fromBeginning);
+    const loading = converting(() => this.#load(topics, fromBeginning));
+    this.#pending.add(loading);
+    return loading.finally(() => this.#pending.delete(loading));
+  }
+
+  /** @returns the `fromBeginning` flag of each topic */
+  async resolve(): Promise<ReadonlyMap<string, boolean>> {
+    await Promise.allSettled(this.#pending);
+    return new Map(this.#topics);
+  }
+
+  async #load(topics: readonly (string | RegExp)[], fromBeginning: boolean): Promise<void> {
+    const link = await this.#connect();
+    const names = topics.filter((topic) => typeof topic === 'string');
+    const patterns = topics.filter((topic) => typeof topic !== 'string');
+    const existing = patterns.length > 0 ? (await describeTopics(link, null)).topicMetadata : [];
+    for (const { topic } of existing) {
+      // Unlike `test`, `search` ignores the `lastIndex` of a global pattern.
+      if (!patterns.some((pattern) => topic.search(pattern) >= 0)) continue;
+      names.push(topic);
+      this.#topics.set(topic, fromBeginning);
+    }
+    await Promise.all(names.map((topic) => link.topic(topic, { mayCreate: this.#mayCreate })));
+  }
 }

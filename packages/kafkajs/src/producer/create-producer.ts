@@ -1,6 +1,13 @@
-import { Producer as ClientProducer, type ClusterLink, TransactionalProducer } from '@streambus/client/parts';
+import {
+  type BatchCodec,
+  Producer as ClientProducer,
+  type ClusterLink,
+  TransactionalProducer,
+} from '@streambus/client/parts';
+import { checkArray, checkString, shown } from '../arguments/check.ts';
 import { copyOffsets } from '../arguments/copy-options.ts';
 import { withDefaults } from '../arguments/with-defaults.ts';
+import { codecToSend } from '../compression/codecs.ts';
 import { retriesOf } from '../connection/retry-times.ts';
 import type { Session } from '../connection/session.ts';
 import type { RunningMembers } from '../consumer/running-members.ts';
@@ -8,21 +15,24 @@ import { KafkaJSError, KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
 import { producerEvents } from '../events/event-names.ts';
 import type { Logger } from '../types/logger.ts';
+import type { Message } from '../types/messages.ts';
 import type {
   Producer,
   ProducerBatch,
   ProducerConfig,
   ProducerRecord,
   RecordMetadata,
+  TopicMessages,
   Transaction,
 } from '../types/producer.ts';
-import { checkBatch } from './check-batch.ts';
-import { Compressor } from './compressor.ts';
+import { detachMessages } from './copy-batch.ts';
 import { MessageSender, reportingFailures } from './message-sender.ts';
 import { OpenTransaction } from './open-transaction.ts';
 import { PartitionLogs } from './partition-logs.ts';
 import { Partitioners } from './partitioners.ts';
 import { SendWindow } from './send-window.ts';
+
+const allAcks = -1;
 
 export interface ProducerDependencies {
   readonly session: Session;
@@ -227,5 +237,77 @@ class RunningProducer {
     if (this.#isDisconnecting) throw new KafkaJSNonRetriableError('cannot send during disconnect()');
     if (this.#connected === undefined) throw new KafkaJSError('the producer is not connected: call connect() first');
     return this.#connected;
+  }
+}
+
+/** Validates the arguments of `send`. @throws KafkaJSNonRetriableError that names the invalid value */
+function checkBatch({ topicMessages = [], acks = allAcks }: ProducerBatch, isIdempotent: boolean): void {
+  if (isIdempotent && acks !== allAcks)
+    throw new KafkaJSNonRetriableError(
+      `acks is ${acks}; an idempotent producer needs -1, acknowledgement by all in-sync replicas`,
+    );
+  for (const { topic, messages } of checkArray(topicMessages, 'topicMessages')) checkTopic(topic, messages);
+}
+
+function checkTopic(topic: TopicMessages['topic'], messages: TopicMessages['messages']): void {
+  checkString(topic, 'topic');
+  for (const message of checkArray(messages, `messages for the topic ${topic}`)) {
+    const problem = problemOf(message);
+    if (problem !== undefined)
+      throw new KafkaJSNonRetriableError(`a message for the topic ${topic} is invalid: ${problem}: ${shown(message)}`);
+  }
+}
+
+function problemOf(message: Message): string | undefined {
+  if (typeof message !== 'object' || message === null) return 'it must be an object such as { value }';
+  const { key, value, timestamp } = message;
+  if (value === undefined) return 'it has no value; use null for an empty value';
+  if (!isContent(value)) return 'the value must be a string, a Buffer or null';
+  if (key !== undefined && !isContent(key)) return 'the key must be a string, a Buffer or null';
+  if (timestamp !== undefined && timestamp !== null && !Number.isFinite(Number(timestamp)))
+    return 'the timestamp must be Unix time in milliseconds';
+  return undefined;
+}
+
+function isContent(value: unknown): boolean {
+  return value === null || typeof value === 'string' || value instanceof Uint8Array;
+}
+
+/** Loads the compression codec of each send, without changing their order. */
+class Compressor {
+  #type = 0;
+  #codec: BatchCodec | undefined;
+  /** Settles when the last call that waits for a codec has started. */
+  #queued: Promise<void> | undefined;
+
+  /** Calls `send` with the codec of the batch, after all earlier calls. */
+  withCodec<T>(
+    batch: ProducerBatch,
+    send: (batch: ProducerBatch, codec: BatchCodec | undefined) => Promise<T>,
+  ): Promise<T> {
+    const type = batch.compression ?? 0;
+    if (this.#queued === undefined && type === this.#type) return send(batch, this.#codec);
+    const detached = { ...batch, topicMessages: detachMessages(batch.topicMessages ?? []) };
+    const { promise, resolve, reject } = Promise.withResolvers<T>();
+    const queued = this.#switchTo(type)
+      .then(() => resolve(send(detached, this.#codec)))
+      .catch(reject)
+      .finally(() => {
+        if (this.#queued === queued) this.#queued = undefined;
+      });
+    this.#queued = queued;
+    return promise;
+  }
+
+  /** Resolves when all earlier calls have started. */
+  async drain(): Promise<void> {
+    await this.#queued;
+  }
+
+  async #switchTo(type: number): Promise<void> {
+    await this.#queued;
+    if (type === this.#type) return;
+    this.#codec = await codecToSend(type);
+    this.#type = type;
   }
 }

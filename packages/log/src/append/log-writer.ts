@@ -21,7 +21,6 @@ import { ActiveSegment, type WriteTarget } from './active-segment.ts';
 import { admitFrame } from './admit-frame.ts';
 import { BatchWrite, type BatchWriteOwner } from './batch-write.ts';
 import type { LogSyncer } from './log-syncer.ts';
-import { Mutex } from './mutex.ts';
 
 export interface LogWriterDependencies {
   readonly syncer: LogSyncer;
@@ -361,5 +360,33 @@ export class LogWriter {
     assert(error instanceof LogError, 'only a refusal of the disk rejects what waits');
     this.#state.dropWaiting(error);
     this.#events.onRejected(error);
+  }
+}
+
+/** Serves its users in order. Unlike a `SerialQueue`, it creates no promise while it is free. */
+class Mutex {
+  #isLocked = false;
+  readonly #waiting: (() => void)[] = [];
+
+  /** @returns a promise if the caller has to wait for the lock */
+  lock(): Promise<void> | undefined {
+    if (this.#isLocked) return new Promise((resolve) => this.#waiting.push(resolve));
+    this.#isLocked = true;
+    return undefined;
+  }
+
+  unlock(): void {
+    const next = this.#waiting.shift();
+    if (next === undefined) this.#isLocked = false;
+    else next();
+  }
+
+  async run<T>(task: () => Promise<T>): Promise<T> {
+    await this.lock();
+    try {
+      return await task();
+    } finally {
+      this.unlock();
+    }
   }
 }

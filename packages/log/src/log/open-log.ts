@@ -3,14 +3,13 @@ import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { createCounters } from '../context/log-counters.ts';
 import { LogDirectory } from '../context/log-directory.ts';
-import type { LogOptions } from '../context/log-options.ts';
-import { type ResolvedOptions, resolveOptions } from '../context/log-options.ts';
+import { type LogOptions, type ResolvedOptions, resolveOptions } from '../context/log-options.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import { restoreClosedLog } from '../recovery/restore-journal.ts';
 import { createLogResources, type LogResources, SharedResources } from '../resources/log-resources.ts';
+import type { LogRewrite } from '../rewrite/log-rewrite.ts';
 import type { LogDependencies, OpenedLog } from './log.ts';
 import { readOnlyDisk } from './read-only-disk.ts';
-import { ReadOnlyLog } from './read-only-log.ts';
 import { SegmentedLog } from './segmented-log.ts';
 
 /** Limits of a log that does not share resources. */
@@ -105,4 +104,45 @@ function createContext(
     counters: createCounters(),
     settings,
   };
+}
+
+/**
+ * A log opened with `readOnly`: it contains the frames that were there when it was opened, and rejects every change.
+ */
+class ReadOnlyLog extends SegmentedLog {
+  override append(): void {
+    throw this.#refusal();
+  }
+
+  override async retain(): Promise<number> {
+    throw this.#refusal();
+  }
+
+  override async truncatePrefix(): Promise<void> {
+    throw this.#refusal();
+  }
+
+  override async truncateSuffix(): Promise<number> {
+    throw this.#refusal();
+  }
+
+  override async reset(): Promise<void> {
+    throw this.#refusal();
+  }
+
+  override async rewrite(): Promise<LogRewrite | undefined> {
+    throw this.#refusal();
+  }
+
+  override async checkpoint(): Promise<void> {
+    throw this.#refusal();
+  }
+
+  override async destroy(): Promise<void> {
+    throw this.#refusal();
+  }
+
+  #refusal(): LogError {
+    return new LogError('LOG_READ_ONLY', `the log in ${this.folder} was opened with readOnly; it cannot be changed`);
+  }
 }

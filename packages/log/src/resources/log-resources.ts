@@ -1,11 +1,12 @@
-import { assert, type Disk } from '@streambus/runtime';
+import { assert, type Clock, type Disk } from '@streambus/runtime';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { BlockPool } from './block-pool.ts';
-import { DueWrites } from './due-writes.ts';
 import { FilePool } from './file-pool.ts';
 import { MemoryBudget } from './memory-budget.ts';
-import { SharedLimit } from './shared-limit.ts';
+
+/** Keeps a turn short when thousands of logs have queued frames. */
+const maxWritersPerCall = 128;
 
 export interface LogResourcesOptions {
   /** Maximum number of idle open files of all logs. The least recently used one is closed first. Default 256. */
@@ -108,5 +109,62 @@ export class SharedResources implements LogResources {
 
   get readAheadBytes(): number {
     return this.readAhead.usedBytes;
+  }
+}
+
+interface Writer {
+  start(): void;
+}
+
+/** Starts the writes of many logs with one callback at the end of the turn, instead of one for each log. */
+class DueWrites {
+  readonly #journal: LogJournal | undefined;
+  #next: { readonly clock: Clock; readonly writers: Writer[] } | undefined;
+
+  constructor(journal: LogJournal | undefined) {
+    this.#journal = journal;
+  }
+
+  add(writer: Writer, clock: Clock): void {
+    if (this.#next?.clock === clock && this.#next.writers.length < maxWritersPerCall) {
+      this.#next.writers.push(writer);
+      return;
+    }
+    const due = { clock, writers: [writer] };
+    this.#next = due;
+    clock.nextTurn(() => {
+      if (this.#next === due) this.#next = undefined;
+      const startAll = (): void => {
+        for (const one of due.writers) one.start();
+      };
+      // After a full list, more writes of this turn follow in another callback.
+      if (this.#journal === undefined || due.writers.length === maxWritersPerCall) startAll();
+      else this.#journal.collect(startAll);
+    });
+  }
+}
+
+/** A memory limit shared by several users. Reservations beyond it are refused. */
+class SharedLimit {
+  readonly #maxBytes: number;
+  #usedBytes = 0;
+
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
+
+  get usedBytes(): number {
+    return this.#usedBytes;
+  }
+
+  /** @returns whether the bytes are reserved until {@link release} */
+  reserve(bytes: number): boolean {
+    if (this.#usedBytes + bytes > this.#maxBytes) return false;
+    this.#usedBytes += bytes;
+    return true;
+  }
+
+  release(bytes: number): void {
+    this.#usedBytes -= bytes;
   }
 }

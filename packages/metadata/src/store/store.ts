@@ -1,4 +1,4 @@
-import { assert, type Clock, type Logger, type Random, silentLogger } from '@streambus/runtime';
+import { assert, type Clock, type Logger, type Random, silentLogger, type Timer } from '@streambus/runtime';
 import type { CommandAnswer, ResultOf } from '../commands/answers.ts';
 import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
 import { MetadataError } from '../errors/errors.ts';
@@ -13,7 +13,6 @@ import { CommandCall } from './command-call.ts';
 import { InflightLimit } from './inflight-limit.ts';
 import type { LeaderStatus, Proposer } from './proposer.ts';
 import { AttemptTimeout, type Persistence, PersistentCall, type Work } from './retrying-call.ts';
-import { stableLeader } from './stable-leader.ts';
 import { type MetadataStoreOptions, storeOptions } from './store-options.ts';
 
 export interface MetadataStoreDependencies {
@@ -341,4 +340,34 @@ function answerTo<Kind extends CommandKind>(command: CommandOf<Kind>, answer: Co
   const kind = answer.status === 'applied' ? answer.result.kind : command.kind;
   assert(kind === command.kind, () => `a ${command.kind} is answered as a ${kind}`);
   return answer as CommandAnswer<Kind>;
+}
+
+/**
+ * Resolves when the same node has been leader in the same term for `forMs`. Rejects with the reason if the call ends
+ * early.
+ */
+function stableLeader(proposer: Proposer, clock: Clock, forMs: number, call: CallLimit): Promise<LeaderStatus> {
+  return call.wait<LeaderStatus>({
+    begin: (resolve) => {
+      let candidate: LeaderStatus | undefined;
+      let timer: Timer | undefined;
+      const stop = (): void => {
+        timer?.cancel();
+        stopListening();
+      };
+      const consider = (status: LeaderStatus): void => {
+        if (candidate !== undefined && candidate.leaderId === status.leaderId && candidate.term === status.term) return;
+        candidate = status;
+        timer?.cancel();
+        timer = status.leaderId === undefined ? undefined : clock.setTimer(forMs, () => settle(status));
+      };
+      const settle = (status: LeaderStatus): void => {
+        stop();
+        resolve(status);
+      };
+      const stopListening = proposer.onLeaderChange(consider);
+      consider(proposer.leaderStatus());
+      return stop;
+    },
+  });
 }

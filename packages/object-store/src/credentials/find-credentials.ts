@@ -1,7 +1,6 @@
 import { defer, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { ObjectStoreError } from '../store/errors.ts';
 import type { CredentialPorts, CredentialSource, Credentials } from './credentials.ts';
-import { fromEnvironment } from './environment.ts';
 import { fromInstance } from './instance.ts';
 import { fromSharedFile, mentionsProfile, sharedFilesOf } from './shared-file.ts';
 
@@ -87,4 +86,15 @@ async function withSdk(
     timer.cancel();
     signal.removeEventListener('abort', onClose);
   }
+}
+
+/** Reads `AWS_ACCESS_KEY_ID`, `AWS_SECRET_ACCESS_KEY` and `AWS_SESSION_TOKEN`. */
+async function fromEnvironment({
+  environment,
+}: Pick<CredentialPorts, 'environment'>): Promise<Credentials | undefined> {
+  const accessKeyId = environment['AWS_ACCESS_KEY_ID'];
+  const secretAccessKey = environment['AWS_SECRET_ACCESS_KEY'];
+  const sessionToken = environment['AWS_SESSION_TOKEN'];
+  if (!accessKeyId || !secretAccessKey) return undefined;
+  return { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) };
 }

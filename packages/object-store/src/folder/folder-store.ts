@@ -4,6 +4,7 @@ import {
   type Disk,
   DiskError,
   type DiskErrorCode,
+  delay,
   makeDurableDirectory,
   parentDirectory,
   type Random,
@@ -24,8 +25,17 @@ import type {
   WriteCondition,
 } from '../store/object-store.ts';
 import { conditionFailed, isMet, partsInMemory } from '../store/writes.ts';
-import { beganMs, keyOf, lockName, nameOf, pathOf, unfinishedPath } from './key-path.ts';
-import { withLock } from './lock.ts';
+
+const retryMs = 20;
+const lockTimeoutMs = 10_000;
+
+/** Marks the names of files that are not objects. In keys, this character is escaped. */
+const ownMark = '~';
+
+/** The lock that excludes other writers where the file system has no suitable atomic operation. */
+const lockName: string = `writes${ownMark}`;
+
+const plain = /[^\w.=+@,() -]/gu;
 
 /** Longer than any write, and than any plausible clock skew. */
 const leftoverAfterMs = 24 * 3_600_000;
@@ -313,3 +323,65 @@ const codes: Partial<Record<DiskErrorCode, ObjectStoreErrorCode>> = {
   DISK_DENIED: 'STORE_DENIED',
   DISK_TOO_MANY_FILES: 'STORE_BUSY',
 };
+
+/** The path for a key. Characters that some file systems forbid are percent-encoded. */
+function pathOf(folder: string, key: string): string {
+  const names = key.split('/').map((name) => name.replace(plain, (character) => encode(character)));
+  return [folder, ...names].join('/');
+}
+
+/** The temporary name of a file while it is written. @param unique - 8 random bytes */
+function unfinishedPath(path: string, nowMs: number, unique: Uint8Array): string {
+  return `${path}.${nowMs}-${Buffer.from(unique).toString('hex')}${ownMark}`;
+}
+
+/** The creation time of a temporary file. Undefined for any other file, such as an editor's `dump.2026-03~`. */
+function beganMs(name: string): number | undefined {
+  const time = /\.(\d+)-[0-9a-f]{16}~$/.exec(name)?.[1];
+  return time === undefined ? undefined : Number(time);
+}
+
+/** Decodes a file name to a key segment. Undefined if the file is not an object. */
+function keyOf(name: string): string | undefined {
+  if (name.includes(ownMark)) return undefined;
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A key or prefix for messages. */
+function nameOf(key: string): string {
+  return key === '' ? 'all objects' : JSON.stringify(key);
+}
+
+function encode(character: string): string {
+  return Array.from(Buffer.from(character), (byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
+}
+
+/** Runs `work` under a lock that excludes other processes and other calls. The OS releases it if the process exits. */
+async function withLock<Result>(
+  path: string,
+  { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const beganMs = clock.monotonicMs();
+  for (;;) {
+    try {
+      const lock = await disk.lock(path);
+      try {
+        return await work();
+      } finally {
+        await lock.release();
+      }
+    } catch (thrown) {
+      if (!(thrown instanceof DiskError && thrown.code === 'DISK_LOCKED')) throw thrown;
+      if (clock.monotonicMs() - beganMs > lockTimeoutMs) {
+        const message = `another process has held the lock ${path} for ${lockTimeoutMs / 1000} s`;
+        throw new ObjectStoreError('STORE_BUSY', message, { retriable: true, cause: thrown });
+      }
+    }
+    await delay(clock, retryMs);
+  }
+}

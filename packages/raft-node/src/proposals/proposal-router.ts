@@ -1,8 +1,7 @@
 import { emptyBytes, logIndex, type NodeId, noNode, type Raft } from '@streambus/raft';
 import { RaftNodeError } from '../errors/errors.ts';
-import type { ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
+import type { ForwardMessage, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
-import { ForwardReceiver } from './forward-receiver.ts';
 import { ForwardSender } from './forward-sender.ts';
 import { type Appended, LeaderAppender } from './leader-appender.ts';
 import type { PendingProposal, PendingProposals } from './pending-proposals.ts';
@@ -127,4 +126,33 @@ function runsOf(batch: readonly PendingProposal[]): readonly (readonly PendingPr
     else runs.push([proposal]);
   }
   return runs;
+}
+
+interface ForwardReceiverDependencies {
+  readonly self: NodeId;
+  readonly appends: LeaderAppender;
+  readonly send: (to: NodeId, message: ForwardMessage) => void;
+  /** The error for new proposals; undefined while this node accepts them. */
+  readonly refusal: () => RaftNodeError | undefined;
+}
+
+/** The leader's side of forwarding: appends proposals of other nodes and responds with the indexes of their entries. */
+class ForwardReceiver {
+  readonly #parts: ForwardReceiverDependencies;
+
+  constructor(parts: ForwardReceiverDependencies) {
+    this.#parts = parts;
+  }
+
+  take(from: NodeId, request: ForwardRequest): void {
+    const { appends, refusal, send, self } = this.#parts;
+    const { batch } = request;
+    const appended =
+      refusal() ?? (request.type === 'change' ? appends.change(request.change) : appends.propose(request.data));
+    if (appended instanceof RaftNodeError) {
+      send(from, { type: 'refused', batch, code: appended.code, message: `node ${self}: ${appended.message}` });
+    } else {
+      send(from, { type: 'appended', batch, ...appended });
+    }
+  }
 }

@@ -22,7 +22,6 @@ import {
 } from '../types/identifiers.ts';
 import type { Message } from '../types/message.ts';
 import { isEmptySnapshot, type Snapshot } from '../types/snapshot.ts';
-import { Digest } from './digest.ts';
 
 /** The options that all nodes of a cluster share. */
 export type SharedOptions = Omit<RaftOptions, 'id' | 'applied'>;
@@ -267,5 +266,31 @@ export class MemoryNode {
     } catch (error) {
       if (!isRaftError(error, 'RAFT_CONF_CHANGE_INVALID')) throw error;
     }
+  }
+}
+
+/** FNV-1a over everything that was applied, in order. */
+class Digest {
+  value = 0x811c9dc5;
+
+  static fromBytes(bytes: Uint8Array): Digest {
+    const digest = new Digest();
+    if (bytes.length >= 4) digest.value = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
+    return digest;
+  }
+
+  toBytes(): Uint8Array {
+    const bytes = new Uint8Array(4);
+    new DataView(bytes.buffer).setUint32(0, this.value);
+    return bytes;
+  }
+
+  add(entry: Entry): void {
+    for (const part of [entry.term, entry.index, entry.type, entry.data.length]) this.#mix(part);
+    for (const byte of entry.data) this.#mix(byte);
+  }
+
+  #mix(part: number): void {
+    this.value = Math.imul(this.value ^ part, 0x01000193) >>> 0;
   }
 }

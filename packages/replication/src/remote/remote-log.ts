@@ -1,11 +1,16 @@
 import type { Log } from '@streambus/log';
 import type { Clock, Logger } from '@streambus/runtime';
 import { PartitionError } from '../errors/partition-error.ts';
+import { endOfMirror } from '../records/end-of-mirror.ts';
+import { readFrames } from '../records/read-frames.ts';
+import { readMarker } from '../records/read-marker.ts';
 import type { TimestampedOffset } from '../records/timestamps.ts';
 import type { LocalRetention, PartitionSettings } from '../settings/partition-settings.ts';
 import type { AbortedTransaction } from '../state/aborted-block.ts';
-import { findMarkers } from './find-markers.ts';
 import type { RemoteBatches, RemoteRead, RemoteRecords } from './remote-records.ts';
+
+/** Bytes read at once. */
+const readBytes = 1024 * 1024;
 
 export interface RemoteLogDependencies {
   /** Topic and partition, for messages. */
@@ -271,4 +276,28 @@ function hasSameRetention(before: PartitionSettings, now: PartitionSettings): bo
     (['deleted', 'retentionMs', 'retentionBytes'] as const).every((key) => before[key] === now[key]) &&
     (['hasStorage', 'retentionMs', 'retentionBytes'] as const).every((key) => before.local?.[key] === now.local?.[key])
   );
+}
+
+/**
+ * Finds the first marker of each producer in a log.
+ *
+ * @returns the offset of the marker if it aborts the transaction, -1 if it commits it
+ */
+async function findMarkers(
+  log: Log,
+  producerIds: ReadonlySet<number>,
+  endOffset: number,
+): Promise<ReadonlyMap<number, number>> {
+  const found = new Map<number, number>();
+  for await (const frames of readFrames(log, { fromOffset: log.startOffset, endOffset, readBytes })) {
+    for (const { bytes, firstOffset } of frames) {
+      const marker = readMarker(bytes);
+      if (marker === undefined || marker === endOfMirror) continue;
+      const { producerId, committed } = marker;
+      if (!producerIds.has(producerId) || found.has(producerId)) continue;
+      found.set(producerId, committed ? -1 : firstOffset);
+      if (found.size === producerIds.size) return found;
+    }
+  }
+  return found;
 }

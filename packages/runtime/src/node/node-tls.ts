@@ -12,12 +12,12 @@ import {
   type TlsErrorCode,
   type TlsSecureOptions,
 } from '../ports/tls.ts';
+import { describeCertificate, readCredentials } from '../ports/tls-certificates.ts';
 import { nodeClock } from './node-clock.ts';
 import { NodeConnection } from './node-connection.ts';
 import { isOfOpenSsl, reasonOf } from './node-errors.ts';
-import { type PreparedCredentials, prepareCredentials } from './node-tls-credentials.ts';
 import { peerOf } from './node-tls-peer.ts';
-import type { HandshakeHandlers } from './tls-acceptor.ts';
+import { type HandshakeHandlers, TlsAcceptor } from './tls-acceptor.ts';
 
 /** Creates a {@link Tls} with OpenSSL for connections of `createNodeNetwork`. */
 export function createNodeTls(): Tls {
@@ -132,4 +132,32 @@ function connect(socket: net.Socket, secureContext: tls.SecureContext, handlers:
     handlers.onSecure(secured);
     secured.off('error', handlers.onError);
   });
+}
+
+/** Credentials as OpenSSL contexts, created once and used for every connection. */
+interface PreparedCredentials {
+  readonly certificate: TlsCertificate;
+  /** For the client role. */
+  readonly context: tls.SecureContext;
+  /** For the server role. */
+  readonly acceptor: TlsAcceptor;
+}
+
+/** @throws TlsError `TLS_CREDENTIALS` */
+function prepareCredentials(credentials: TlsCredentials): PreparedCredentials {
+  const { chain, authorities } = readCredentials(credentials);
+  const options: tls.SecureContextOptions = {
+    cert: chain.map(String).join(''),
+    key: credentials.privateKey,
+    // With an empty list, Node would trust the system's certificate authorities.
+    ca: authorities.map(String),
+    minVersion: 'TLSv1.3',
+  };
+  try {
+    const context = tls.createSecureContext(options);
+    return { certificate: describeCertificate(chain[0]), context, acceptor: new TlsAcceptor(options) };
+  } catch (error) {
+    const cause = toError(error);
+    throw new TlsError('TLS_CREDENTIALS', `TLS credentials: ${reasonOf(cause)}`, { cause });
+  }
 }

@@ -1,19 +1,24 @@
 import type { DescFile, DescMessage } from '@bufbuild/protobuf';
+import { ExampleBudget } from '../base/example-budget.ts';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
+import { setOwn } from '../base/json.ts';
 import type { DecodeOptions, ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { ProtoComparison } from './compare.ts';
 import { type CompiledFile, compile, formatSource, serialize } from './compile.ts';
-import { decodeMessage } from './decode.ts';
+import { decodeMessage, defaultOf } from './decode.ts';
 import { encodeMessage } from './encode.ts';
-import { createMessageExample } from './example.ts';
 import { formatProto } from './format.ts';
 import { findByIndexes, indexesOf } from './message-indexes.ts';
-import { type Message, messageOf } from './model.ts';
+import { type Field, isMessage, type Message, messageOf } from './model.ts';
 import { reducedFormsOf, sortOptionStatements } from './reduced-forms.ts';
 import { checkRequiredFields } from './required-fields.ts';
 import { formatMessageTypes } from './types.ts';
 import { validateMessage } from './validate.ts';
+import { isConverted } from './well-known-values.ts';
+
+/** Deeper messages are left out, so that the example stays within the nesting limit of records. */
+const maxExampleDepth = 100;
 
 /** Selects the message type of a record. */
 export interface MessageOptions {
@@ -157,4 +162,37 @@ function recordFileOf({ proto, file, registry }: CompiledFile): DescFile {
   const isEmpty = [messageType, enumType, service, extension].every(({ length }) => length === 0);
   const isWrapper = isEmpty && dependency.length === 1 && publicDependency.length === 1;
   return (isWrapper ? registry.getFile(dependency[0] as string) : undefined) ?? file;
+}
+
+/** Creates a value with all fields of a message except recursive ones. @throws SchemaError if it is too large */
+function createMessageExample(message: Message): unknown {
+  return createMessage(message, new ExampleBudget(), new Set());
+}
+
+function createMessage(message: Message, budget: ExampleBudget, open: Set<Message>): unknown {
+  budget.spend();
+  if (isConverted(message)) return defaultOf(message);
+  open.add(message);
+  const value: Record<string, unknown> = {};
+  const oneofs = new Set<string>();
+  for (const field of message.fields) {
+    const { type, oneof } = field;
+    const isRepeating = isMessage(type) && (open.has(type) || open.size >= maxExampleDepth);
+    if (isRepeating || (oneof !== undefined && oneofs.has(oneof))) continue;
+    if (oneof !== undefined) oneofs.add(oneof);
+    setOwn(value, field.name, createField(field, budget, open));
+  }
+  open.delete(message);
+  return value;
+}
+
+function createField({ type, label, keyType }: Field, budget: ExampleBudget, open: Set<Message>): unknown {
+  const value = isMessage(type) ? createMessage(type, budget, open) : createSingle(type);
+  budget.spend();
+  if (keyType !== undefined) return { [keyType === 'string' ? 'key' : keyType === 'bool' ? 'true' : '1']: value };
+  return label === 'repeated' ? [value] : value;
+}
+
+function createSingle(type: Exclude<Field['type'], Message>): unknown {
+  return typeof type === 'object' ? type.numbers.keys().next().value : defaultOf(type);
 }

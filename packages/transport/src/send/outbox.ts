@@ -3,7 +3,6 @@ import { type ChannelPlace, placeChannels } from '../api/channel-places.ts';
 import type { SendDropCause } from '../api/reasons.ts';
 import { maxChunkBytes } from '../wire/frame.ts';
 import { type ChannelLoad, ChannelSender } from './channel-sender.ts';
-import { SenderRing } from './sender-ring.ts';
 import type { WriteBatch } from './write-batch.ts';
 
 /** Bytes of `normal` for each byte of `bulk` while both have messages. */
@@ -137,5 +136,41 @@ export class Outbox {
   #ringOf(priority: ChannelPriority): SenderRing {
     const senders = this.senders.filter(({ channel }) => channel.priority === priority);
     return new SenderRing(senders, this.#loads[priority]);
+  }
+}
+
+/** Round robin between the channels of one priority. Each writes about one full chunk per turn. */
+class SenderRing {
+  readonly #senders: readonly ChannelSender[];
+  readonly #load: ChannelLoad;
+  #at = 0;
+  #turnLeftBytes = maxChunkBytes;
+
+  /** @param load - the totals of these channels */
+  constructor(senders: readonly ChannelSender[], load: ChannelLoad) {
+    this.#senders = senders;
+    this.#load = load;
+  }
+
+  /** The channel whose turn it is; undefined when all are empty. */
+  current(): ChannelSender | undefined {
+    if (this.#load.queuedMessages === 0) return undefined;
+    for (let step = 0; step < this.#senders.length; step++) {
+      const sender = this.#senders[this.#at] as ChannelSender;
+      if (sender.queuedMessages > 0) return sender;
+      this.#pass();
+    }
+    return undefined;
+  }
+
+  /** The current channel has written this many bytes. */
+  account(bytes: number): void {
+    this.#turnLeftBytes -= bytes;
+    if (this.#turnLeftBytes <= 0 && this.#senders[this.#at]?.holdsCarrier !== true) this.#pass();
+  }
+
+  #pass(): void {
+    this.#at = (this.#at + 1) % this.#senders.length;
+    this.#turnLeftBytes = maxChunkBytes;
   }
 }

@@ -4,9 +4,11 @@ import {
   type StoredCredentials,
   watchCredentials,
 } from '@streambus/certificates';
-import { assert, type Closers, readWholeFile } from '@streambus/runtime';
+import { assert, type Clock, type Closers, type Logger, readWholeFile, type Timer } from '@streambus/runtime';
 import { type BrokerPorts, type ListenerTls, storesOf } from '@streambus/settings';
-import { warnBeforeExpiry } from './expiry-warnings.ts';
+
+const dayMs = 24 * 60 * 60 * 1000;
+const warnBeforeMs = 30 * dayMs;
 
 /** Ports for the certificates of listeners. */
 export interface CertificatePorts extends Pick<BrokerPorts, 'clock' | 'disk' | 'files' | 'logger'> {
@@ -57,4 +59,32 @@ export async function watchCertificate(
   closers.add(() => watch.close());
   closers.add(warnBeforeExpiry(listener, () => facts, { clock, logger }));
   return watch.current;
+}
+
+/** Warns once a day about a certificate that expires within 30 days. @returns a function that stops the warnings */
+function warnBeforeExpiry(
+  listener: string,
+  current: () => CertificateFacts,
+  { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
+): () => void {
+  let timer: Timer | undefined;
+  const look = (): void => {
+    timer = clock.setTimer(dayMs, look);
+    const { subject, validUntilMs } = current();
+    const leftMs = validUntilMs - clock.wallTimeMs();
+    if (leftMs > warnBeforeMs) return;
+    const fields = { listener, subject, validUntil: new Date(validUntilMs).toISOString() };
+    if (leftMs > 0)
+      logger.warn(
+        fields,
+        `the certificate of listener ${listener} expires in ${Math.floor(leftMs / dayMs)} days; replace its file`,
+      );
+    else
+      logger.error(
+        fields,
+        `the certificate of listener ${listener} has expired, and clients refuse it; replace its file`,
+      );
+  };
+  look();
+  return () => timer?.cancel();
 }

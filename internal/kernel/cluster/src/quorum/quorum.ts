@@ -1,4 +1,4 @@
-import type { PeerRpc } from '@streambus/broker-api';
+import { BrokerError, type PeerRpc } from '@streambus/broker-api';
 import { createMetadataLogStateMachine, createMetadataProposer } from '@streambus/codec';
 import {
   type BrokerEndpoint,
@@ -10,20 +10,24 @@ import {
   createRaftChannels,
   createRaftNode,
   type RaftNode,
+  RaftNodeError,
   type RaftNodeListener,
   type RaftNodeObserver,
 } from '@streambus/raft-node';
-import type { Closers } from '@streambus/runtime';
-import { defer } from '@streambus/runtime';
-import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
-import { limits } from '@streambus/settings';
+import { type Closers, defer, manualPage, toError } from '@streambus/runtime';
+import {
+  type BrokerConfig,
+  type BrokerPorts,
+  formatSocketAddress,
+  limits,
+  type PeerAddress,
+} from '@streambus/settings';
 import { type AnyChannel, createTransport, type Transport } from '@streambus/transport';
-import type { DataFolder } from '../data-folder/data-folder.ts';
+import type { DataFolder, FolderIdentity } from '../data-folder/data-folder.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { ClusterMembership, type ClusterMembershipOptions } from '../membership/cluster-membership.ts';
 import { endpointsOf, type PeerListener, peerListenerOf } from '../membership/peer-listener.ts';
 import { followCredentials, type PeerSecurity, transportTls } from '../membership/peer-security.ts';
-import { explainLostMetadata } from './lost-metadata.ts';
 import { QuorumWatch } from './quorum-watch.ts';
 import { startTransport } from './start-transport.ts';
 
@@ -213,3 +217,32 @@ function createPeerTransport(
     },
   );
 }
+
+/** The broker whose metadata is lost. */
+interface MetadataOwner {
+  readonly config: Pick<BrokerConfig, 'dataDir' | 'nodeId'>;
+  readonly identity: Pick<FolderIdentity, 'clusterId'>;
+  /** Known addresses of all brokers. */
+  readonly peers: readonly PeerAddress[];
+}
+
+/**
+ * Adds the steps to recover to the error of a node whose metadata is lost, damaged, or older than the state that it acknowledged. Returns other
+ * errors unchanged.
+ */
+function explainLostMetadata(thrown: unknown, { config, identity, peers }: MetadataOwner): Error {
+  const error = toError(thrown);
+  const isLost = error instanceof RaftNodeError && lostCodes.includes(error.code);
+  if (!isLost) return error;
+  const { dataDir, nodeId } = config;
+  const loss = `broker ${nodeId} has lost metadata of cluster ${identity.clusterId} in ${dataDir}/raft, and must not vote without it: ${error.message}`;
+  const other = peers.find(({ id }) => id !== nodeId);
+  const remedy =
+    other === undefined
+      ? `Restore ${dataDir} from a backup that was made while the broker was stopped, or start a new cluster with an empty data.dir`
+      : `To copy everything from the other brokers, run "streambus cluster add ${nodeId} --bootstrap HOST:PORT" with the Kafka address of a running broker, ` +
+        `then start broker ${nodeId} with an empty data.dir and --join ${formatSocketAddress(other.address)} instead of --peers. That requires a majority of the brokers; without one, see ${manualPage('troubleshooting')}`;
+  return new BrokerError('BROKER_METADATA_LOST', `${loss}. ${remedy}`, { cause: error });
+}
+
+const lostCodes: readonly string[] = ['RAFT_NODE_IDENTITY_MISSING', 'RAFT_NODE_STORAGE_DAMAGED'];

@@ -1,8 +1,8 @@
-import { apis } from '@streambus/kafka';
+import { type Api, apis, errorCode } from '@streambus/kafka';
 import type { Handler } from '@streambus/server';
-import { loadLater } from '../services/load-later.ts';
 import type { BrokerServices } from '../services/services.ts';
-import { saslAuthenticateHandler, saslHandshakeHandler } from './without-login.ts';
+
+const noLogins = 'this listener does not use authentication: connect without SASL';
 
 /** Handlers of the APIs for ACLs, credentials, delegation tokens and authentication. */
 export function securityHandlers(services: BrokerServices): readonly Handler[] {
@@ -26,4 +26,29 @@ export function securityHandlers(services: BrokerServices): readonly Handler[] {
     saslHandshakeHandler,
     saslAuthenticateHandler,
   ] as unknown as readonly Handler[];
+}
+
+/** Handles SaslHandshake on listeners without SASL. On SASL listeners, the server handles it itself. */
+const saslHandshakeHandler: Handler<typeof apis.saslHandshake> = {
+  api: apis.saslHandshake,
+  handle: () => ({ errorCode: errorCode('ILLEGAL_SASL_STATE'), mechanisms: [] }),
+};
+
+/** Handles SaslAuthenticate on listeners without SASL. */
+const saslAuthenticateHandler: Handler<typeof apis.saslAuthenticate> = {
+  api: apis.saslAuthenticate,
+  handle: () => ({ errorCode: errorCode('ILLEGAL_SASL_STATE'), errorMessage: noLogins, authBytes: new Uint8Array() }),
+};
+
+/** A handler for requests that most brokers never get. Its code is loaded with the first request. */
+function loadLater<A extends Api>(api: A, load: () => Promise<Handler<A>>): Handler<A> {
+  let loading: Promise<Handler<A>> | undefined;
+  const loaded = (): Promise<Handler<A>> => {
+    loading ??= load().catch((thrown: unknown) => {
+      loading = undefined;
+      throw thrown;
+    });
+    return loading;
+  };
+  return { api, handle: async (request, context) => (await loaded()).handle(request, context) };
 }

@@ -5,8 +5,7 @@ import type { RequestContext } from '@streambus/server';
 import { storeChange } from './acknowledge.ts';
 import type { ShareServices } from './share-services.ts';
 import { partitionKey, type SessionPartition, type ShareSession } from './share-sessions.ts';
-import type { SharedPartition } from './shared-partition.ts';
-import { waitForRecords } from './wait-for-records.ts';
+import type { SharedPartition, WaitingFetch } from './shared-partition.ts';
 
 /** The meanings of `shareAcquireMode`. */
 export const modes: readonly ('batches' | 'records')[] = ['batches', 'records'];
@@ -244,4 +243,27 @@ function findPartition(
   if (topic === undefined) return 'UNKNOWN_TOPIC_ID';
   if (!authorizer.allows(context, 'read', 'topic', topic)) return 'TOPIC_AUTHORIZATION_FAILED';
   return sharePartitions.find({ groupId, topicId, partition }, topic);
+}
+
+/** Resolves when a partition may have records for this fetch, the timeout expires, or a signal is aborted. */
+function waitForRecords(
+  partitions: readonly SharedPartition[],
+  { clock, continuations }: Pick<ShareServices, 'clock' | 'continuations'>,
+  timeoutMs: number,
+  signals: readonly AbortSignal[],
+): Promise<void> {
+  if (signals.some(({ aborted }) => aborted)) return Promise.resolve();
+  return new Promise((resolve) => {
+    const fetch: WaitingFetch = {
+      wake() {
+        timer.cancel();
+        for (const partition of partitions) partition.stopWaiting(fetch);
+        for (const signal of signals) signal.removeEventListener('abort', fetch.wake);
+        continuations.add(resolve);
+      },
+    };
+    const timer = clock.setTimer(timeoutMs, fetch.wake);
+    for (const signal of signals) signal.addEventListener('abort', fetch.wake, { once: true });
+    for (const partition of partitions) partition.wait(fetch);
+  });
 }

@@ -1,11 +1,9 @@
 import type { PeerHandler } from '@streambus/broker-api';
-import { apis } from '@streambus/kafka';
+import { apis, errorCode, offsetsTopicName } from '@streambus/kafka';
 import type { Handler } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
-import { addOffsetsToTxnHandler } from './add-offsets.ts';
 import { addPartitionsForBroker, addPartitionsToTxnHandler } from './add-partitions.ts';
 import { describeTransactionsHandler, listTransactionsHandler } from './describe-transactions.ts';
-import { endTxnHandler } from './end-transaction.ts';
 import { initProducerIdHandler } from './init-producer-id.ts';
 import { writeMarkersOfBroker, writeTxnMarkersHandler } from './write-markers.ts';
 
@@ -35,4 +33,43 @@ export function transactionPeerHandlers(
     handle: (_from, request) => writeMarkersOfBroker(services, request),
   };
   return [addPartitions, markers] as unknown as readonly PeerHandler[];
+}
+
+/** Adds the committed offsets of a group to a transaction: the partition of the offsets topic in which they are stored. */
+function addOffsetsToTxnHandler({
+  authorizer,
+  coordinator,
+  transactions,
+}: Pick<BrokerServices, 'authorizer' | 'coordinator' | 'transactions'>): Handler<typeof apis.addOffsetsToTxn> {
+  return {
+    api: apis.addOffsetsToTxn,
+    async handle({ groupId, ...transaction }, context) {
+      if (!authorizer.allows(context, 'write', 'transactionalId', transaction.transactionalId))
+        return { throttleTimeMs: 0, errorCode: errorCode('TRANSACTIONAL_ID_AUTHORIZATION_FAILED') };
+      if (!authorizer.allows(context, 'read', 'group', groupId))
+        return { throttleTimeMs: 0, errorCode: errorCode('GROUP_AUTHORIZATION_FAILED') };
+      const { apiVersion, signal } = context;
+      const partitions = [{ topic: offsetsTopicName, partitionIndex: coordinator.partitionFor(groupId) }];
+      const request = { ...transaction, partitions, verifyOnly: false, apiVersion };
+      const { error } = await transactions.addPartitions(request, { signal });
+      return { throttleTimeMs: 0, errorCode: errorCode(error) };
+    },
+  };
+}
+
+/** Commits or aborts a transaction. */
+function endTxnHandler({
+  authorizer,
+  transactions,
+}: Pick<BrokerServices, 'authorizer' | 'transactions'>): Handler<typeof apis.endTxn> {
+  return {
+    api: apis.endTxn,
+    async handle(request, context) {
+      if (!authorizer.allows(context, 'write', 'transactionalId', request.transactionalId))
+        return { throttleTimeMs: 0, errorCode: errorCode('TRANSACTIONAL_ID_AUTHORIZATION_FAILED') };
+      const { apiVersion, signal } = context;
+      const { error, ...producer } = await transactions.endTransaction({ ...request, apiVersion }, { signal });
+      return { throttleTimeMs: 0, errorCode: errorCode(error), ...producer };
+    },
+  };
 }

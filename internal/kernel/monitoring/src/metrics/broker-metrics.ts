@@ -13,10 +13,10 @@ import {
   declareMetric,
   type Histogram,
   type MetricFamily,
+  secondsPerMs,
   syncDurationBoundsMs,
 } from '@streambus/runtime';
 import { createServerMetrics, type ServerMetrics } from '@streambus/server';
-import { type CertificateMeters, createCertificateMeters } from './certificates.ts';
 import { createRaftMeters, type RaftMeters } from './raft-meters.ts';
 import { createTransactionMeters, type TransactionMeters } from './transactions.ts';
 
@@ -77,6 +77,29 @@ export function createBrokerMetrics(): BrokerMetrics {
       ...transactions.families,
       ...cleaner.families,
       ...certificates.families,
+    ],
+  };
+}
+
+/** The expiry of the certificates in use. */
+interface CertificateMeters {
+  /** @param listener - such as `peer` */
+  use(listener: string, validUntilMs: number): void;
+  readonly families: readonly MetricFamily[];
+}
+
+function createCertificateMeters(): CertificateMeters {
+  const expiries = new Map<string, number>();
+  return {
+    use: (listener, validUntilMs) => void expiries.set(listener, validUntilMs),
+    families: [
+      declareMetric({
+        type: 'gauge',
+        name: 'streambus_certificate_expiry_timestamp_seconds',
+        help: 'When the certificate of a listener expires, as Unix time in seconds.',
+        labels: ['listener'],
+        source: () => Array.from(expiries, ([listener, ms]) => ({ labels: [listener], value: ms * secondsPerMs })),
+      }),
     ],
   };
 }

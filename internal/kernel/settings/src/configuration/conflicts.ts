@@ -1,11 +1,11 @@
 import type { BrokerConfig } from '../registry/broker-config.ts';
+import { propertyOf } from '../registry/config-key.ts';
+import { groupSettingsOf } from '../registry/group-settings.ts';
 import { formatPeerAddress } from '../values/peer-address.ts';
 import { formatSocketAddress, isWildcard } from '../values/socket-address.ts';
 import type { ConfigProblem } from './errors.ts';
-import { findGroupConflicts } from './group-conflicts.ts';
 import { findListenerConflicts } from './listener-conflicts.ts';
 import { clientListenersOf, peerAdvertiseOf } from './listeners.ts';
-import { findLoginConflicts } from './login-conflicts.ts';
 
 /** Values that are valid individually and not together: violations of the invariants 2 to 9 of {@link BrokerConfig}. */
 export function findConflicts(config: BrokerConfig): readonly ConfigProblem[] {
@@ -112,4 +112,38 @@ function findAddressConflicts(config: BrokerConfig): readonly string[] {
     );
   }
   return conflicts;
+}
+
+/** Violations of invariant 9 of {@link BrokerConfig}. */
+function findGroupConflicts(config: BrokerConfig): readonly string[] {
+  const outside = groupSettingsOf(config).flatMap(({ brokerKey, defaultValue, isAllowed, allowed }) =>
+    brokerKey === undefined || isAllowed(defaultValue)
+      ? []
+      : [`${brokerKey}=${defaultValue} is outside of the range for groups; allowed: ${allowed}`],
+  );
+  const tooShort = (['consumer', 'share', 'streams'] as const).flatMap((protocol) => {
+    const [interval, timeout] = [
+      `group.${protocol}.heartbeat.interval.ms`,
+      `group.${protocol}.session.timeout.ms`,
+    ] as const;
+    const [intervalMs, timeoutMs] = [config[propertyOf(interval)], config[propertyOf(timeout)]];
+    if (Number(intervalMs) < Number(timeoutMs)) return [];
+    return [`${timeout}=${timeoutMs} is not longer than ${interval}=${intervalMs}; allowed: more than that`];
+  });
+  return [...outside, ...tooShort];
+}
+
+/** An incompletely validated token would be worse than no token. */
+function findLoginConflicts(config: BrokerConfig): readonly string[] {
+  if (!config.saslEnabledMechanisms.includes('OAUTHBEARER')) return [];
+  const required = {
+    'sasl.oauthbearer.jwks.endpoint.url': config.saslOauthbearerJwksEndpointUrl,
+    'sasl.oauthbearer.expected.issuer': config.saslOauthbearerExpectedIssuer,
+    'sasl.oauthbearer.expected.audience': config.saslOauthbearerExpectedAudience,
+  };
+  const missing = Object.entries(required).flatMap(([key, value]) => (value === undefined ? [key] : []));
+  if (missing.length === 0) return [];
+  return [
+    `sasl.enabled.mechanisms has OAUTHBEARER, and ${missing.join(', ')} is not set; allowed: OAUTHBEARER with the keys, issuer and audience of its tokens`,
+  ];
 }

@@ -1,4 +1,4 @@
-import { type ErrorName, encodeRecordBatch } from '@streambus/kafka';
+import { decodeRecords, type ErrorName, encodeRecordBatch, type RecordInput } from '@streambus/kafka';
 import {
   Backoff,
   type Clock,
@@ -9,6 +9,8 @@ import {
   type Random,
   reportIfProgrammingError,
 } from '@streambus/runtime';
+import { deduplicateHeader, deduplicateTimeHeader } from '../headers/deduplication.ts';
+import { delayHeader, deliverAtHeader } from '../headers/due-time.ts';
 import {
   deliveryRecord,
   type StoredDelivery,
@@ -17,8 +19,9 @@ import {
   waitingRecord,
 } from '../records/stored-records.ts';
 import { withinBytes } from '../records/within-bytes.ts';
-import { deliveredRecord } from './delivered-record.ts';
 import { type QueueLog, RefusedAppend } from './queue-log.ts';
+
+const ownHeaders = [delayHeader, deliverAtHeader, deduplicateHeader, deduplicateTimeHeader];
 
 /** The maximum records and bytes of one delivery. A single record may exceed the byte limit. */
 const maxRecords = 1000;
@@ -289,4 +292,18 @@ export class Outbox {
       return logged?.kind === 'waiting' && logged.record !== null ? [{ loggedAt: offset, record: logged.record }] : [];
     });
   }
+}
+
+/**
+ * Builds the record to deliver. It carries its due time, but no relative delay or deduplication id, which would apply
+ * again if the record were copied to another topic.
+ */
+function deliveredRecord({ batch, dueMs }: Pick<WaitingRecord, 'batch' | 'dueMs'>): RecordInput {
+  const [record] = decodeRecords(batch);
+  const headers = (record?.headers ?? []).filter(({ key }) => !ownHeaders.includes(key));
+  return {
+    key: record?.key ?? null,
+    value: record?.value ?? null,
+    headers: [...headers, { key: deliverAtHeader, value: String(dueMs) }],
+  };
 }

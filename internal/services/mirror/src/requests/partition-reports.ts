@@ -6,15 +6,14 @@ import {
   readMirrorSettings,
   writeMirrorSettings,
 } from '@streambus/broker-api';
-import { errorCode, type RequestOf } from '@streambus/kafka';
-import type { Topic } from '@streambus/metadata';
-import type { Partition } from '@streambus/replication';
+import { batchBaseOffset, errorCode, type RequestOf } from '@streambus/kafka';
+import { copiedOffsetsOf, isBeforeTruncation, type Topic } from '@streambus/metadata';
+import { type Partition, PartitionError } from '@streambus/replication';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
 import { divergedProblem } from '../copying/divergence-check.ts';
 import { PartitionNotes } from '../copying/partition-notes.ts';
 import { readDefinition } from '../definition/mirror-definition.ts';
 import type { DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
-import { checkTruncationPoint } from '../returning/check-truncation-point.ts';
 import { discountMarkers } from '../returning/only-markers.ts';
 import type { RunningMirror } from '../running/running-mirror.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
@@ -218,3 +217,40 @@ export class PartitionReports {
 
 export const nameOf = ({ topic, partition }: Pick<DescribedPartition, 'topic' | 'partition'>): string =>
   `${topic}-${partition}`;
+
+/**
+ * Fails a partition whose failback would truncate it inside a batch. Mirrors copy whole batches, so this log was
+ * rewritten since, for example after a restore. The truncation would replace the batch with an empty one, and the
+ * comparison of the last batch could no longer notice that the logs differ.
+ *
+ * @returns undefined until the high watermark has reached the truncation point
+ */
+async function checkTruncationPoint(
+  described: DescribedPartition,
+  { name, configs }: Topic,
+  partition: Partition,
+): Promise<DescribedPartition | undefined> {
+  if (described.state !== 'returning' || !isBeforeTruncation(configs)) return described;
+  const { partition: index, logStartOffset, highWatermark, logEndOffset } = partition;
+  const offset = copiedOffsetsOf(configs)?.ends[index] ?? logEndOffset;
+  // The high watermark is never inside a batch.
+  if (offset < logStartOffset || offset >= logEndOffset || offset === highWatermark) return described;
+  if (offset > highWatermark) return undefined;
+  const fail = (problem: string): DescribedPartition => ({
+    ...described,
+    state: 'failed',
+    problem: `${name} ${problem} (save what only this cluster has, and delete the topic here to copy it again)`,
+  });
+  try {
+    const [batch] = (await partition.read({ fromOffset: offset, maxBytes: 1, minOneBatch: true })).chunks;
+    if (batch === undefined) return undefined;
+    const firstOffset = batchBaseOffset(batch);
+    if (firstOffset >= offset) return described;
+    return fail(
+      `has other records than the source cluster, in partition ${index} from offset ${firstOffset} or earlier`,
+    );
+  } catch (thrown) {
+    if (!(thrown instanceof PartitionError)) throw thrown;
+    return fail(`cannot be read in partition ${index} at offset ${offset}: ${thrown.message}`);
+  }
+}

@@ -2,15 +2,17 @@ import { type AcquiredRecords, type DeliverySettings, isolatedFromCrashes } from
 import type { AcquireLimits, SharedPartition, WaitingFetch } from '@streambus/handlers';
 import type { ErrorName } from '@streambus/kafka';
 import type { Clock, Timer } from '@streambus/runtime';
+import type { JobBatch } from '../log/job-batch.ts';
 import { toJobBatch } from '../log/log-reader.ts';
 import type { JobChange, LogListener, QueueLog } from '../log/queue-log.ts';
 import { changeTypes } from '../log/state-batch.ts';
 import { rowStates } from '../table/job-rows.ts';
 import { type JobTable, rowFlags } from '../table/job-table.ts';
-import { BatchCache, maxCachedBytes } from './batch-cache.ts';
 import { Leases } from './leases.ts';
 import type { QueueSettings } from './queue-settings.ts';
 import type { RateLimiter } from './rate-limiter.ts';
+
+const maxCachedBytes: number = 8 * 1024 * 1024;
 
 /** The number of delayed jobs that become waiting in one turn of the event loop. */
 const maxPromotedJobs = 2000;
@@ -315,5 +317,37 @@ export class Dispatcher implements SharedPartition, LogListener {
       this.#timerAtMs = Number.POSITIVE_INFINITY;
       this.refresh();
     });
+  }
+}
+
+/** The batches with the jobs that workers get next, by base offset. The one that was added first is evicted first. */
+class BatchCache {
+  readonly #batches = new Map<number, JobBatch>();
+  #bytes = 0;
+
+  get(baseOffset: number): JobBatch | undefined {
+    return this.#batches.get(baseOffset);
+  }
+
+  add(batch: JobBatch): void {
+    this.#delete(batch.baseOffset);
+    if (this.#bytes + batch.sizeBytes > maxCachedBytes) {
+      for (const baseOffset of this.#batches.keys()) {
+        this.#delete(baseOffset);
+        if (this.#bytes + batch.sizeBytes <= 0.75 * maxCachedBytes) break;
+      }
+    }
+    this.#batches.set(batch.baseOffset, batch);
+    this.#bytes += batch.sizeBytes;
+  }
+
+  clear(): void {
+    this.#batches.clear();
+    this.#bytes = 0;
+  }
+
+  #delete(baseOffset: number): void {
+    this.#bytes -= this.#batches.get(baseOffset)?.sizeBytes ?? 0;
+    this.#batches.delete(baseOffset);
   }
 }

@@ -1,14 +1,22 @@
 import type { IncomingMessage } from 'node:http';
-import { ConnectionStream } from '@streambus/admin-listener';
+import { ConnectionStream, parseBasicAuth } from '@streambus/admin-listener';
 import { type AdminEnvironment, createHttpServer, type HttpServer } from '@streambus/admin-listener/http-server';
 import { formatClient } from '@streambus/cluster';
-import { assert, defer, reportIfProgrammingError } from '@streambus/runtime';
-import type { HttpClient } from '@streambus/server';
+import {
+  assert,
+  type Clock,
+  defer,
+  delay,
+  formatAddress,
+  type Logger,
+  reportIfProgrammingError,
+} from '@streambus/runtime';
+import type { Principal, SaslExchange } from '@streambus/security';
+import type { HttpClient, LoginClient, LoginService } from '@streambus/server';
 import { type Context, Hono } from 'hono';
 import { encodeInTurns, yieldIfLong } from '../base/long-text.ts';
 import type { RegistryResponse } from '../ports/request.ts';
 import { maxRegistryRequestBytes } from '../ports/schema-log.ts';
-import { authenticate } from './authenticate.ts';
 import { isKnownHost } from './known-host.ts';
 import type { RunningRegistry } from './running-registry.ts';
 import type { RegistryContext } from './schema-topic.ts';
@@ -153,4 +161,43 @@ export class RegistryHttp {
 
 function refuse(status: number, message: string, code = status): RegistryResponse {
   return { status, headers: { 'content-type': mediaType }, body: JSON.stringify({ error_code: code, message }) };
+}
+
+/**
+ * Authenticates a request like a Kafka client: names and passwords as with PLAIN, tokens as with OAUTHBEARER.
+ *
+ * @returns undefined if the request has no credentials, or wrong ones
+ */
+async function authenticate(
+  { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
+  { connection, principal, login, onLogin }: HttpClient,
+  authorization: string | undefined,
+  signal: AbortSignal,
+): Promise<Principal | undefined> {
+  if (login === undefined) return principal;
+  const { remoteAddress } = connection;
+  const exchange = startExchange(login, { remoteAddress, signal }, authorization);
+  if (exchange === undefined) return undefined;
+  const result = await exchange;
+  if (result.outcome === 'accepted') {
+    onLogin();
+    return result.principal;
+  }
+  const user = result.outcome === 'refused' ? result.user : undefined;
+  const reason = result.outcome === 'refused' ? result.reason : 'its mechanism needs several messages';
+  logger.warn({ user, client: formatAddress(remoteAddress) }, `authentication failed: ${reason}`);
+  await delay(clock, login.failureDelayMs, signal);
+  return undefined;
+}
+
+function startExchange(
+  login: LoginService,
+  client: LoginClient,
+  authorization: string | undefined,
+): ReturnType<SaslExchange['step']> | undefined {
+  const basic = parseBasicAuth(authorization);
+  if (basic !== undefined) return login.start('PLAIN', client).step(Buffer.from(`\0${basic.user}\0${basic.password}`));
+  const [, token] = /^bearer +([\w.~+/=-]+) *$/i.exec(authorization ?? '') ?? [];
+  if (token === undefined || !login.mechanisms.includes('OAUTHBEARER')) return undefined;
+  return login.start('OAUTHBEARER', client).step(Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`));
 }

@@ -3,19 +3,33 @@ import { formatClient } from '@streambus/cluster';
 import { type Compression, schemasTopicName } from '@streambus/kafka';
 import { metadataLevel } from '@streambus/metadata';
 import { assert, delay, StreamBusError } from '@streambus/runtime';
-import type { AccessClient } from '@streambus/security';
+import { type AccessClient, type Authorizer, type Operation, registryResource } from '@streambus/security';
 import { withTimeout } from '@streambus/service/tasks';
 import { Registry } from '../api/registry.ts';
 import { decodeJson, encodeJson } from '../base/long-json.ts';
-import type { RegistryCaller, RegistryRequest, RegistryResponse, ResponseDelivery } from '../ports/request.ts';
+import type {
+  RegistryCaller,
+  RegistryOperation,
+  RegistryRequest,
+  RegistryResponse,
+  ResponseDelivery,
+} from '../ports/request.ts';
 import { checkAccess } from '../routes/services.ts';
 import { contextOfTopic } from '../schema-checks/topic-context.ts';
 import type { RecordSchema } from '../schemas/record-schema.ts';
 import { contextOf } from '../state/subject-name.ts';
-import { ClientCaller } from './registry-caller.ts';
 import type { RegistryConnection } from './registry-connection.ts';
 import { createSchemaLog } from './schema-log.ts';
 import { leaderOf, type RegistryContext } from './schema-topic.ts';
+
+const operations: Readonly<Record<RegistryOperation, Operation>> = {
+  READ: 'read',
+  WRITE: 'write',
+  DELETE: 'delete',
+  DESCRIBE: 'describe',
+  DESCRIBE_CONFIGS: 'describeConfigs',
+  ALTER_CONFIGS: 'alterConfigs',
+};
 
 /** How long a request waits for a leader, such as during a failover. */
 const forwardMs = 20_000;
@@ -140,5 +154,24 @@ export class RunningRegistry {
       callPeer(peers, leader, { api: answerRegistry, version: 0 }, passed, signal),
     );
     return response === null ? undefined : ((await decodeJson(clock, response)) as RegistryResponse);
+  }
+}
+
+/** A client of the registry with its permissions. */
+class ClientCaller implements RegistryCaller {
+  readonly client: AccessClient;
+  readonly isForwarded: boolean;
+  readonly #authorizer: Authorizer;
+
+  constructor(client: AccessClient, authorizer: Authorizer, isForwarded = false) {
+    this.client = client;
+    this.isForwarded = isForwarded;
+    this.#authorizer = authorizer;
+  }
+
+  allows(operation: RegistryOperation, subject: string | undefined): boolean {
+    return subject === undefined
+      ? this.#authorizer.allows(this.client, operations[operation], 'registry', registryResource)
+      : this.#authorizer.allows(this.client, operations[operation], 'subject', subject);
   }
 }

@@ -1,6 +1,6 @@
-import { Duplex } from 'node:stream';
+import { Duplex, type Writable } from 'node:stream';
 import { readMetadata, resolveTarget } from '@streambus/client/admin';
-import { manualPage } from '@streambus/runtime';
+import { manualPage, toError } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -24,12 +24,12 @@ import { countOption, onlyOnce } from '../options/options.ts';
 import { addWriterOptions, type TextOptions, toNotation } from '../options/text-options.ts';
 import { addTopicArgument, type TopicOption, theTopic } from '../options/topic-argument.ts';
 import { stopOrClosedOutput } from '../output/stop-or-closed.ts';
+import { toTerminalBytes } from '../output/terminal-text.ts';
 import { formatOption } from '../records/format-notation.ts';
 import { formatJsonLine, formatParsedLine } from '../records/json-notation.ts';
 import { createProgress } from '../records/progress.ts';
 import type { ConsumedRecord, RecordSource } from '../records/record.ts';
 import { filterOption, type RecordFilter } from '../records/record-filter.ts';
-import { createRecordOutput, type RecordOutput } from '../records/record-output.ts';
 import { createTextWriter } from '../records/text-notation.ts';
 
 const examples = `
@@ -296,4 +296,36 @@ async function within<Value>(
   } finally {
     timer.cancel();
   }
+}
+
+/** Writes records and resolves with their size in bytes; undefined if the reader has closed the pipe. */
+type RecordOutput = (records: readonly ConsumedRecord[]) => Promise<number | undefined>;
+
+/** Files and pipes receive every byte; for a terminal, control characters are escaped. */
+function createRecordOutput(
+  stdout: Writable & { readonly isTTY?: boolean },
+  format: (record: ConsumedRecord) => Buffer,
+  stop: AbortSignal,
+): RecordOutput {
+  const isTerminal = stdout.isTTY === true;
+  return async (records) => {
+    const lines = records.map(format);
+    const bytes = Buffer.concat(isTerminal ? lines.map(toTerminalBytes) : lines);
+    const error = await written(stdout, bytes, stop);
+    if (!error) return bytes.length;
+    if ('code' in error && error.code === 'EPIPE') return undefined;
+    throw new CliError('CLI_FAILED', `cannot write to stdout: ${toError(error).message}`, { cause: error });
+  };
+}
+
+/** Resolves with the error of a write, if there is one. Rejects on a signal, because the reader may not read. */
+function written(stdout: Writable, bytes: Buffer, stop: AbortSignal): Promise<Error | null | undefined> {
+  return new Promise((resolve, reject) => {
+    const giveUp = (): void => reject(toError(stop.reason));
+    stop.addEventListener('abort', giveUp, { once: true });
+    stdout.write(bytes, (error) => {
+      stop.removeEventListener('abort', giveUp);
+      resolve(error);
+    });
+  });
 }

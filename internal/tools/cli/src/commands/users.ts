@@ -1,5 +1,14 @@
-import { type AdminTransport, deleteUser, listUsers, setPassword, type UserSummary } from '@streambus/client/admin';
-import { nodeRandom } from '@streambus/runtime/node';
+import {
+  type AdminTransport,
+  deleteUser,
+  listUsers,
+  offeredVersions,
+  requestAt,
+  setPassword,
+  type UserSummary,
+} from '@streambus/client/admin';
+import { rethrowProgrammingError, toError } from '@streambus/runtime';
+import { createNodeNetwork, nodeRandom } from '@streambus/runtime/node';
 import { type ScramMechanism, scramMechanisms } from '@streambus/security';
 import { didYouMean } from '@streambus/settings';
 import { type Command, Option } from 'commander';
@@ -8,9 +17,10 @@ import { CliError } from '../base/errors.ts';
 import { doInTurn } from '../base/in-turn.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { type ClientConnection, readConnection } from '../client/connection.ts';
+import { withClient } from '../client/exchange.ts';
+import { contactBroker } from '../client/first-contact.ts';
 import { noteOnNewUser } from '../client/logins.ts';
 import { userOf } from '../client/missing-right.ts';
-import { overOneConnection } from '../client/one-connection.ts';
 import { failAs } from '../client/refusals.ts';
 import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
@@ -173,4 +183,35 @@ function formatUsers(users: readonly UserSummary[]): string {
     [...new Set(credentials.map((credential) => credential.iterations))].join(', '),
   ]);
   return formatTable(['USER', 'MECHANISMS', 'ITERATIONS'], rows);
+}
+
+/**
+ * Sends the requests of `use` over one connection to a bootstrap broker. A command that changes its own user's
+ * credentials could not authenticate a second one.
+ *
+ * @throws CliError if the connection fails, or the error of `use`
+ */
+async function overOneConnection(
+  given: ClientConnection,
+  what: string,
+  use: (transport: AdminTransport) => Promise<void>,
+): Promise<void> {
+  const { connection, address, apiKeys } = await contactBroker(given, what);
+  const versions = offeredVersions(apiKeys);
+  const fail = (thrown: unknown): never => {
+    rethrowProgrammingError(thrown);
+    throw new CliError('CLI_FAILED', `${what}: ${toError(thrown).message}`);
+  };
+  // `withClient` would describe an error of `use` as one of the connection.
+  const [result] = await withClient(createNodeNetwork(), address, connection, (client) => {
+    const transport: AdminTransport = {
+      async call(_, api, request) {
+        const version = versions.common(api);
+        if (version === undefined) throw new CliError('CLI_FAILED', `${what}: ${address} does not support ${api.name}`);
+        return client.call(api, version, requestAt(request, version)).catch(fail);
+      },
+    };
+    return Promise.allSettled([use(transport)]);
+  }).catch(fail);
+  if (result.status === 'rejected') throw result.reason;
 }

@@ -1,4 +1,4 @@
-import { type Compression, createRecordProcessor } from '@streambus/kafka';
+import { type Compression, createRecordProcessor, encodeRecordBatch } from '@streambus/kafka';
 import type { Clock, Random } from '@streambus/runtime';
 import { formatPrincipal } from '@streambus/security';
 import { z } from 'zod';
@@ -7,13 +7,12 @@ import type { ConsoleApp, ConsoleContext } from '../http/environment.ts';
 import { readQuery } from '../http/respond.ts';
 import { defineRoute, serve } from '../http/route.ts';
 import { sendFile } from '../http/send-file.ts';
-import { decodeAvro } from '../records/decode-avro.ts';
 import type { DecodeDependencies } from '../records/decode-batches.ts';
 import type { DecodeBatch } from '../records/decoded-record.ts';
 import { produceRecord } from '../records/produce-record.ts';
 import { csv, jsonLines } from '../records/record-files.ts';
 import { saveRecords } from '../records/save-records.ts';
-import { createBatchDecoder, SchemaDecoding } from '../records/schema-decoding.ts';
+import { type BatchDecoder, createBatchDecoder, SchemaDecoding } from '../records/schema-decoding.ts';
 import { awaitRecords, searchRecords } from '../records/search-records.ts';
 import {
   avroContent,
@@ -25,6 +24,9 @@ import {
   recordSearch,
   savedRecords,
 } from '../schemas/records.ts';
+
+/** The prefix of Confluent's serializers: a zero byte and a schema id. */
+const prefix = Uint8Array.of(0, 0, 0, 0, 1);
 
 export const recordRoutes = {
   search: defineRoute({
@@ -118,4 +120,26 @@ export function addRecordRoutes(app: ConsoleApp, ports: RecordPorts): void {
 function numberOf(what: string, text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new ConsoleError(400, 'INVALID_REQUEST', `${what} is ${JSON.stringify(text.slice(0, 100))}; allowed: a number`);
+}
+
+/**
+ * Decodes Avro with a schema that is not in the registry. A schema id at the beginning is skipped.
+ *
+ * @returns JSON, or the string itself for the schema `"string"`
+ * @throws ConsoleError if the schema is invalid or does not fit
+ */
+async function decodeAvro(decoder: BatchDecoder, schema: string, content: Uint8Array): Promise<string> {
+  // Plain Avro can begin with a zero byte too, so both readings are tried.
+  const readings =
+    content[0] === 0 && content.length >= prefix.length ? [content.subarray(prefix.length), content] : [content];
+  // Wrapped as records with a schema id, the values take the same path as records with a registered schema.
+  const batch = encodeRecordBatch(
+    readings.map((bytes) => ({ value: Buffer.concat([prefix, bytes]) })),
+    { timestamp: 0 },
+  );
+  const schemas = [{ id: 1, type: 'AVRO', text: schema, references: [], subject: null } as const];
+  const decoded = await decoder(batch, { schemas, from: 0, to: readings.length });
+  const text = decoded.find(({ value }) => value?.text !== undefined)?.value?.text;
+  if (text !== undefined) return text;
+  throw new ConsoleError(400, 'INVALID_REQUEST', decoded[0]?.value?.schema.problem ?? 'the schema does not fit');
 }

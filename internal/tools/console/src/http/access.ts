@@ -1,16 +1,20 @@
 import { getConnInfo } from '@hono/node-server/conninfo';
 import { type Clock, fallbackTo, type Random, type SocketAddress } from '@streambus/runtime';
 import { type AccessClient, anonymous, formatPrincipal, type Principal } from '@streambus/security';
+import type { MiddlewareHandler } from 'hono';
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie';
 import type { ConnectCluster } from '../cluster/cluster-client.ts';
 import { login, type Session } from '../schemas/common.ts';
 import { ConsoleError } from './console-error.ts';
-import type { ConsoleApp, ConsoleContext } from './environment.ts';
-import { limitBody, maxBodyBytes, maxLoginBytes } from './limit-body.ts';
+import type { ConsoleApp, ConsoleContext, ConsoleEnvironment } from './environment.ts';
 import { type RequiredLogin, refuseOtherPages, whyLoginIsRequired } from './origin.ts';
 import { readBody } from './respond.ts';
-import { sessionCookieOf } from './session-cookie.ts';
 import { Sessions } from './sessions.ts';
+
+/** Enough for a name and a password. The limit is small because unauthenticated clients can send this request. */
+const maxLoginBytes: number = 64 * 1024;
+/** The body limit for users. The largest requests are those that produce records. */
+const maxBodyBytes: number = 16 * 1024 * 1024;
 
 /** A name and a password, and where they come from. */
 export interface ConsoleLogin {
@@ -144,4 +148,25 @@ function forwardedOf(context: ConsoleContext, { forwarded }: ConsoleAccess): For
 function addressOf(context: ConsoleContext, access: ConsoleAccess): SocketAddress {
   const { address: host = '', port = 0 } = getConnInfo(context).remote;
   return { host: forwardedOf(context, access)?.client ?? host, port };
+}
+
+/** Refuses larger bodies before they are read. */
+function limitBody(maxBytes: number): MiddlewareHandler<ConsoleEnvironment> {
+  return async (context, next) => {
+    if (context.req.header('transfer-encoding') !== undefined) {
+      throw new ConsoleError(400, 'INVALID_REQUEST', 'the body has no length; send it with the header Content-Length');
+    }
+    const length = Number(context.req.header('content-length') ?? 0);
+    if (length <= maxBytes) return next();
+    throw new ConsoleError(400, 'REQUEST_TOO_LARGE', `the body has ${length} bytes; allowed: ${maxBytes}`);
+  };
+}
+
+/**
+ * Returns the name of the cookie with the session. Browsers send the cookies of a host to all of its ports, and each console knows its own sessions only, so
+ * the name has the port that the browser uses.
+ */
+function sessionCookieOf(context: ConsoleContext): string {
+  const port = URL.parse(`http://${context.req.header('host') ?? ''}`)?.port ?? '';
+  return port === '' ? 'streambus-session' : `streambus-session-${port}`;
 }

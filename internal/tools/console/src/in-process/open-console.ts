@@ -1,12 +1,27 @@
 import type { Compression } from '@streambus/kafka';
-import { type Clock, type Disk, DiskError, type Logger, type Random, readWholeFile } from '@streambus/runtime';
-import { adminLoginOf, type BrokerConfig, hasAuthorizer } from '@streambus/settings';
+import {
+  type Clock,
+  type Disk,
+  DiskError,
+  type Logger,
+  type Random,
+  readWholeFile,
+  type SocketAddress,
+} from '@streambus/runtime';
+import {
+  adminLoginOf,
+  type BrokerConfig,
+  clientListenersOf,
+  hasAuthorizer,
+  isWildcard,
+  tlsOfListener,
+} from '@streambus/settings';
+import type { DescribeListeners } from '../api/cluster.ts';
 import type { ConnectRegistry } from '../cluster/console-registry.ts';
 import type { CheckConsoleLogin, ConsoleIdentity } from '../http/access.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import type { LocalBroker } from '../overview/local-broker.ts';
 import type { DecodeBatch } from '../records/decoded-record.ts';
-import { describeClientListeners } from './client-listeners.ts';
 import type { ClusterCalls } from './cluster-calls.ts';
 import { readForwarded } from './forwarded.ts';
 
@@ -64,4 +79,28 @@ async function readIfPresent(disk: Disk, path: string): Promise<Uint8Array | und
     if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
     throw thrown;
   }
+}
+
+/**
+ * Describes the listeners of this broker to people who connect a client.
+ *
+ * @param first - the bound address of the first listener, whose port the system may have chosen
+ */
+function describeClientListeners(config: BrokerConfig, first: SocketAddress): DescribeListeners {
+  return (requestHost, header) => {
+    const shared = config.brokerMachine === undefined ? undefined : readForwarded(header)?.listeners;
+    return clientListenersOf(config).map((listener, index) => {
+      const { name, protocol, listen, advertise } = listener;
+      const { host, port } = shared?.[name] ?? (index === 0 ? first : (advertise ?? listen));
+      return {
+        name,
+        protocol,
+        port: port || listen.port,
+        // Advertise the address that the client used.
+        host: isWildcard(host) ? requestHost : host,
+        mechanisms: protocol.startsWith('SASL_') ? [...config.saslEnabledMechanisms] : [],
+        clientCertificate: tlsOfListener(config, listener)?.clientAuth ?? 'none',
+      };
+    });
+  };
 }

@@ -1,4 +1,4 @@
-import { type BackupSummary, describeBackups } from '@streambus/backup';
+import { type BackupSummary, describeBackups, type Verification, verifyBackup } from '@streambus/backup';
 import {
   addConnectionOptions,
   type CliContext,
@@ -12,7 +12,6 @@ import { nodeRandom } from '@streambus/runtime/node';
 import type { Command } from 'commander';
 import { defineMove } from '../backup/move-command.ts';
 import { resetLocation, type StatusOptions, showStatus } from '../backup/status-commands.ts';
-import { defineVerify } from '../backup/verify-command.ts';
 
 interface FromOptions extends ResultOptions {
   readonly from: string;
@@ -101,4 +100,41 @@ function formatSummaries(summaries: readonly BackupSummary[]): string {
     (sizeBytes / 1024 / 1024).toFixed(1),
   ]);
   return formatTable(headings, rows);
+}
+
+interface VerifyOptions extends ResultOptions {
+  readonly from: string;
+  readonly cluster?: string;
+}
+
+function defineVerify(command: Command, context: CliContext): void {
+  command
+    .description('check that all objects are intact and every partition is backed up')
+    .option('--cluster <ID>', 'which cluster, if the location has several')
+    .requiredOption('--from <LOCATION>', 'the backup: s3://BUCKET/PREFIX or file:/DIRECTORY')
+    .option('--json', 'print JSON')
+    .action((options: VerifyOptions) => run(options, context));
+}
+
+async function run(options: VerifyOptions, context: CliContext): Promise<void> {
+  const { disk, clock, environment } = context;
+  const store = openObjectStore(options.from, { disk, clock, random: nodeRandom, environment });
+  try {
+    const result = await verifyBackup({ clusterId: options.cluster }, { store, clock });
+    printResult(context, options, result, formatVerification(result));
+    const { length } = result.problems;
+    if (length > 0) throw new CliError('CLI_FAILED', length === 1 ? 'found a problem' : `found ${length} problems`);
+  } finally {
+    await store.close();
+  }
+}
+
+function formatVerification({ clusterId, savedMs, completeMs, objects, sizeBytes, problems }: Verification): string {
+  const size = `${objects} objects with ${(sizeBytes / 1024 / 1024).toFixed(1)} MiB`;
+  const lines = [
+    `read ${size} of the cluster ${clusterId}, saved until ${new Date(savedMs).toISOString()}`,
+    ...problems,
+  ];
+  if (problems.length === 0) lines.push(`every partition is complete until ${new Date(completeMs).toISOString()}`);
+  return lines.map((line) => `${line}\n`).join('');
 }

@@ -1,6 +1,6 @@
-import { type CertificateAuthority, createAuthority } from '@streambus/certificates';
-import type { CliContext, ResultOptions } from '@streambus/cli';
-import { CliError, countOption, formatTable, printResult } from '@streambus/cli';
+import { X509Certificate } from 'node:crypto';
+import { type CertificateAuthority, createAuthority, type Validity } from '@streambus/certificates';
+import { type CliContext, CliError, countOption, formatTable, printResult, type ResultOptions } from '@streambus/cli';
 import { maxLocalBrokers } from '@streambus/supervisor';
 import type { Command } from 'commander';
 import {
@@ -20,7 +20,14 @@ import {
   parseClient,
 } from '../certs/holders.ts';
 import { administrator, planBrokers } from '../certs/planned-brokers.ts';
-import { authorityDays, daysUntil, endOf, validFor } from '../certs/validity.ts';
+
+const dayMs = 24 * 60 * 60 * 1000;
+
+/** Backdates certificates, so that machines with slow clocks accept them too. */
+const clockSkewMs = 60 * 60 * 1000;
+
+/** Replacing a CA touches every machine, so it is valid for longer than the certificates that it issues. */
+const authorityDays = 3650;
 
 const examples = `
 The directory has the cluster's certificate authority (CA), and a subdirectory
@@ -231,4 +238,27 @@ function hostsOf(alternativeNames: string): readonly string[] {
     if (type === 'IP Address' && host.includes(':')) return [new URL(`http://[${host}]`).hostname.slice(1, -1)];
     return host === '' ? [] : [host];
   });
+}
+
+/** The validity of a new certificate. @param endMs - the expiry of its CA, which it must not outlast */
+function validFor(days: number, nowMs: number, endMs: number = Number.POSITIVE_INFINITY): Validity {
+  return { notBefore: second(nowMs - clockSkewMs), notAfter: second(Math.min(nowMs + days * dayMs, endMs)) };
+}
+
+/** Returns the expiry time of a CA certificate. @throws CliError if it has expired */
+function endOf({ certificate }: CertificateAuthority, nowMs: number): number {
+  const { validToDate } = new X509Certificate(certificate);
+  if (validToDate.getTime() > nowMs) return validToDate.getTime();
+  const message = `the certificate authority expired at ${validToDate.toISOString()}; renew it: streambus certs renew --authority`;
+  throw new CliError('CLI_FAILED', message);
+}
+
+/** Days until a moment, rounded; negative after it. */
+function daysUntil(date: Date, nowMs: number): number {
+  return Math.round((date.getTime() - nowMs) / dayMs);
+}
+
+/** Certificates have no milliseconds. */
+function second(ms: number): Date {
+  return new Date(Math.floor(ms / 1000) * 1000);
 }

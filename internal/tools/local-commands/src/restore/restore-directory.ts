@@ -1,4 +1,4 @@
-import { type BackupSelection, type RestoreReport, restoreCluster } from '@streambus/backup';
+import { type BackupSelection, type RestoreProgress, type RestoreReport, restoreCluster } from '@streambus/backup';
 import { type CliContext, CliError } from '@streambus/cli';
 import { openDataFolder, unfinishedRestoreName } from '@streambus/cluster';
 import { findAbortedRecords, findDeliveredRecords, findLostDeliveries, holdsRecordsOf } from '@streambus/delays';
@@ -6,7 +6,9 @@ import { createCompression } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import { type Disk, DiskError, makeDurableDirectory, type Random, randomUuid, silentLogger } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
-import { showProgress } from './progress.ts';
+
+/** Shorter restores need no progress lines. */
+const everyMs = 10_000;
 
 /** The parts of the CLI context that a restore uses. */
 export interface RestoreContext extends Pick<CliContext, 'clock' | 'disk' | 'stderr'> {
@@ -106,3 +108,18 @@ async function moveInto(disk: Disk, from: string, to: string): Promise<void> {
   await disk.remove(from);
   await disk.syncDirectory(to);
 }
+
+/** Writes to stderr how far a restore has come, and how long it will take. */
+function showProgress({ clock, stderr }: Pick<CliContext, 'clock' | 'stderr'>): (now: RestoreProgress) => void {
+  const beganMs = clock.monotonicMs();
+  let shownMs = beganMs;
+  return ({ readBytes, totalBytes }) => {
+    const nowMs = clock.monotonicMs();
+    if (nowMs - shownMs < everyMs) return;
+    shownMs = nowMs;
+    const leftMinutes = Math.ceil(((totalBytes - readBytes) * (nowMs - beganMs)) / readBytes / 60_000);
+    stderr.write(`read ${toMiB(readBytes)} of ${toMiB(totalBytes)} MiB, about ${leftMinutes} min left\n`);
+  };
+}
+
+const toMiB = (bytes: number): string => (bytes / 1024 / 1024).toFixed(0);

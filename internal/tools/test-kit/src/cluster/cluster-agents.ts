@@ -1,8 +1,7 @@
 import type { TestedBrokers } from '../controls/broker-calls.ts';
 import type { BrokerAgent } from '../faults/broker-agent.ts';
 import { FaultLedger } from '../faults/fault-ledger.ts';
-import type { ProcessChannel } from '../faults/process-calls.ts';
-import { connectAgent, type RemoteAgent } from '../faults/remote-agent.ts';
+import { connectProcess, type ProcessChannel } from '../faults/process-calls.ts';
 
 interface Entry {
   readonly agent: RemoteAgent;
@@ -101,5 +100,32 @@ function forFaults({ agent, isPaused }: Entry): BrokerAgent {
     addFault: (rule) => later(agent.addFault(rule)),
     endFault: (id) => later(agent.endFault(id)),
     clearFaults: (ids) => later(agent.clearFaults(ids)),
+  };
+}
+
+/** The agent of a broker in a child process. */
+interface RemoteAgent extends BrokerAgent {
+  /** Lets the broker start, with the faults that it has been given. */
+  begin(): Promise<void>;
+}
+
+/** Connects to a process of `tested-broker.ts`. @param take - takes one use of a fault */
+function connectAgent(channel: ProcessChannel, take: (id: number) => boolean): RemoteAgent {
+  const call = connectProcess(channel, { take });
+  const invoke = async (method: string, ...parameters: readonly unknown[]): Promise<void> => {
+    await call(method, ...parameters);
+  };
+  return {
+    begin: () => invoke('begin'),
+    addFault: (rule) => invoke('addFault', rule),
+    endFault: (id) => invoke('endFault', id),
+    clearFaults: (ids) => invoke('clearFaults', ids),
+    pause: () => invoke('pause'),
+    resume: () => invoke('resume'),
+    disconnect: () => invoke('disconnect'),
+    applyRetention: (afterMs) => invoke('applyRetention', afterMs),
+    advanceTime: (durationMs) => invoke('advanceTime', durationMs),
+    catchUp: async (timeMs) => (await call('catchUp', timeMs)) === true,
+    exchange: async (request) => (await call('exchange', request)) as Uint8Array,
   };
 }

@@ -1,3 +1,4 @@
+import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apiList, type ErrorName, errorTable } from '@streambus/kafka';
 import type { Clock, Random } from '@streambus/runtime';
 import { ConfigError, didYouMean } from '@streambus/settings';
@@ -7,7 +8,6 @@ import { canName } from '../faults/request-names.ts';
 import { checkValues, refuseProblems } from '../options/start-options.ts';
 import { type FaultApiName, faultApiNames } from './api-names.ts';
 import { BrokerCalls, type TestedBrokers } from './broker-calls.ts';
-import { drainQueue } from './drain-queue.ts';
 import { expireSessions } from './expire-session.ts';
 import { moveLeader } from './move-leader.ts';
 import { checkGroup, durationRule, nameRule } from './option-rules.ts';
@@ -244,4 +244,24 @@ function requireNamed(api: string, thing: 'topic' | 'group', name: string): void
   const others = apiList.filter((each) => canName(each, thing)).map((each) => each.name);
   const allowed = faultApiNames.filter((each) => others.includes(each)).join(', ');
   refuse(`${api} names no ${thing}, such as ${JSON.stringify(name)}; those that do: ${allowed}`);
+}
+
+/** Waits until a queue has no waiting or active job. It also waits for the queue, which is created at first use. */
+async function drainQueue(calls: BrokerCalls, name: string, timeoutMs: number): Promise<void> {
+  let last: QueueDescription | undefined;
+  await calls.until(
+    timeoutMs,
+    async () => {
+      last = await describeQueue(calls.transport, name);
+      return last.counts.waiting + last.counts.active === 0 || undefined;
+    },
+    () => explain(name, last),
+  );
+}
+
+function explain(name: string, queue: QueueDescription | undefined): string {
+  if (queue === undefined) return `the queue ${name} does not exist or has no leader`;
+  const { waiting, active } = queue.counts;
+  const state = queue.isPaused ? 'is paused and ' : '';
+  return `the queue ${name} ${state}still has ${waiting} waiting and ${active} active jobs`;
 }

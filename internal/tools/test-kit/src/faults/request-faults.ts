@@ -1,6 +1,7 @@
 import {
   type Api,
   apis,
+  type ErrorName,
   errorCode,
   type FetchRequest,
   type MetadataRequest,
@@ -10,10 +11,23 @@ import {
   type ResponseInputOf,
 } from '@streambus/kafka';
 import { type Clock, type Deferred, defer, delay, type SocketAddress } from '@streambus/runtime';
-import type { Handler, RequestContext } from '@streambus/server';
-import { failedMetadata, failedResponse } from './error-response.ts';
+import { errorResponse, type Handler, type RequestContext } from '@streambus/server';
 import type { FaultRule } from './fault-rule.ts';
 import { namesIn } from './request-names.ts';
+
+/** APIs whose responses have a session-level error in addition to partition errors. */
+const withSession: ReadonlySet<Api> = new Set<Api>([apis.fetch, apis.shareFetch, apis.shareAcknowledge]);
+
+/** Session errors, after which clients start a new session. */
+const sessionErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
+  'FETCH_SESSION_ID_NOT_FOUND',
+  'FETCH_SESSION_TOPIC_ID_ERROR',
+  'INVALID_FETCH_SESSION_EPOCH',
+  'INVALID_SHARE_SESSION_EPOCH',
+  'SHARE_SESSION_LIMIT_REACHED',
+  'SHARE_SESSION_NOT_FOUND',
+  'GROUP_AUTHORIZATION_FAILED',
+]);
 
 export interface RequestFaultsDependencies {
   readonly clock: Clock;
@@ -196,4 +210,21 @@ function aborted(signal: AbortSignal): Promise<void> {
     if (signal.aborted) resolve();
     else signal.addEventListener('abort', () => resolve(), { once: true });
   });
+}
+
+/** Builds the response with which a broker refuses a request. */
+function failedResponse(api: Api, request: object, error: ErrorName): ResponseInputOf<Api> {
+  const response = errorResponse(api, request, errorCode(error));
+  // Clients read the errors of partitions only when the session has none.
+  if (withSession.has(api) && !sessionErrors.has(error)) return { ...response, errorCode: 0 };
+  return response;
+}
+
+/**
+ * Puts an error into the topics of a Metadata response. The brokers must stay, because clients forget brokers that are
+ * not listed.
+ */
+function failedMetadata(response: MetadataResponseInput, error: ErrorName): MetadataResponseInput {
+  const code = errorCode(error);
+  return { ...response, topics: response.topics.map((topic) => ({ ...topic, errorCode: code, partitions: [] })) };
 }

@@ -1,16 +1,16 @@
 import type { ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse } from '../../api/consumer-groups.ts';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { CallToken } from '../../state/effects.ts';
+import { isStorable } from '../../state/member-checks.ts';
 import { mayWait, type Turn } from '../../state/partition-state.ts';
-import { Refusal } from '../refusal.ts';
+import { invalidRequest, Refusal } from '../refusal.ts';
 import { findManaged } from '../take-over.ts';
 import { waitForAssignment } from '../target-assignment.ts';
 import { type Change, type ChangeWithResponse, nextEpoch, storeChange } from './change.ts';
-import { checkHeartbeat } from './check-heartbeat.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import { joinGroup } from './join.ts';
 import { leaveGroup } from './leave.ts';
-import type { ConsumerMember } from './member.ts';
+import { awayEpoch, type ConsumerMember } from './member.ts';
 import {
   areListed,
   listPartitions,
@@ -178,4 +178,41 @@ function isComplete(request: ConsumerGroupHeartbeatRequest): boolean {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
   const hasSubscription = subscribedTopicNames !== null || subscribedTopicRegex !== null;
   return rebalanceTimeoutMs >= 0 && hasSubscription && topicPartitions !== null;
+}
+
+/** The refusal of a request that is invalid in every group. */
+function checkHeartbeat(request: ConsumerGroupHeartbeatRequest, assignors: readonly string[]): Refusal | undefined {
+  const { groupId, memberId, memberEpoch, instanceId, rackId, serverAssignor, apiVersion } = request;
+  const mayHaveNoId = apiVersion === 0 && memberEpoch === 0;
+  if (memberId === '' && !mayHaveNoId) return invalidRequest('the member id is empty');
+  if (groupId === '') return invalidRequest('the group id is empty');
+  if (instanceId === '') return invalidRequest('the instance id is empty');
+  if (rackId === '') return invalidRequest('the rack id is empty');
+  for (const [name, text] of Object.entries({ groupId, memberId, regex: request.subscribedTopicRegex ?? '' })) {
+    if (!isStorable(text)) return invalidRequest(`${name} has more than 32767 bytes`);
+  }
+  if (memberEpoch === 0) return checkJoin(request) ?? checkAssignor(serverAssignor, assignors);
+  if (memberEpoch === awayEpoch && instanceId === null)
+    return invalidRequest(`epoch ${awayEpoch} is for members with an instance id`);
+  if (memberEpoch < awayEpoch)
+    return invalidRequest(`the member epoch is ${memberEpoch}; it must be at least ${awayEpoch}`);
+  return checkAssignor(serverAssignor, assignors);
+}
+
+function checkJoin(request: ConsumerGroupHeartbeatRequest): Refusal | undefined {
+  const { rebalanceTimeoutMs, topicPartitions, subscribedTopicNames, subscribedTopicRegex } = request;
+  if (rebalanceTimeoutMs < 0) return invalidRequest('a member that joins must have a rebalance timeout');
+  if (topicPartitions === null || topicPartitions.length > 0)
+    return invalidRequest('a member that joins must have an empty list of partitions');
+  if (subscribedTopicNames === null && subscribedTopicRegex === null)
+    return invalidRequest('a member that joins must have a subscription');
+  return undefined;
+}
+
+function checkAssignor(name: string | null, assignors: readonly string[]): Refusal | undefined {
+  if (name === null || assignors.includes(name)) return undefined;
+  return new Refusal(
+    'UNSUPPORTED_ASSIGNOR',
+    `there is no assignor ${JSON.stringify(name)}; it must be one of ${assignors.join(', ')}`,
+  );
 }

@@ -1,19 +1,22 @@
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse } from '../../api/share-groups.ts';
 import type { CallToken } from '../../state/effects.ts';
+import { isStorable } from '../../state/member-checks.ts';
 import { mayHold, mayWait, type PartitionState, type Turn } from '../../state/partition-state.ts';
 import { appendChange } from '../changes.ts';
-import { Refusal } from '../refusal.ts';
+import { invalidRequest, Refusal } from '../refusal.ts';
 import { findManaged } from '../take-over.ts';
 import { waitForAssignment } from '../target-assignment.ts';
 import { type Change, nextEpoch, removeMember } from './change.ts';
-import { checkEpoch, checkHeartbeat, leaveEpoch } from './check-heartbeat.ts';
 import { joinGroup } from './join.ts';
 import type { ShareMember } from './member.ts';
 import { listPartitions, memberRecord, startedRecord } from './records.ts';
 import { type ShareGroup, subscriptionBytes } from './share-group.ts';
 import type { ToStart } from './started-partitions.ts';
 import { allPartitions, assignMember, updateTarget } from './target-assignment.ts';
+
+/** The epoch with which a member leaves. */
+const leaveEpoch = -1;
 
 export interface HeartbeatOutcome {
   readonly response: ShareGroupHeartbeatResponse;
@@ -150,4 +153,32 @@ function updateMember(
   if (!isSame) shares.update(member, { details: next });
   if (!isSame || hasNewSubscription) records.push(memberRecord(shares, member));
   return hasNewSubscription;
+}
+
+/** The refusal of a request that is invalid in every group. */
+function checkHeartbeat(request: ShareGroupHeartbeatRequest): Refusal | undefined {
+  const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request;
+  if (memberId === '') return invalidRequest('the member id is empty');
+  if (groupId === '') return invalidRequest('the group id is empty');
+  if (rackId === '') return invalidRequest('the rack id is empty');
+  for (const [name, text] of Object.entries({ groupId, memberId, rackId: rackId ?? '' })) {
+    if (!isStorable(text)) return invalidRequest(`${name} has more than 32767 bytes`);
+  }
+  if (memberEpoch < leaveEpoch)
+    return invalidRequest(`the member epoch is ${memberEpoch}; it must be at least ${leaveEpoch}`);
+  if (memberEpoch === 0 && (subscribedTopicNames ?? []).length === 0)
+    return invalidRequest('a member that joins must subscribe to a topic');
+  return undefined;
+}
+
+/** Only a member that has missed the last response may have the previous epoch. */
+function checkEpoch(
+  { memberId, memberEpoch: present, previousMemberEpoch }: ShareMember,
+  memberEpoch: number,
+): Refusal | undefined {
+  if (memberEpoch === present || memberEpoch === previousMemberEpoch) return undefined;
+  return new Refusal(
+    'FENCED_MEMBER_EPOCH',
+    `member ${memberId} has epoch ${present}, not ${memberEpoch}; it must give up its partitions and join again`,
+  );
 }

@@ -1,4 +1,4 @@
-import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, SerialQueue, toError } from '@streambus/runtime';
 import type { CallOptions } from '../../api/call-options.ts';
 import { CoordinatorError, type GroupErrorName, groupErrorNames } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
@@ -25,7 +25,6 @@ import {
   suspendTopics,
 } from './delivery-states.ts';
 import { describeGroup, listTopics, refusedDescription, topicsOf } from './describe.ts';
-import { GroupQueues } from './group-queues.ts';
 import { handleHeartbeat, refusedHeartbeat } from './heartbeat.ts';
 import { ShareGroup } from './share-group.ts';
 import type { PartitionsOfTopics, TopicPartitions, ToStart } from './started-partitions.ts';
@@ -243,4 +242,26 @@ function keysOf(groupId: string, topics: PartitionsOfTopics): SharePartitionKey[
   return [...topics].flatMap(([topicId, { partitions }]) =>
     Array.from(partitions, (partition) => ({ groupId, topicId, partition })),
   );
+}
+
+/** Runs the tasks of each group one after the other. */
+class GroupQueues {
+  readonly #queues = new Map<string, { readonly queue: SerialQueue; tasks: number }>();
+
+  /** Whether a task of the group is running or waiting. */
+  isBusy(groupId: string): boolean {
+    return this.#queues.has(groupId);
+  }
+
+  async run<T>(groupId: string, task: () => Promise<T>): Promise<T> {
+    const entry = this.#queues.get(groupId) ?? { queue: new SerialQueue(), tasks: 0 };
+    this.#queues.set(groupId, entry);
+    entry.tasks++;
+    try {
+      return await entry.queue.run(task);
+    } finally {
+      entry.tasks--;
+      if (entry.tasks === 0) this.#queues.delete(groupId);
+    }
+  }
 }

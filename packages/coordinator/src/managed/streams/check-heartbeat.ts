@@ -3,7 +3,8 @@ import type { StreamsGroupHeartbeatRequest } from '../../api/streams-groups.ts';
 import { isStorable, isValidGroupId } from '../../state/member-checks.ts';
 import { Refusal } from '../refusal.ts';
 import { awayEpoch } from './member.ts';
-import { topologyProblem } from './topology/topology-problem.ts';
+import { undecidedRepartitionTopic } from './topology/partition-counts.ts';
+import type { Subtopology, Topology } from './topology/topology.ts';
 
 /** Validates a request without looking at the group. Returns undefined if it is valid. */
 export function checkHeartbeat(request: StreamsGroupHeartbeatRequest): Refusal | undefined {
@@ -47,4 +48,33 @@ function updateProblem(request: StreamsGroupHeartbeatRequest): string | undefine
   if (topology !== null) return 'only a member that joins can give a topology';
   const missing = [activeTasks, standbyTasks, warmupTasks].filter((tasks) => tasks === null).length;
   return missing === 0 || missing === 3 ? undefined : 'a member must give its tasks of every role, or none';
+}
+
+/** Describes what is wrong with a topology, regardless of which topics exist; undefined if it is valid. */
+function topologyProblem(topology: Topology): string | undefined {
+  const ids = new Set<string>();
+  for (const subtopology of topology.subtopologies) {
+    const { subtopologyId: id } = subtopology;
+    if (ids.has(id)) return `there are two subtopologies ${id}`;
+    ids.add(id);
+    const problem = subtopologyProblem(subtopology);
+    if (problem !== undefined) return `subtopology ${id} ${problem}`;
+  }
+  const unknown = undecidedRepartitionTopic(topology);
+  return unknown === undefined ? undefined : `cannot determine the partition count of repartition topic ${unknown}`;
+}
+
+function subtopologyProblem(subtopology: Subtopology): string | undefined {
+  const { sourceTopics, repartitionSourceTopics, stateChangelogTopics, copartitionGroups } = subtopology;
+  if (sourceTopics.length + repartitionSourceTopics.length === 0) return 'has no source topics';
+  const fixed = stateChangelogTopics.find(({ partitions }) => partitions !== 0);
+  if (fixed !== undefined)
+    return `asks for ${fixed.partitions} partitions of changelog ${fixed.name}, whose number follows from the tasks`;
+  for (const group of copartitionGroups) {
+    const isValid =
+      group.sourceTopics.every((index) => index in sourceTopics) &&
+      group.repartitionSourceTopics.every((index) => index in repartitionSourceTopics);
+    if (!isValid) return 'has a group of copartitioned topics with a topic that it does not read';
+  }
+  return undefined;
 }

@@ -1,3 +1,4 @@
+import { encodeMessage } from '@streambus/kafka';
 import type { StreamsGroupHeartbeatRequest } from '../../api/streams-groups.ts';
 import type { Group } from '../../state/group.ts';
 import { mayHold, type Turn } from '../../state/partition-state.ts';
@@ -9,7 +10,7 @@ import { createMember } from './create-member.ts';
 import { createStreamsGroup } from './create-streams-group.ts';
 import { awayEpoch, type StreamsMember } from './member.ts';
 import { currentRecord, memberRecord, memberTombstones, targetRecord, topologyRecord } from './records.ts';
-import { isSameTopology } from './same-topology.ts';
+import { streamsGroupTopologyValue } from './schemas.ts';
 import { StreamsGroup } from './streams-group.ts';
 import { type Topology, topologyBytes } from './topology/topology.ts';
 
@@ -115,4 +116,10 @@ function replaceMember(change: Change, old: StreamsMember, memberId: string): St
   records.push(...memberTombstones(streams, old.memberId));
   records.push(memberRecord(streams, member), targetRecord(streams, member), currentRecord(streams, member));
   return member;
+}
+
+/** Whether two normalized topologies are the same, with the same epoch. */
+function isSameTopology(one: Topology, other: Topology): boolean {
+  const [left, right] = [one, other].map((topology) => encodeMessage(streamsGroupTopologyValue, 0, topology));
+  return left !== undefined && right !== undefined && Buffer.compare(left, right) === 0;
 }

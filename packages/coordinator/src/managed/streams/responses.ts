@@ -2,10 +2,19 @@ import { optionalStreamsDefaults } from '../../api/group-settings.ts';
 import type { StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse } from '../../api/streams-groups.ts';
 import type { Refusal } from '../refusal.ts';
 import type { Change } from './change.ts';
-import { partitionsByEndpoint } from './endpoints.ts';
 import type { MemberDetails, StreamsMember } from './member.ts';
-import { listTasks, sameTasks, sameTasksByRole, type TasksByRole, taskRoles, tasksFrom } from './tasks/tasks.ts';
+import type { StreamsGroup } from './streams-group.ts';
+import {
+  listTasks,
+  sameTasks,
+  sameTasksByRole,
+  type Tasks,
+  type TasksByRole,
+  taskRoles,
+  tasksFrom,
+} from './tasks/tasks.ts';
 import type { GroupStatus } from './topology/configure-topology.ts';
+import { sourceTopicsOf } from './topology/topology.ts';
 
 /** Codes of the protocol, besides those of topics. */
 const statusCodes = { staleTopology: 0, shutdown: 4, assignmentDelayed: 5, missingClientTags: 6 } as const;
@@ -135,4 +144,37 @@ export function reportedTasks({
 }: StreamsGroupHeartbeatRequest): TasksByRole | undefined {
   if (activeTasks === null || standbyTasks === null || warmupTasks === null) return undefined;
   return { active: tasksFrom(activeTasks, 0), standby: tasksFrom(standbyTasks, 0), warmup: tasksFrom(warmupTasks, 0) };
+}
+
+type Endpoint = NonNullable<StreamsGroupHeartbeatResponse['partitionsByUserEndpoint']>[number];
+
+/** The partitions whose state each endpoint has, so that members can send queries there. */
+function partitionsByEndpoint(streams: StreamsGroup): Endpoint[] {
+  return [...streams.members.values()].flatMap((member) => endpointOf(streams, member));
+}
+
+function endpointOf(streams: StreamsGroup, { details, current }: StreamsMember): Endpoint[] {
+  const { userEndpoint } = details;
+  if (userEndpoint === null) return [];
+  const { active, standby, warmup } = current.assigned;
+  return [
+    {
+      userEndpoint,
+      activePartitions: partitionsOf(streams, active),
+      standbyPartitions: [...partitionsOf(streams, standby), ...partitionsOf(streams, warmup)],
+    },
+  ];
+}
+
+function partitionsOf({ topology, topics }: StreamsGroup, tasks: Tasks): Endpoint['activePartitions'] {
+  return listTasks(tasks).flatMap(({ subtopologyId, partitions }) => {
+    const subtopology = topology?.subtopologies.find((candidate) => candidate.subtopologyId === subtopologyId);
+    if (subtopology === undefined) return [];
+    return sourceTopicsOf(subtopology).flatMap((topic) => {
+      // A task reads nothing from a topic with fewer partitions.
+      const count = topics.byName(topic)?.partitionCount ?? 0;
+      const present = partitions.filter((partition) => partition < count);
+      return present.length === 0 ? [] : [{ topic, partitions: present }];
+    });
+  });
 }

@@ -2,6 +2,7 @@ import { assert } from '@streambus/runtime';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
 import type { OffsetsRecord } from '../../api/offsets-log.ts';
+import type { StreamsTopologyDescription } from '../../api/streams-groups.ts';
 import type { Deadline } from '../../state/deadlines.ts';
 import type { DeadlineEvent } from '../../state/group.ts';
 import type { CommittedTopic, ManagedGroup, OffsetsCaller } from '../../state/managed-group.ts';
@@ -14,7 +15,9 @@ import { TaskHolders } from './task-holders.ts';
 import { countTasks, type TasksByRole, taskRoles } from './tasks/tasks.ts';
 import { type ConfiguredTopology, configureTopology, requiredTopics } from './topology/configure-topology.ts';
 import { sourceTopicsOf, type Topology, topologyBytes } from './topology/topology.ts';
-import { TopologyDescription } from './topology-description.ts';
+
+/** The time after which another member is asked, if the first one has not responded. */
+const requestAgainAfterMs = 60_000;
 
 /** The states of a streams group, with Kafka's names. */
 export const streamsGroupStates = ['Empty', 'NotReady', 'Assigning', 'Reconciling', 'Stable'] as const;
@@ -218,4 +221,33 @@ function bytesOf({ memberId, details, current, offsets, endOffsets }: StreamsMem
 
 function count(tasks: TasksByRole): number {
   return taskRoles.reduce((sum, role) => sum + countTasks(tasks[role]), 0);
+}
+
+/**
+ * The application's own description of its topology. It is purely informational, so it is not stored: each coordinator
+ * requests it from a member.
+ */
+class TopologyDescription {
+  /** Undefined until a member has sent it. */
+  value: StreamsTopologyDescription | undefined;
+  length = 0;
+  #requestedAtMs = Number.NEGATIVE_INFINITY;
+  #isRefused = false;
+
+  /** Whether the member that has just sent a heartbeat should send the description. */
+  ask(nowMs: number): boolean {
+    if (this.value !== undefined || this.#isRefused || nowMs - this.#requestedAtMs < requestAgainAfterMs) return false;
+    this.#requestedAtMs = nowMs;
+    return true;
+  }
+
+  set(value: StreamsTopologyDescription, length: number): void {
+    this.value = value;
+    this.length = length;
+  }
+
+  /** Stops asking after a description was too large to keep, because every member would send the same one. */
+  refuse(): void {
+    this.#isRefused = true;
+  }
 }

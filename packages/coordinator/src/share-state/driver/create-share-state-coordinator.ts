@@ -1,9 +1,10 @@
-import { assert, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
+import { assert, type Clock, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
 import { CoordinatorError } from '../../api/errors.ts';
 import type { SharePartitionKey, ShareState, ShareStateSummary } from '../../api/share-state.ts';
 import { DeadlineTimer } from '../../driver/deadline-timer.ts';
 import { assertPartition, LoadedPartitions } from '../../driver/loaded-partitions.ts';
 import { OpenCalls } from '../../driver/open-calls.ts';
+import { StatePartition } from '../../driver/state-partition.ts';
 import type { Unserved } from '../../managed/calls.ts';
 import { groupPartition } from '../../records/group-partition.ts';
 import type { CallToken } from '../../state/effects.ts';
@@ -18,8 +19,8 @@ import type {
   ShareStateStatistics,
 } from '../api/share-state-coordinator.ts';
 import { refusal } from '../core/refusals.ts';
-import type { ShareStateOutcome, ShareStateRequest } from '../state/partition-state.ts';
-import { ShareStatePartition } from './share-state-partition.ts';
+import { ShareStateCore } from '../core/share-state-core.ts';
+import type { ShareStateEffect, ShareStateOutcome, ShareStateRequest } from '../state/partition-state.ts';
 
 /** Limits the work per event loop turn, because each response is encoded and sent. */
 const deliveredPerTurn = 50;
@@ -178,4 +179,40 @@ class DrivenShareStateCoordinator implements ShareStateCoordinator {
 
 function closedError(): CoordinatorError {
   return new CoordinatorError('COORDINATOR_CLOSED', 'the share state coordinator is closed');
+}
+
+interface ShareStatePartitionDependencies extends ShareStateCoordinatorDependencies {
+  readonly partition: number;
+  readonly options: ResolvedShareStateOptions;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly onAnswer: (token: CallToken, outcome: ShareStateOutcome) => void;
+  /** Called when the earliest deadline may be earlier than before. */
+  readonly onDeadlineMs: (deadlineMs: number) => void;
+}
+
+/** Runs the share states of one partition of their topic. */
+class ShareStatePartition extends StatePartition<ShareStateCore, ShareStateEffect> {
+  readonly #dependencies: ShareStatePartitionDependencies;
+
+  constructor(dependencies: ShareStatePartitionDependencies) {
+    super(new ShareStateCore(dependencies.options), dependencies);
+    this.#dependencies = dependencies;
+  }
+
+  protected execute(effect: ShareStateEffect): void {
+    if (effect.type === 'append') this.append(effect);
+    else this.#dependencies.onAnswer(effect.token, effect.outcome);
+  }
+
+  protected async recover(): Promise<void> {
+    const { partition, logger, clock } = this.#dependencies;
+    const beganMs = clock.monotonicMs();
+    const { records, unknown } = await this.replayRecords();
+    if (this.hasEnded()) return;
+    if (unknown > 0) logger.warn({ partition, unknown }, "skipped records of unknown types in the share groups' log");
+    this.activate();
+    const durationMs = clock.monotonicMs() - beganMs;
+    logger.debug({ partition, records, durationMs }, 'share state coordinator partition loaded');
+  }
 }

@@ -3,6 +3,7 @@ import type { AppendFailure } from '../../partition/appends.ts';
 import type { AppendId, CallToken, Moment } from '../../state/effects.ts';
 import type { ResolvedTransactionCoordinatorOptions } from '../api/options.ts';
 import type { DescribedTransaction } from '../api/requests.ts';
+import { decodeTransactionRecord } from '../records/transaction-records.ts';
 import type { TransactionEffect } from '../state/effects.ts';
 import {
   createPartitionState,
@@ -10,16 +11,27 @@ import {
   type TransactionCounters,
   type Turn,
 } from '../state/partition-state.ts';
-import type { Call, CallRequest, DeadlineEvent, Transaction } from '../state/transaction.ts';
-import { handleAddPartitions } from './add-partitions.ts';
+import {
+  type Call,
+  type CallRequest,
+  createTransaction,
+  type DeadlineEvent,
+  isDecided,
+  isOpen,
+  type Transaction,
+} from '../state/transaction.ts';
+import { handleAddPartitions, setTimeoutOf } from './add-partitions.ts';
 import { onAppended, onAppendFailed, onRetryDeadline } from './appends.ts';
 import { beginCall, cancelCall, failure, onCallDeadline, respond, stopWaiting } from './calls.ts';
-import { complete, onCompletionsDeadline, onTransactionDeadline } from './decisions.ts';
+import { expire } from './changes.ts';
+import { complete, onCompletionsDeadline, onTransactionDeadline, requestMarkers } from './decisions.ts';
 import { handleEndTransaction } from './end-transaction.ts';
-import { onExpirationDeadline } from './expiration.ts';
 import { handleInitProducer } from './init-producer.ts';
 import { describeTransaction } from './queries.ts';
-import { replayRecord, resumeTransaction } from './replay.ts';
+
+/** Transactional ids that one step visits at most; the next step continues in a later turn of the event loop. */
+const maxIdsPerStep = 1000;
+const nextStepDelayMs = 1;
 
 /** A new coordinator may find that many transactions have timed out. */
 const maxTimersPerCall = 200;
@@ -215,4 +227,63 @@ function onDeadline(turn: Turn, event: DeadlineEvent): void {
       onExpirationDeadline(turn);
       return;
   }
+}
+
+/** Starts or continues the deletion of transactional ids that were not used for a long time. */
+function onExpirationDeadline(turn: Turn): void {
+  const { state, moment, effects } = turn;
+  state.expirationSweep ??= state.transactions.values();
+  let expired = 0;
+  for (let visited = 0; visited < maxIdsPerStep; visited++) {
+    const next = state.expirationSweep.next();
+    if (next.done === true) {
+      state.expirationSweep = undefined;
+      break;
+    }
+    if (!isExpired(turn, next.value)) continue;
+    expire(turn, next.value);
+    expired++;
+  }
+  if (expired > 0) effects.push({ type: 'notice', event: 'expired', transactionalIds: expired });
+  const delayMs = state.expirationSweep === undefined ? state.options.expirationCheckIntervalMs : nextStepDelayMs;
+  state.deadlines.set(state.expiration, moment.monotonicMs + delayMs);
+}
+
+function isExpired({ state, moment }: Turn, transaction: Transaction): boolean {
+  if (isOpen(transaction) || !transaction.isDurable) return false;
+  return moment.wallTimeMs - transaction.updatedMs >= state.options.transactionalIdExpirationMs;
+}
+
+/**
+ * Applies one record of the log.
+ *
+ * @returns whether the record type is known
+ * @throws CoordinatorError `COORDINATOR_RECORD_INVALID`
+ */
+function replayRecord(state: PartitionState, record: StoredOffsetsRecord): boolean {
+  const decoded = decodeTransactionRecord(record);
+  if (decoded === undefined) return false;
+  const { transactionalId, stored } = decoded;
+  const present = state.transactions.get(transactionalId);
+  if (stored === null) {
+    state.transactions.delete(transactionalId);
+    if (present !== undefined) state.open.delete(present);
+    return true;
+  }
+  const transaction = present ?? createTransaction(transactionalId, stored.producerId);
+  Object.assign(transaction, stored);
+  if (present === undefined) state.transactions.set(transactionalId, transaction);
+  if (isOpen(transaction)) state.open.add(transaction);
+  else state.open.delete(transaction);
+  return true;
+}
+
+/** Continues an open transaction of the previous coordinator: writes its markers, or waits for its end. */
+function resumeTransaction(turn: Turn, transaction: Transaction): void {
+  if (isDecided(transaction)) {
+    requestMarkers(turn, transaction);
+    return;
+  }
+  const ageMs = turn.moment.wallTimeMs - transaction.startedMs;
+  setTimeoutOf(turn, transaction, Math.min(Math.max(0, transaction.timeoutMs - ageMs), transaction.timeoutMs));
 }

@@ -28,10 +28,9 @@ import type { TransactionCoordinator, TransactionCoordinatorDependencies } from 
 import { failure } from '../core/calls.ts';
 import { listed, transactionFilter, undescribed, unknownStates } from '../core/queries.ts';
 import type { Outcome } from '../state/effects.ts';
+import type { TransactionCounters } from '../state/partition-state.ts';
 import type { CallRequest } from '../state/transaction.ts';
-import { addCounters, sumStatistics } from './statistics.ts';
 import { TransactionPartition } from './transaction-partition.ts';
-import { wholeMatch } from './whole-match.ts';
 
 /** Limits the work per event loop turn, because each response is encoded and sent. */
 const deliveredPerTurn = 50;
@@ -184,4 +183,62 @@ function producerResponse({ error, producerId, producerEpoch }: Outcome): Produc
 
 function closedError(): CoordinatorError {
   return new CoordinatorError('COORDINATOR_CLOSED', 'the transaction coordinator is closed');
+}
+
+type Totals = { -readonly [Name in keyof TransactionCoordinatorStatistics]: number };
+
+/** Adds the counters of a partition, which are kept when it is unloaded. */
+function addCounters(totals: TransactionCounters, counters: Readonly<TransactionCounters>): void {
+  totals.commits += counters.commits;
+  totals.aborts += counters.aborts;
+  totals.timeouts += counters.timeouts;
+  totals.failedAppends += counters.failedAppends;
+}
+
+/** Sums the statistics of the loaded partitions and the counters of unloaded ones. */
+function sumStatistics(
+  partitions: Iterable<TransactionPartition>,
+  kept: Readonly<TransactionCounters>,
+  wallTimeMs: number,
+): TransactionCoordinatorStatistics {
+  const totals: Totals = {
+    loadedPartitions: 0,
+    loadingPartitions: 0,
+    transactionalIds: 0,
+    openTransactions: 0,
+    oldestOpenTransactionMs: 0,
+    pendingCalls: 0,
+    ...kept,
+  };
+  for (const { state, core } of partitions) {
+    if (state === 'loading') totals.loadingPartitions++;
+    if (state !== 'active') continue;
+    const figures = core.figures();
+    totals.loadedPartitions++;
+    totals.transactionalIds += figures.transactionalIds;
+    totals.openTransactions += figures.openTransactions;
+    totals.pendingCalls += figures.pendingCalls;
+    totals.oldestOpenTransactionMs = Math.max(totals.oldestOpenTransactionMs, wallTimeMs - figures.oldestStartedMs);
+    addCounters(totals, figures.counters);
+  }
+  return totals;
+}
+
+/**
+ * Compiles a pattern that has to match a whole text. Clients write it, so that it must not take exponential time: RE2
+ * matches in linear time. The empty pattern matches every text.
+ *
+ * @returns undefined if the pattern is invalid
+ */
+async function wholeMatch(pattern: string): Promise<((text: string) => boolean) | undefined> {
+  if (pattern === '') return () => true;
+  // Loaded when it is needed, because few brokers ever need it.
+  const { RE2JS, RE2JSSyntaxException } = await import('re2js');
+  try {
+    const compiled = RE2JS.compile(pattern);
+    return (text) => compiled.testExact(text);
+  } catch (error) {
+    if (error instanceof RE2JSSyntaxException) return undefined;
+    throw error;
+  }
 }

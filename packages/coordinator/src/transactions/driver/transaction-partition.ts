@@ -4,8 +4,7 @@ import type { CallToken } from '../../state/effects.ts';
 import type { ResolvedTransactionCoordinatorOptions } from '../api/options.ts';
 import type { TransactionCoordinatorDependencies } from '../api/transaction-coordinator.ts';
 import { TransactionCore } from '../core/transaction-core.ts';
-import type { MarkersEffect, Outcome, TransactionEffect } from '../state/effects.ts';
-import { logNotice } from './notices.ts';
+import type { MarkersEffect, Outcome, TransactionEffect, TransactionNotice } from '../state/effects.ts';
 
 /** Open transactions of the previous coordinator that are continued per turn of the event loop. */
 const resumedPerTurn = 500;
@@ -124,5 +123,27 @@ export class TransactionPartition extends StatePartition<TransactionCore, Transa
       logger.warn({ err: toError(thrown) }, 'cannot allocate a producer id for a transactional id');
     }
     if (this.state === 'active') this.run((core, moment) => core.producerIdAllocated(producerId, moment));
+  }
+}
+
+/** Writes an event of a partition to the operator's log. */
+function logNotice(logger: Logger, partition: number, notice: TransactionNotice): void {
+  const { type: _type, event, ...fields } = notice;
+  switch (event) {
+    case 'timedOut':
+      logger.warn({ partition, ...fields }, 'transaction exceeded its timeout and is aborted');
+      return;
+    case 'fenced':
+      logger.info({ partition, ...fields }, 'transaction is aborted because another producer has taken over its id');
+      return;
+    case 'tooManyIds':
+      logger.warn({ partition, ...fields }, 'transactional id refused: the partition has too many of them');
+      return;
+    case 'tooManyPartitions':
+      logger.warn({ partition, ...fields }, 'transaction refused: it has too many partitions');
+      return;
+    case 'expired':
+      logger.info({ partition, ...fields }, 'unused transactional ids expired');
+      return;
   }
 }

@@ -1,4 +1,5 @@
 import { listReassignments, type Reassignment } from '@streambus/client/admin';
+import type { PartitionReplicas } from '@streambus/metadata';
 import { countedPartitions, delay, toError } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
@@ -14,12 +15,13 @@ import {
   throttleMoves,
   type Wish,
 } from '../../client/reassignment.ts';
-import { formatReassignment, parseReassignment } from '../../client/reassignment-file.ts';
 import { type CommandTransport, createTransport } from '../../client/transport.ts';
 import { addAliases } from '../../options/kafka-options.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
 import { decodeText, readTextFile } from '../../records/text-file.ts';
+
+const form = '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,3]}]}';
 
 const examples = `
 Without --off, --spread, --replicas, --plan and --cancel, it shows the
@@ -217,4 +219,42 @@ function rate(text: string): number | 'none' {
   const bytes = /^[0-9]+$/.test(text) ? Number(text) : Number.NaN;
   if (Number.isSafeInteger(bytes)) return bytes;
   throw new InvalidArgumentError('Allowed: bytes per second, or none.');
+}
+
+/** Reads a plan in the format of Kafka's tool. @throws CliError */
+function parseReassignment(text: string, source: string): readonly PartitionReplicas[] {
+  const refuse = (problem: string): CliError =>
+    new CliError('CLI_USAGE', `the plan in ${source} ${problem}; allowed: ${form}`);
+  let plan: unknown;
+  try {
+    plan = JSON.parse(text);
+  } catch (thrown) {
+    throw refuse(`is not valid JSON (${toError(thrown).message.replaceAll('\n', ' ')})`);
+  }
+  const { version = 1, partitions } = isRecord(plan) ? plan : {};
+  if (version !== 1) throw refuse(`has version ${JSON.stringify(version)}`);
+  if (!Array.isArray(partitions)) throw refuse('has no array of partitions');
+  const seen = new Set<string>();
+  return partitions.map((each: unknown, index) => {
+    const { topic, partition, replicas } = isRecord(each) ? each : {};
+    const isRight = typeof topic === 'string' && isId(partition) && Array.isArray(replicas) && replicas.every(isId);
+    if (!isRight) throw refuse(`has ${JSON.stringify(each)} as partition ${index} of its list`);
+    if (seen.has(`${topic}-${partition}`)) throw refuse(`has ${topic}-${partition} twice`);
+    seen.add(`${topic}-${partition}`);
+    return { name: topic, partition, replicas };
+  });
+}
+
+/** Writes a plan in the same format. */
+function formatReassignment(moves: readonly PlannedMove[]): string {
+  const partitions = moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }));
+  return `${JSON.stringify({ version: 1, partitions })}\n`;
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
+function isId(value: unknown): value is number {
+  return Number.isInteger(value) && (value as number) >= 0;
 }

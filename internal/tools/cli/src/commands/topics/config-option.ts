@@ -1,6 +1,7 @@
+import { topicConfigDefinitions } from '@streambus/metadata';
+import { suggest } from '@streambus/settings';
 import type { Command } from 'commander';
 import { CliError } from '../../base/errors.ts';
-import { findMistypedTopicSetting } from '../../client/unknown-setting.ts';
 import { pairsOption } from '../../options/options.ts';
 
 /** The settings of a topic, as a command is given them. */
@@ -22,4 +23,14 @@ export function settingsError(error: CliError, { config = [] }: ConfigOption): C
   if (found === undefined) return error;
   const message = error.message.replace(/(?<=INVALID_CONFIG: ).*$/s, () => found);
   return new CliError('CLI_FAILED', message, { cause: error });
+}
+
+/** Suggests the right name for an unknown topic setting; undefined if all are known. */
+function findMistypedTopicSetting(keys: readonly string[]): string | undefined {
+  const known = topicConfigDefinitions.map(({ name }) => name);
+  for (const key of keys) {
+    const name = known.includes(key) ? undefined : suggest(key, known);
+    if (name !== undefined) return `there is no setting ${key}; did you mean ${name}?`;
+  }
+  return undefined;
 }

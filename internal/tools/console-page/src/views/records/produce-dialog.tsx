@@ -9,8 +9,10 @@ import { Check, Field } from '../../parts/field.tsx';
 import { countOf, formatCount } from '../../parts/format.ts';
 import { notify } from '../../parts/notices.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { type DeadLetter, readDeadLetter } from './dead-letter.ts';
 import { contentBySchema, SchemaChoiceFields, textBySchema, useSchemaChoice } from './record-schema.tsx';
+
+/** The headers of KIP-1191, which share groups and the client add to a dead letter. */
+const prefix = '__dlq.errors.';
 
 /** Content without a schema. */
 type PlainContent = NonNullable<NewRecord['headers']>[number]['value'];
@@ -242,4 +244,23 @@ function unchanged(
   const { text, base64 = '' } = content;
   if (text === undefined) return written === '' ? { base64 } : undefined;
   return written === text.replace(/\r\n?|\n/g, lineBreak) || written === text ? text : undefined;
+}
+
+/** The failed record that a dead letter stands for. */
+interface DeadLetter {
+  readonly topic: string;
+  readonly partition: string;
+  readonly offset: string;
+  /** The dead letter without the headers that describe the failure. */
+  readonly record: FoundRecord;
+}
+
+/** Returns undefined for any other record. */
+function readDeadLetter(record: FoundRecord): DeadLetter | undefined {
+  const header = (suffix: string): string =>
+    record.headers.findLast(({ name }) => name === `${prefix}${suffix}`)?.value?.text ?? '';
+  const topic = header('topic');
+  if (!/^[\w.-]{1,249}$/.test(topic)) return undefined;
+  const headers = record.headers.filter(({ name }) => !name.startsWith(prefix));
+  return { topic, partition: header('partition'), offset: header('offset'), record: { ...record, headers } };
 }
