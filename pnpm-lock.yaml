@@ -1403,9 +1403,6 @@ importers:
       '@streambus-testing/namespaces':
         specifier: workspace:*
         version: link:../../libraries/namespaces
-      '@streambus/raft-node':
-        specifier: workspace:^
-        version: link:../../../packages/raft-node
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../../packages/runtime

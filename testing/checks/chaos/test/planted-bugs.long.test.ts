@@ -1,44 +1,27 @@
-import { describe, expect, it } from 'vitest';
-import { KeyValueSubject } from '../src/subjects/key-value-subject.ts';
-import { runUntilFound } from './support/run-until-found.ts';
+import { it } from 'vitest';
+import { KafkaSubject } from '../src/kafka/kafka-subject.ts';
+import { expectFinding } from './support/runs.ts';
 
-/*
- * The same runs as ever, on nodes with a bug in them: a program that replaces one part of what a node is made of.
- */
-const plantedBugs = [
+it.each([
   {
-    bug: 'reads without a barrier',
-    program: new URL('./planted/nodes/stale-reads.ts', import.meta.url),
-    durationMs: 3000,
-    finding: /is not linearizable/,
+    bug: 'a leader that acknowledges before the in-sync replicas have a record',
+    preload: new URL('./planted/brokers/acknowledge-early.ts', import.meta.url),
+    finding: /^lost-write/m,
   },
   {
-    bug: 'answers before the commit',
-    program: new URL('./planted/nodes/early-answers.ts', import.meta.url),
-    durationMs: 3000,
-    finding: /is not linearizable/,
+    bug: 'a leader from outside of the in-sync replicas',
+    preload: new URL('./planted/brokers/elect-outside-isr.ts', import.meta.url),
+    finding: /^lost-write/m,
   },
   {
-    bug: 'sessions that are forgotten',
-    program: new URL('./planted/nodes/forgotten-sessions.ts', import.meta.url),
-    durationMs: 6000,
-    finding: /was applied a second time/,
+    bug: 'a high watermark that is ahead of the in-sync replicas',
+    preload: new URL('./planted/brokers/high-watermark-ahead.ts', import.meta.url),
+    finding: /^vanished-read/m,
   },
-  {
-    bug: 'snapshots that lose a write',
-    program: new URL('./planted/nodes/lossy-snapshots.ts', import.meta.url),
-    durationMs: 5000,
-    finding: /the nodes differ in their state|is not linearizable/,
-  },
-];
-
-describe('a run finds', () => {
-  it.each(plantedBugs)('$bug, within a few times $durationMs ms of kills', { timeout: 600_000 }, async (planted) => {
-    const { durationMs, program, finding } = planted;
-    const found = await runUntilFound(finding, 1, (seed) => {
-      const createSubject = (folder: string) => new KeyValueSubject({ folder, seed, cuttable: false, program });
-      return { kind: 'kill', durationMs, createSubject };
-    });
-    expect(found).toMatch(finding);
-  });
-});
+])('a run finds $bug', { timeout: 900_000 }, ({ preload, finding }) =>
+  expectFinding(finding, 2, (seed) => {
+    const createSubject = (folder: string) =>
+      new KafkaSubject({ folder, seed, cuttable: false, paceMs: 1000, preload });
+    return { kind: 'kill', durationMs: 12_000, createSubject };
+  }),
+);

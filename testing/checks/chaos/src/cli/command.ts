@@ -5,13 +5,12 @@ import { KafkaSubject } from '../kafka/kafka-subject.ts';
 import { type NemesisKind, needsNamespaces, nemesisKinds } from '../nemesis/nemesis-kinds.ts';
 import { runChaos } from '../run/run-chaos.ts';
 import type { Subject } from '../run/subject.ts';
-import { KeyValueSubject } from '../subjects/key-value-subject.ts';
 import { describeReport } from './describe-report.ts';
 
 const kinds = Object.keys(nemesisKinds) as NemesisKind[];
-const usage = `pnpm chaos [--minutes M] [--nemesis ${kinds.join('|')}] [--subject kafka|bank|bank-group|key-value] [--seed S] [--nodes N] [--cut-clients] [--secured] [--keep] [--bootstrap HOST:PORT]
+const usage = `pnpm chaos [--minutes M] [--nemesis ${kinds.join('|')}] [--subject kafka|bank|bank-group] [--seed S] [--nodes N] [--cut-clients] [--secured] [--keep] [--bootstrap HOST:PORT]
 breaks three brokers, or more, under Kafka clients, for a minute of mixed faults if nothing else is said; or under a bank whose transfers are transactions;
-or a replicated key-value store; --bootstrap: the bank uses brokers that are there already, and only its own processes are killed and stopped;
+--bootstrap: the bank uses brokers that are there already, and only its own processes are killed and stopped;
 --cut-clients: who is cut off from the other brokers may be so from clients too; --secured: brokers and clients use TLS and logins; ends with 1 if promises were not kept;
 keeps disks and histories then, or if told to`;
 
@@ -32,7 +31,6 @@ const subjects: Readonly<Record<string, (options: SubjectChoice) => Subject>> = 
   kafka: (options) => new KafkaSubject({ ...options, isVaried: options.seed % 2 === 0 }),
   bank: (options) => new BankSubject({ ...options, cutsClients: true, isVaried: options.seed % 2 === 0 }),
   'bank-group': (options) => new BankSubject({ ...options, cutsClients: true, areMembers: true }),
-  'key-value': (options) => new KeyValueSubject(options),
 };
 
 /** @returns the exit code */

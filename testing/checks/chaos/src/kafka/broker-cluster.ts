@@ -44,7 +44,6 @@ export class BrokerCluster implements AsyncDisposable {
       cuttable,
       clientNetwork: cutsClients ? 'cuttable' : 'whole',
       paceMs,
-      keepsSpares: false,
       spawn: () => new BrokerNode(),
       start: (broker, node, peers) => this.#start(broker, node, peers),
     });

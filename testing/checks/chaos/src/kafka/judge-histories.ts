@@ -1,7 +1,7 @@
 import { anomalyKinds, checkKafkaHistory, type KafkaEvent, type PlacedRecord } from '@streambus-testing/histories';
-import { findSharedPartitions, type OwnershipEvent } from '../checks/one-owner.ts';
 import type { Judgement, Tally } from '../run/subject.ts';
 import { readLines } from './history-lines.ts';
+import { findSharedPartitions, type OwnershipEvent } from './one-owner.ts';
 
 /** What can be known from histories alone. */
 export type HistoryJudgement = Pick<Judgement, 'findings' | 'tally' | 'acknowledgedMs' | 'figures'>;

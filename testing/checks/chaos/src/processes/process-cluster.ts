@@ -14,11 +14,9 @@ export interface ProcessClusterOptions<Process extends NodeProcess> {
   /** Whether clients have a network of their own too, which is cut from no node by {@link Victims.clients}, or may be. Default: they have none. */
   readonly clientNetwork?: 'whole' | 'cuttable';
   /** Makes a process that can run a node. */
-  readonly spawn: (node: number, namespace: string | undefined) => Process;
+  readonly spawn: () => Process;
   /** See {@link Victims.paceMs}. */
   readonly paceMs?: number;
-  /** Whether it is made before it is needed, because it has a program to load. */
-  readonly keepsSpares: boolean;
   /** Starts the node of a process; resolves when it takes part. */
   readonly start: (process: Process, node: number, peers: readonly Peer[]) => Promise<unknown>;
 }
@@ -36,8 +34,6 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
   readonly #namespaces: Namespaces | undefined;
   readonly #peers: readonly Peer[];
   readonly #present = new Map<number, NodeLife<Process>>();
-  /** Processes that have loaded the program: a node that is started again has not to wait for that. */
-  readonly #spares = new Map<number, NodeLife<Process>>();
   /** How many faults have cut a link. */
   readonly #cuts = new Map<string, number>();
   readonly #forget: () => void;
@@ -85,13 +81,6 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
     return this.#options.clientNetwork === undefined ? undefined : this.#namespaces?.nameOf(this.#options.size + 1);
   }
 
-  /** The present process of a node. */
-  processOf(node: number): Process {
-    const life = this.#present.get(node);
-    if (life === undefined) throw new Error(`node ${node} was never started`);
-    return life.process;
-  }
-
   kill(node: number): void {
     this.#present.get(node)?.kill();
   }
@@ -99,7 +88,7 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
   restart(node: number): void {
     const before = this.#present.get(node);
     if (before !== undefined && !before.killed) return;
-    const life = this.#spares.get(node) ?? this.#spawn(node);
+    const life = this.#spawn(node);
     this.lives++;
     this.#present.set(node, life);
     life.start(async (process) => {
@@ -110,7 +99,6 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
     life.started.catch((error: unknown) => {
       if (!life.killed) this.deaths.push(`node ${node} has not started: ${error}`);
     });
-    if (this.#options.keepsSpares) this.#spares.set(node, this.#spawn(node));
   }
 
   isWhole(node: number): boolean {
@@ -149,11 +137,11 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
   }
 
   get #all(): readonly NodeLife<Process>[] {
-    return [...this.#present.values(), ...this.#spares.values()];
+    return [...this.#present.values()];
   }
 
   #spawn(node: number): NodeLife<Process> {
-    const life = new NodeLife(this.#options.spawn(node, this.#namespaces?.nameOf(node)));
+    const life = new NodeLife(this.#options.spawn());
     void life.process.ended.then((how) => {
       if (!life.killed) this.deaths.push(`a process of node ${node} has ended by itself: ${how}`);
     });

@@ -1,2 +1,0 @@
-process.env['SWARM_RUNS'] = 'all';
-await import('./swarm.test.ts');
