@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { fuzz } from '../src/fuzz.ts';
 
+const seed = Number(process.env['TEST_SEED'] ?? 1);
+
 /** The long one is `pnpm fuzz`. */
-describe('a broker that is treated badly', () => {
+describe(`a broker that is treated badly (TEST_SEED=${seed})`, () => {
   it('lives, answers others meanwhile, and gives its memory back', { timeout: 300_000 }, async () => {
     const report = await fuzz({
       frames: 3000,
-      seed: 7,
+      seed,
       idleConnections: 500,
       idleAtOnce: 500,
       misbehaving: 10,

@@ -2,12 +2,18 @@ import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harn
 import { expect, it } from 'vitest';
 import { RegistryFuzzer } from '../src/schemas/fuzz-registry.ts';
 
+const first = Number(process.env['TEST_SEED'] ?? 1);
+
 it('a broker gives the verdicts of the library on generated schemas and records', async () => {
   await using directory = await makeTemporaryFolder();
   await using broker = await startBrokerProcess({ dataDir: directory.path });
   const fuzzer = new RegistryFuzzer(broker);
   await fuzzer.prepare();
-  for (let seed = 1; seed <= 8; seed++) expect(await fuzzer.run(seed)).toEqual([]);
-  for (const outcome of ['produce NONE', 'produce INVALID_RECORD', 'compare 409'])
-    expect([...fuzzer.counts.keys()]).toContainEqual(expect.stringContaining(outcome));
+  const missing = (): string[] =>
+    ['produce NONE', 'produce INVALID_RECORD', 'compare 409'].filter(
+      (outcome) => ![...fuzzer.counts.keys()].some((counted) => counted.includes(outcome)),
+    );
+  for (let run = 0; run < 8 || (run < 100 && missing().length > 0); run++)
+    expect(await fuzzer.run(first + run), `TEST_SEED=${first + run}`).toEqual([]);
+  expect(missing(), `TEST_SEED=${first}`).toEqual([]);
 });

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { fuzzTransport } from '../src/transport/fuzz-transport.ts';
 
+const seed = Number(process.env['TEST_SEED'] ?? 1);
+
 /** The long one is `pnpm fuzz transport`. */
-describe('a transport that is treated badly', () => {
+describe(`a transport that is treated badly (TEST_SEED=${seed})`, () => {
   it('lives, loses nothing of others, takes what is right of all, and gives everything back', {
     timeout: 300_000,
   }, async () => {
-    const report = await fuzzTransport({ bytes: 1_000_000, seed: 7 });
+    const report = await fuzzTransport({ bytes: 1_000_000, seed });
     expect(report.problems, report.problems.join('\n')).toEqual([]);
     const bytes = Object.values(report.counts).reduce((sum, stage) => sum + stage.bytes, 0);
     expect(bytes).toBeGreaterThanOrEqual(1_000_000);
