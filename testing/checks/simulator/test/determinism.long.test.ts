@@ -3,34 +3,41 @@ import { runProductSwarm } from '../src/product/product-swarm.ts';
 import { runSeed } from '../src/run/run-seed.ts';
 import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
+import { testSeed } from './support/test-seed.ts';
+import { expectSameTraceTwice } from './support/trace-twice.ts';
 
-process.env['TRACED_TWICE'] = 'more';
-await import('./determinism.test.ts');
+it.each([0, 1, 2, 3].map((at) => testSeed + at))('seed %d gives the same trace twice', (seed) =>
+  expectSameTraceTwice(seed),
+);
 
-it('a seed goes the same way whether or not somebody reads the trace, on another thread, and in other company', async () => {
-  const traced = await runSeed(3, { configuration: configurationOf(3), print() {}, messages: true });
+it.each([testSeed, testSeed + 1])('seed %d of whole brokers gives the same trace twice', (seed) =>
+  expectSameTraceTwice(seed, 'brokers'),
+);
+
+it(`a seed runs the same way with and without a trace, and on another thread (TEST_SEED=${testSeed})`, async () => {
+  const traced = await runSeed(testSeed, { configuration: configurationOf(testSeed), print() {}, messages: true });
   const digests: number[] = [];
   await runSwarm({
-    from: 3,
+    from: testSeed,
     seeds: 2,
     maxMs: Number.POSITIVE_INFINITY,
     workers: 1,
     stopAtFirst: false,
     onReport: (report) => digests.push(report.digest),
   });
-  const [third, fourth] = digests;
-  expect(third).toBe(traced.digest);
-  expect(fourth).not.toBe(third);
+  const [first, second] = digests;
+  expect(first).toBe(traced.digest);
+  expect(second).not.toBe(first);
 });
 
-it('a seed of the whole product goes the same way with and without a trace, whatever ran before it', async () => {
+it(`a seed of the whole product runs the same way with and without a trace, whatever ran before it (TEST_SEED=${testSeed})`, async () => {
   const digestsOf = async (from: number, seeds: number, wantsTrace: boolean): Promise<readonly number[]> => {
     const digests: number[] = [];
     const range = { from, seeds, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
     await runProductSwarm({ ...range, wantsTrace, stopAtFirst: false, onReport: ({ digest }) => digests.push(digest) });
     return digests;
   };
-  const [all, last] = await Promise.all([digestsOf(21, 5, false), digestsOf(23, 3, true)]);
+  const [all, last] = await Promise.all([digestsOf(testSeed, 5, false), digestsOf(testSeed + 2, 3, true)]);
   expect(new Set(all).size).toBe(5);
   expect(last).toEqual(all.slice(2));
 });

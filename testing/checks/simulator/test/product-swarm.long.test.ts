@@ -1,2 +1,15 @@
-process.env['PRODUCT_SEEDS'] = '2';
-await import('./product.test.ts');
+import { it } from 'vitest';
+import { allowLongSwarms, expectPassingProduct, scale } from './support/swarms.ts';
+
+allowLongSwarms();
+
+const checked = [
+  'transactions committed',
+  'partitions read from the store',
+  'restores complete',
+  'stop a mirror',
+] as const;
+
+it('readers of the whole product get what is committed, and every reported success is true', async () => {
+  await expectPassingProduct(50 * scale, ({ counts }) => checked.filter((kind) => counts[kind] === undefined));
+});

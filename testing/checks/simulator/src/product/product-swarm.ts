@@ -19,8 +19,8 @@ export interface TracedReport extends ProductReport {
 /** What to run. */
 export interface ProductSwarmOptions extends SeedRange, ProductWorkerSettings {
   readonly stopAtFirst: boolean;
-  /** Default: all seeds of the range, or those that suit the planted bug. */
-  readonly only?: readonly number[];
+  /** Stops before the end of the range. */
+  readonly isEnough?: (tally: ProductTally) => boolean;
   /** In the order in which they end. */
   readonly onReport?: (report: TracedReport, tally: ProductTally) => void;
 }
@@ -49,8 +49,8 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: { planted, wantsTrace } satisfies ProductWorkerSettings,
-    isWanted: (seed) => options.only?.includes(seed) ?? suits(seed, planted),
-    shouldStop: () => stopAtFirst && tally.failed.length > 0,
+    isWanted: (seed) => suits(seed, planted),
+    shouldStop: () => (stopAtFirst && tally.failed.length > 0) || options.isEnough?.(tally) === true,
     onReport,
     onCrash(seed, message) {
       const violation = { invariant: 'No Uncaught Error', message, atMs: Number.NaN };

@@ -16,6 +16,8 @@ export interface WorkerSettings {
 export interface SwarmOptions extends SeedRange {
   /** Stops at the first run that fails. */
   readonly stopAtFirst: boolean;
+  /** Stops before the end of the range. */
+  readonly isEnough?: (tally: Tally) => boolean;
   readonly planted?: string;
   /** What the clusters are for. Default: registers or metadata, as each seed has it. */
   readonly subject?: SubjectType;
@@ -33,7 +35,7 @@ export async function runSwarm(options: SwarmOptions): Promise<Tally> {
   await runOnWorkers<RunReport>(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: settings,
-    shouldStop: () => options.stopAtFirst && tally.failed.length > 0,
+    shouldStop: () => (options.stopAtFirst && tally.failed.length > 0) || options.isEnough?.(tally) === true,
     onReport(report) {
       tally.add(report);
       options.onReport?.(report);

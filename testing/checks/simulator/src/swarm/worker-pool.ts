@@ -4,6 +4,8 @@ import { Worker } from 'node:worker_threads';
 export interface SeedRange {
   readonly from: number;
   readonly seeds: number;
+  /** Seeds that run before the range. */
+  readonly tryFirst?: readonly number[];
   /** No seed is begun after so many milliseconds of real time. */
   readonly maxMs: number;
   readonly workers: number;
@@ -28,7 +30,9 @@ const hangsAfterMs = 600_000;
 export async function runOnWorkers<Report>(range: SeedRange, job: Job<Report>): Promise<void> {
   const beganMs = performance.now();
   let next = range.from;
+  const early = [...(range.tryFirst ?? [])];
   const take = (): number | undefined => {
+    if (early.length > 0) return early.shift();
     while (next < range.from + range.seeds && job.isWanted?.(next) === false) next++;
     const isLate = performance.now() - beganMs >= range.maxMs;
     return job.shouldStop() || isLate || next >= range.from + range.seeds ? undefined : next++;
@@ -36,7 +40,7 @@ export async function runOnWorkers<Report>(range: SeedRange, job: Job<Report>): 
   const runWorkers = async (): Promise<void> => {
     while ((await runWorker(job, take)) === 'crashed');
   };
-  await Promise.all(Array.from({ length: Math.min(range.workers, range.seeds) }, runWorkers));
+  await Promise.all(Array.from({ length: Math.min(range.workers, early.length + range.seeds) }, runWorkers));
 }
 
 /** Gives a worker one seed after the other. @throws Error when it cannot begin */

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { allowLongSwarms, expectPassingSwarm, scale, zerosOf } from './support/swarms.ts';
+
+allowLongSwarms();
+
+it('registers and metadata keep every invariant under every kind of fault', async () => {
+  const tally = await expectPassingSwarm('raft', 200 * scale, ({ absentFaults, figures }) => [
+    ...absentFaults,
+    ...zerosOf(figures),
+  ]);
+  // Rare enough that it hides nothing.
+  expect(tally.stuck.length, `seeds ${tally.stuck}`).toBeLessThan(tally.runs / 50);
+  expect(tally.shortestMs).toBeGreaterThan(60_000);
+  for (const subject of ['registers', 'metadata'] as const)
+    expect(tally.subjects[subject]).toBeGreaterThan(tally.runs / 3);
+});

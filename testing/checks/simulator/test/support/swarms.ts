@@ -1,0 +1,71 @@
+import { availableParallelism } from 'node:os';
+import { expect, vi } from 'vitest';
+import {
+  describeProductFailure,
+  describeProductTally,
+  type ProductTally,
+  runProductSwarm,
+} from '../../src/product/product-swarm.ts';
+import type { Focus } from '../../src/setup/configuration.ts';
+import { describeFailure, describeTally } from '../../src/swarm/describe-tally.ts';
+import { runSwarm } from '../../src/swarm/swarm.ts';
+import type { Tally } from '../../src/swarm/tally.ts';
+import { testSeed } from './test-seed.ts';
+
+/** Raises the counts of the nightly swarms. */
+export const scale = Number(process.env['TEST_SWARM_SCALE'] ?? 1);
+
+/** Names what has not happened yet. A swarm runs further seeds until nothing is missing, because some events are rare. */
+type Missing<T> = (tally: T) => readonly string[];
+
+export function allowLongSwarms(): void {
+  vi.setConfig({ testTimeout: 1_800_000 * scale });
+}
+
+function optionsOf<T extends { readonly runs: number }>(seeds: number, missing: Missing<T>) {
+  return {
+    from: testSeed,
+    seeds: 10 * seeds,
+    maxMs: Number.POSITIVE_INFINITY,
+    // Each worker first loads and compiles the product, which costs as much as several seeds.
+    workers: Math.min(availableParallelism(), Math.ceil(seeds / 20)),
+    stopAtFirst: true,
+    isEnough: (tally: T) => tally.runs >= seeds && missing(tally).length === 0,
+  };
+}
+
+/** @param focus - of whole brokers; `raft` runs registers and metadata instead */
+export async function expectPassingSwarm(
+  focus: Focus | 'raft',
+  seeds: number,
+  missing: Missing<Tally> = () => [],
+): Promise<Tally> {
+  const beganMs = performance.now();
+  const tally = await runSwarm({
+    ...optionsOf(seeds, missing),
+    ...(focus !== 'raft' && { subject: 'brokers', focus }),
+  });
+  console.log(describeTally(tally, performance.now() - beganMs));
+  expect(tally.failed.map(describeFailure)).toEqual([]);
+  expect(tally.runs).toBeGreaterThanOrEqual(seeds);
+  expect(missing(tally), `never happened with TEST_SEED=${testSeed}`).toEqual([]);
+  return tally;
+}
+
+export async function expectPassingProduct(
+  seeds: number,
+  missing: Missing<ProductTally> = () => [],
+): Promise<ProductTally> {
+  const beganMs = performance.now();
+  const tally = await runProductSwarm(optionsOf(seeds, missing));
+  console.log(describeProductTally(tally, performance.now() - beganMs));
+  expect(tally.failed.map(describeProductFailure)).toEqual([]);
+  expect(tally.runs).toBeGreaterThanOrEqual(seeds);
+  expect(missing(tally), `never happened with TEST_SEED=${testSeed}`).toEqual([]);
+  return tally;
+}
+
+/** The names of the counts that are zero. */
+export function zerosOf(counts: object): readonly string[] {
+  return Object.entries(counts).flatMap(([name, count]) => (count === 0 ? [name] : []));
+}
