@@ -1,9 +1,10 @@
 import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it, vi } from 'vitest';
 import { BankSubject } from '../src/bank/bank-subject.ts';
-import { cuttable, durationMs, expectNoFindings, faults, kind, seed } from './support/runs.ts';
+import { cuttable, durationMsOf, expectNoFindings, faults, kind, seed } from './support/runs.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
+const durationMs = durationMsOf(20);
 
 it.each([
   { areMembers: false, tellers: 'tellers that own their orders' },

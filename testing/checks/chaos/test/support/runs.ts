@@ -6,7 +6,10 @@ import { type ChaosOptions, type ChaosReport, runChaos } from '../../src/run/run
 
 /** Determines the faults and the load. The processes are real, so it does not determine the whole run. */
 export const seed = Number(process.env['TEST_SEED'] ?? 1);
-export const durationMs = Number(process.env['TEST_CHAOS_SECONDS'] ?? 20) * 1000;
+
+export function durationMsOf(defaultSeconds: number): number {
+  return Number(process.env['TEST_CHAOS_SECONDS'] ?? defaultSeconds) * 1000;
+}
 
 export const cuttable = noNamespaces === undefined;
 export const kind = cuttable ? 'mixed' : 'processes';
