@@ -1282,6 +1282,9 @@ importers:
       '@changesets/cli':
         specifier: 3.0.3
         version: 3.0.3
+      '@changesets/read':
+        specifier: 1.0.1
+        version: 1.0.1
       '@types/node':
         specifier: 24.*
         version: 24.19.2

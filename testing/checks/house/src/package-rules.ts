@@ -123,7 +123,7 @@ function checkRanges({ directory, manifest }: WorkspacePackage, { packages }: Re
 const sharedPackages: ReadonlySet<string> = new Set(['@streambus/runtime']);
 
 /** Any later version below 1 fits a peer, because releases keep what earlier ones offered. `changeset version` raises the lower bound. */
-const peerRange = /^>=\d+\.\d+\.\d+(-0)? <1(\.0\.0-0)?$/;
+const peerRange = /^>=\d+\.\d+\.\d+(-[\w.]+)? <1(\.0\.0-0)?$/;
 
 function checkPeers({ directory, manifest }: WorkspacePackage, { packages }: Repository): Violation[] {
   const { dependencies = {}, peerDependencies = {}, devDependencies = {} } = manifest;
