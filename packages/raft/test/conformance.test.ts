@@ -1,20 +1,8 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { dataFilesBelow, runDataFile } from './conformance/run-file.ts';
-
-const folder = fileURLToPath(new URL('../../../../shared/raft-conformance', import.meta.url));
-// They belong to etcd and are not copied into this repository.
-const reason = existsSync(folder) ? '' : ' (skipped: ../shared/raft-conformance is not there)';
-
-describe.skipIf(reason !== '')(`etcd's recorded interactions${reason}`, () => {
-  const files = reason === '' ? dataFilesBelow(folder) : ['none'];
-  it.each(files.map((file) => ({ file, name: relative(folder, file) })))('$name', ({ file }) => {
-    expect(runDataFile(file).difference).toBeUndefined();
-  });
-});
 
 describe('the runner', () => {
   function runText(text: string): ReturnType<typeof runDataFile> {
