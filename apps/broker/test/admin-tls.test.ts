@@ -3,12 +3,10 @@ import { request as plainRequest } from 'node:http';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { buildBinary, type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
+import { describe, expect, it } from 'vitest';
+import { type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
 import { hostOf } from './machine-processes.ts';
 import { patience } from './patience.ts';
-
-beforeAll(buildBinary);
 
 const password = 'correct horse';
 

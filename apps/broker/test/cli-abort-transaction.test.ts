@@ -1,35 +1,21 @@
-import { PassThrough } from 'node:stream';
-import { type CliContext, runProgram } from '@streambus/cli';
 import { connect } from '@streambus/client';
 import { defer } from '@streambus/runtime';
-import { nodeClock } from '@streambus/runtime/node';
-import { useBroker } from '@streambus-testing/broker';
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { type Ended, runCli } from './cli-process.ts';
+import { startCommand, useBroker } from '@streambus-testing/broker';
+import { expect, it, onTestFinished } from 'vitest';
+import type { Ended } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
 
-function run(command: string): Promise<Ended> {
-  return runCli([...command.split(' '), '--bootstrap', test.broker.bootstrap], { input: '' });
-}
+const { run } = test;
 
 /** Runs a command on a terminal, and confirms its prompt after `meanwhile`. */
 async function confirmAfter(command: string, meanwhile: () => Promise<unknown>): Promise<Ended> {
-  const stdin = Object.assign(new PassThrough(), { isTTY: true });
-  const written = { stdout: '', stderr: '' };
-  const [stdout, stderr] = (['stdout', 'stderr'] as const).map((name) =>
-    new PassThrough().on('data', (chunk) => {
-      written[name] += chunk;
-    }),
-  );
-  const environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap };
-  const context = { environment, stdin, stdout, stderr, clock: nodeClock } as unknown as CliContext;
-  const code = runProgram(command.split(' '), context);
-  await vi.waitUntil(() => written.stderr.includes('[yes/no]'), patience);
+  const running = startCommand([...command.split(' '), '--bootstrap', test.broker.bootstrap], { isTerminal: true });
+  await expect.poll(running.stderr).toContain('[yes/no]');
   await meanwhile();
-  stdin.write('yes\n');
-  return { code: await code, ...written };
+  running.stdin.write('yes\n');
+  return running.ended;
 }
 
 /** Creates a topic, and a producer whose transactional id is the name of the topic. */

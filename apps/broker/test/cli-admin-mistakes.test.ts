@@ -1,19 +1,9 @@
 import { connect } from '@streambus/client';
-import { type Ended, runCommand } from '@streambus-testing/broker';
-import { type RunningBroker, startBroker } from 'streambus';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { useBroker } from '@streambus-testing/broker';
+import { startBroker } from 'streambus';
+import { expect, it } from 'vitest';
 
-let broker: RunningBroker;
-
-beforeAll(async () => {
-  broker = await startBroker({ config: { schemaRegistry: false } });
-});
-
-afterAll(() => broker?.close());
-
-function run(line: string): Promise<Ended> {
-  return runCommand(line.split(' '), { environment: { STREAMBUS_BOOTSTRAP: broker.bootstrap }, input: '' });
-}
+const { run } = useBroker({ config: { schemaRegistry: false } });
 
 it('a mirror copies the topics of every --topics', async () => {
   await using source = await startBroker();

@@ -1,9 +1,7 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Broker, startBroker } from './cli-broker.ts';
-import { buildBinary, runCli, startCli } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { runCli, startCli } from './cli-process.ts';
 
 describe('against a broker', () => {
   let broker: Broker;

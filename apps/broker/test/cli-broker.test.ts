@@ -3,11 +3,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { given } from '@streambus-testing/broker';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { onFreePorts, ready, startBroker } from './cli-broker.ts';
-import { buildBinary, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { freePort, makeFolder, runCli, startCli } from './cli-process.ts';
 
 describe('start', () => {
   it('prints one line when clients can produce, nothing more on stdout, and ends in order on SIGTERM', async () => {
@@ -44,14 +42,25 @@ describe('start', () => {
     expect(lines).toContainEqual(expect.objectContaining({ level: 'info', signal, msg: 'shutting down' }));
   });
 
-  it('a folder in use is one clear line and exit code 1', async () => {
+  it('a directory or a port in use is one clear line and exit code 1', async () => {
     using folder = makeFolder();
-    const first = await startBroker('start', '--data-dir', folder.path);
-    await using _ = first.cli;
-    const { code, stdout, stderr } = await runCli(['start', ...onFreePorts, '--data-dir', folder.path]);
-    expect([code, stdout]).toEqual([1, '']);
-    expect(stderr).toMatch(/^streambus: the broker cannot start: .+\n$/);
-    expect(stderr).toContain(folder.path);
+    const { cli, bootstrap } = await startBroker('start', '--data-dir', folder.path);
+    await using _ = cli;
+    const locked = await runCli(['start', ...onFreePorts, '--data-dir', folder.path]);
+    const taken = await runCli(['start', '--storage', 'memory', '--kafka-listen', bootstrap, '--admin-listen', 'none']);
+    const oneLine = {
+      code: 1,
+      stdout: '',
+      stderr: expect.stringMatching(/^streambus: the broker cannot start: .+\n$/),
+    };
+    expect([locked, taken]).toEqual([oneLine, oneLine]);
+    expect(locked.stderr).toMatch(new RegExp(`${folder.path} is in use by process ${cli.process.pid}\\b`));
+    const holder = `process ${cli.process.pid} (node streambus.js start --kafka-listen 127.0.0.1:0 `;
+    expect(taken.stderr).toContain(`kafka.listen is ${bootstrap}, and ${holder}`);
+    expect(taken.stderr).toMatch(
+      /; stop that process, or choose another port, such as --kafka-listen 127\.0\.0\.1:\d+\n$/,
+    );
+    expect(await runCli(['topics', 'create', 'unharmed', '--bootstrap', bootstrap])).toMatchObject({ code: 0 });
   });
 
   it('says who connects to kafka.listen without speaking the Kafka protocol', async () => {
@@ -75,25 +84,6 @@ describe('start', () => {
         timeout: 120_000,
       });
     }
-  });
-
-  it('a port in use is one clear line and exit code 1', async () => {
-    const first = await startBroker('start', '--storage', 'memory');
-    await using _ = first.cli;
-    const { code, stderr } = await runCli([
-      'start',
-      '--storage',
-      'memory',
-      '--kafka-listen',
-      first.bootstrap,
-      '--admin-listen',
-      'none',
-    ]);
-    expect(code).toBe(1);
-    const holder = `process ${first.cli.process.pid} (node streambus.js start --kafka-listen 127.0.0.1:0 `;
-    expect(stderr).toMatch(/^streambus: the broker cannot start: .+\n$/);
-    expect(stderr).toContain(`kafka.listen is ${first.bootstrap}, and ${holder}`);
-    expect(stderr).toMatch(/; stop that process, or choose another port, such as --kafka-listen 127\.0\.0\.1:\d+\n$/);
   });
 
   it('starts again on its folder after kill -9, with what was acknowledged and without topics on first use', async () => {

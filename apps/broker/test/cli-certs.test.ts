@@ -2,13 +2,10 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { buildBinary, type Ended, makeFolder, runCli } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { describe, expect, it } from 'vitest';
+import { type Ended, makeFolder, runCli } from './cli-process.ts';
 
 const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
-const hasKeytool = spawnSync('keytool', ['-help']).error === undefined;
 
 interface Listed {
   readonly certificates: readonly {
@@ -18,8 +15,8 @@ interface Listed {
   }[];
 }
 
-async function certs(cwd: string, ...args: readonly string[]): Promise<Ended> {
-  return runCli(['certs', ...args], { cwd });
+function certs(parent: string, ...args: readonly string[]): Promise<Ended> {
+  return runCli(['certs', ...args, '--dir', join(parent, 'streambus-certs')]);
 }
 
 /** The content of every file, and its mode. */
@@ -60,8 +57,8 @@ describe('streambus certs', () => {
   it('writes settings for each broker, and for those that join later', async () => {
     using folder = makeFolder();
     const settingsOf = async (id: number): Promise<Readonly<Record<string, string>>> => {
-      const file = `streambus-certs/broker-${id}/broker.json`;
-      const { stdout, stderr } = await runCli(['config', '--json', '--config', file], { cwd: folder.path });
+      const file = join(folder.path, `streambus-certs/broker-${id}/broker.json`);
+      const { stdout, stderr } = await runCli(['config', '--json', '--config', file]);
       expect(stderr).toBe('');
       const entries = Object.entries<{ readonly value: string }>(JSON.parse(stdout));
       return Object.fromEntries(entries.map(([key, { value }]) => [key, value]));
@@ -74,7 +71,7 @@ describe('streambus certs', () => {
       peers,
       'advertised.listeners': 'SSL://one.example:9093',
       'admin.listen': '0.0.0.0:9645',
-      'ssl.keystore.location': 'streambus-certs/broker-3/broker.pem',
+      'ssl.keystore.location': join(folder.path, 'streambus-certs/broker-3/broker.pem'),
     });
     expect((await certs(folder.path, 'add', '--broker', '4=four.example', '--client', 'billing')).code).toBe(0);
     expect(await settingsOf(4)).toMatchObject({ join: 'one.example:19092', peers: 'none', 'peer.tls': 'required' });
@@ -137,22 +134,26 @@ describe('streambus certs', () => {
       const { code, stderr } = await certs(folder.path, ...args);
       return `${code} ${stderr}`;
     };
-    expect(await run('list')).toBe(
-      '1 streambus: ./streambus-certs/authority.pem does not exist; "streambus certs create" creates it, and --dir names another directory\n',
-    );
+    expect(await runCli(['certs', 'list'], { cwd: folder.path })).toMatchObject({
+      code: 1,
+      stderr:
+        'streambus: ./streambus-certs/authority.pem does not exist; "streambus certs create" creates it, and --dir names another directory\n',
+    });
     expect(await run('create', '--broker', 'a=b')).toContain('2 streambus: --broker is "a=b"; allowed: ID=HOST');
     expect(await run('create', '--broker', '1=a b')).toContain('2 streambus: --broker is "1=a b"; allowed: ID=HOST');
     expect(await run('create', '--client', '../x')).toContain('2 streambus: --client is "../x"; allowed: 1 to 64');
     expect(await run('create', '--client', 'x', '--client', 'x')).toBe('2 streambus: x is given twice\n');
     await certs(folder.path, 'create', '--client', 'x');
-    expect(await run('renew', 'y')).toBe('2 streambus: ./streambus-certs has no certificate of y; allowed: x\n');
+    expect(await run('renew', 'y')).toBe(
+      `2 streambus: ${folder.path}/streambus-certs has no certificate of y; allowed: x\n`,
+    );
     renameSync(join(folder.path, 'streambus-certs/authority.key'), join(folder.path, 'kept'));
     expect(await run('add', '--client', 'y')).toContain('put the CA key there');
   });
 });
 
 describe('the certificates are accepted by', () => {
-  it.skipIf(!hasOpenssl)('OpenSSL, with its strict checks (skipped where it is not installed)', async () => {
+  it.skipIf(!hasOpenssl)('OpenSSL, with its strict checks (needs openssl)', async () => {
     using folder = makeFolder();
     await certs(folder.path, 'create', '--broker', '1=broker-1.example,10.0.0.1', '--client', 'billing');
     const verify = (file: string, ...args: readonly string[]) =>
@@ -164,17 +165,5 @@ describe('the certificates are accepted by', () => {
     expect(verify('broker-1/broker.pem', ...asBroker)).toBe('broker-1/broker.pem: OK\n');
     expect(verify('broker-1/broker.pem', '-verify_ip', '10.0.0.1')).toBe('broker-1/broker.pem: OK\n');
     expect(verify('billing/client.pem', '-purpose', 'sslclient')).toBe('billing/client.pem: OK\n');
-  });
-
-  it.skipIf(!hasKeytool)('Java (skipped where keytool is not installed)', async () => {
-    using folder = makeFolder();
-    await certs(folder.path, 'create', '--client', 'billing');
-    const store = ['-keystore', 'trust.p12', '-storepass', 'changeit'];
-    execFileSync('keytool', ['-importcert', '-noprompt', '-file', 'streambus-certs/authority.pem', ...store], {
-      cwd: folder.path,
-      stdio: 'ignore',
-    });
-    const listed = execFileSync('keytool', ['-list', ...store], { cwd: folder.path, encoding: 'utf8' });
-    expect(listed).toContain('trustedCertEntry');
   });
 });

@@ -1,45 +1,37 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { binary, buildBinary, type Cli, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
+import { useBroker, useDirectory } from '@streambus-testing/broker';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { binary, freePort, runCli } from './cli-process.ts';
 import { patience } from './patience.ts';
-import { hasTerminals, startTerminal } from './terminal.ts';
+import { hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
 /** A group can have any name. */
 const strange = `night shift;$(touch "x")'`;
-let folder: ReturnType<typeof makeFolder>;
-let broker: Cli;
-let bootstrap = '';
+const test = useBroker();
+const directory = useDirectory();
 
 beforeAll(async () => {
-  await buildBinary();
-  folder = makeFolder();
-  const data = ['--data-dir', join(folder.path, 'data')];
-  broker = startCli(['start', ...data, '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none']);
-  [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
-  const environment = { STREAMBUS_BOOTSTRAP: bootstrap };
-  await runCli(['topics', 'create', 'orders', 'invoices', '--partitions', '2'], { environment });
+  await test.run('topics create orders invoices --partitions 2');
   for (const group of ['billing', strange]) {
     const reset = ['groups', 'reset', group, 'orders', '--to-end', '--yes'];
-    expect(await runCli(reset, { environment })).toMatchObject({ code: 0 });
+    expect(await test.run(reset)).toMatchObject({ code: 0 });
   }
   // Completes as the command does, and writes the arguments of other calls to a file.
   const program = `#!/bin/sh
 [ "$1" = completion ] && exec '${process.execPath}' '${binary}' "$@"
-for word in "$@"; do printf '%s\\n' "$word"; done > '${folder.path}/called.tmp'
-mv '${folder.path}/called.tmp' '${folder.path}/called'
+for word in "$@"; do printf '%s\\n' "$word"; done > '${directory}/called.tmp'
+mv '${directory}/called.tmp' '${directory}/called'
 `;
-  writeFileSync(join(folder.path, 'streambus'), program, { mode: 0o755 });
-});
-
-afterAll(async () => {
-  await broker[Symbol.asyncDispose]();
-  folder[Symbol.dispose]();
+  writeFileSync(join(directory, 'streambus'), program, { mode: 0o755 });
 });
 
 /** Asks as the script of fish does. */
-async function offered(words: readonly string[], environment = { STREAMBUS_BOOTSTRAP: bootstrap }): Promise<unknown> {
+async function offered(
+  words: readonly string[],
+  environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap },
+): Promise<unknown> {
   const { code, stdout, stderr } = await runCli(['completion', 'fish', '--query', '--', ...words], { environment });
   expect([code, stderr]).toEqual([0, '']);
   return stdout
@@ -118,20 +110,20 @@ describe.each(Object.entries(shells))('in %s', (shell, { start, load }) => {
     ],
     // What a name contains is never run.
     ['streambus groups describe nig\t', ['groups', 'describe', strange]],
-  ])('Tab completes %j', async (keys, words) => {
+  ])(`Tab completes %j (needs ${shell}) ${needsTerminal}`, async (keys, words) => {
     const environment = {
       PS1: 'ready> ',
-      HOME: folder.path,
-      STREAMBUS_BOOTSTRAP: bootstrap,
-      PATH: `${folder.path}:${process.env['PATH']}`,
+      HOME: directory,
+      STREAMBUS_BOOTSTRAP: test.broker.bootstrap,
+      PATH: `${directory}:${process.env['PATH']}`,
     };
-    writeFileSync(join(folder.path, 'called'), '');
+    writeFileSync(join(directory, 'called'), '');
     await using terminal = startTerminal(start, { environment, columns: 200 });
     await terminal.shows(/ready> /);
     terminal.type(`${load}\r`);
     await terminal.shows(/ready> /);
     terminal.type(`${keys}\r`);
-    const called = (): string => readFileSync(join(folder.path, 'called'), 'utf8');
+    const called = (): string => readFileSync(join(directory, 'called'), 'utf8');
     await expect.poll(called, patience).toBe(words.map((word) => `${word}\n`).join(''));
     terminal.type('exit\r');
     await terminal.ended;

@@ -1,10 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startFakeS3 } from '@streambus/object-store/testing';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { buildBinary, makeFolder, startCli } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { expect, it, onTestFinished } from 'vitest';
+import { makeFolder, startCli } from './cli-process.ts';
 
 it('has the credential providers of the AWS SDK in its bundle', async () => {
   using home = makeFolder();

@@ -1,29 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { buildBinary, type Cli, type Ended, makeFolder, runCli, startCli } from './cli-process.ts';
-import { binaryCommand, hasTerminals, startTerminal } from './terminal.ts';
+import { startCommand, useBroker, useDirectory } from '@streambus-testing/broker';
+import { expect, it } from 'vitest';
+import type { Ended } from './cli-process.ts';
 
-let folder: ReturnType<typeof makeFolder>;
-let broker: Cli;
-let bootstrap = '';
-
-beforeAll(async () => {
-  await buildBinary();
-  folder = makeFolder();
-  const data = ['--data-dir', join(folder.path, 'data')];
-  broker = startCli(['start', ...data, '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none']);
-  [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
-});
-
-afterAll(async () => {
-  await broker[Symbol.asyncDispose]();
-  folder[Symbol.dispose]();
-});
-
-function run(args: readonly string[], input = ''): Promise<Ended> {
-  return runCli(args, { environment: { STREAMBUS_BOOTSTRAP: bootstrap }, input });
-}
+const test = useBroker({ config: { autoCreateTopicsEnable: false } });
+const { run } = test;
+const directory = useDirectory();
 
 /** Creates a topic with 6 records in partition 0 and 3 in partition 1, an hour apart, the last ones an hour old. */
 async function fill(topic: string): Promise<void> {
@@ -57,7 +40,7 @@ it.each([
 
 it('takes the file of kafka-delete-records', async () => {
   await fill('b');
-  const file = join(folder.path, 'offsets.json');
+  const file = join(directory, 'offsets.json');
   const partition = (index: number, offset: number) => ({ topic: 'b', partition: index, offset });
   const remove = (...partitions: readonly unknown[]): Promise<Ended> => {
     writeFileSync(file, JSON.stringify({ partitions, version: 1 }));
@@ -84,39 +67,44 @@ it('shows what will be deleted and who has not read it, and needs a confirmation
   expect(await startOffsets('orders')).toEqual([0, 0]);
 });
 
-it.runIf(hasTerminals)('asks on a terminal', async () => {
+/** Deletes all records of a topic on a terminal, and answers the prompt after `meanwhile`. */
+async function answerPrompt(topic: string, answer: string, meanwhile?: () => Promise<void>): Promise<Ended> {
+  const args = ['records', 'delete', topic, '--all', '--bootstrap', test.broker.bootstrap];
+  const command = startCommand(args, { isTerminal: true });
+  await expect.poll(command.stderr).toContain('Delete 9 records of 2 partitions? [yes/no] ');
+  await meanwhile?.();
+  command.stdin.write(`${answer}\n`);
+  return command.ended;
+}
+
+it('asks on a terminal', async () => {
   await fill('asked');
-  for (const [answer, outcome, offsets] of [
-    ['no', /nothing was changed/, [0, 0]],
-    ['yes', /deleted records of 2 partitions/, [6, 3]],
-  ] as const) {
-    const command = `${binaryCommand} records delete asked --all`;
-    await using terminal = startTerminal(command, { environment: { STREAMBUS_BOOTSTRAP: bootstrap } });
-    await terminal.shows(/Delete 9 records of 2 partitions\? \[yes\/no\] /);
-    terminal.type(`${answer}\r`);
-    await terminal.shows(outcome);
-    expect(await terminal.ended).toBe(answer === 'yes' ? 0 : 1);
-    expect(await startOffsets('asked')).toEqual(offsets);
-  }
+  expect(await answerPrompt('asked', 'no')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('nothing was changed'),
+  });
+  expect(await startOffsets('asked')).toEqual([0, 0]);
+  expect(await answerPrompt('asked', 'yes')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('deleted records of 2 partitions'),
+  });
+  expect(await startOffsets('asked')).toEqual([6, 3]);
 });
 
-it.runIf(hasTerminals)('keeps the records of a topic that was recreated before the confirmation', async () => {
+it('keeps the records of a topic that was recreated before the confirmation', async () => {
   await fill('replaced');
-  const command = `${binaryCommand} records delete replaced --all`;
-  await using terminal = startTerminal(command, { environment: { STREAMBUS_BOOTSTRAP: bootstrap } });
-  await terminal.shows(/\[yes\/no\] /);
-  await run(['topics', 'delete', 'replaced']);
-  await fill('replaced');
-  terminal.type('yes\r');
-  await terminal.shows(/recreated meanwhile/);
-  expect(await terminal.ended).toBe(1);
+  const ended = await answerPrompt('replaced', 'yes', async () => {
+    await run(['topics', 'delete', 'replaced']);
+    await fill('replaced');
+  });
+  expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining('recreated meanwhile') });
   expect(await startOffsets('replaced')).toEqual([0, 0]);
 });
 
 it('does not mistake a partition in a file for a topic of the same name', async () => {
   await fill('twin');
   await run(['topics', 'create', 'twin-0', 'lone-0']);
-  const file = join(folder.path, 'twin.json');
+  const file = join(directory, 'twin.json');
   const deleteIn = (topic: string): Promise<Ended> => {
     writeFileSync(file, JSON.stringify({ partitions: [{ topic, partition: 0, offset: 2 }] }));
     return run(['records', 'delete', '--from-file', file, '--yes']);

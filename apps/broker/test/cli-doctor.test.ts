@@ -4,11 +4,8 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { beforeAll, expect, it } from 'vitest';
-import { binary, buildBinary, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
-import { hasTerminals, startTerminal } from './terminal.ts';
-
-beforeAll(buildBinary);
+import { expect, it } from 'vitest';
+import { binary, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
 
 interface Report {
   readonly problems: number;
@@ -18,6 +15,11 @@ interface Report {
 async function examine(args: readonly string[]): Promise<Report & { readonly code: number | null }> {
   const { code, stdout } = await runCli(['doctor', '--admin-listen', 'none', '--json', ...args]);
   return { code, ...JSON.parse(stdout) };
+}
+
+async function examineWithFewFiles(args: readonly string[]): Promise<string> {
+  const command = ['-c', 'ulimit -n 3000; exec "$0" "$@"', process.execPath, binary, 'doctor', ...args];
+  return (await promisify(execFile)('sh', command)).stdout;
 }
 
 function of(report: Report, check: string): readonly string[] {
@@ -69,8 +71,7 @@ it('checks a broker that runs, and compares its clock', async () => {
   expect(of(await examine(other), 'clock')).toEqual([expect.stringMatching(clock)]);
   expect(readdirSync(folder.path)).toEqual(before);
   // The limits are those of the broker, and not of this process.
-  const limited = `ulimit -n 3000; '${process.execPath}' '${binary}' doctor --admin-listen none ${options.join(' ')}`;
-  const { stdout: text } = await promisify(execFile)('sh', ['-c', limited]);
+  const text = await examineWithFewFiles(['--admin-listen', 'none', ...options]);
   expect(text.includes('up to 3000')).toBe(process.platform !== 'linux');
   broker.process.kill('SIGTERM');
   expect(await broker.ended).toMatchObject({ code: 0, stderr: '' });
@@ -116,12 +117,10 @@ it('reads certificates: names, expiry, and whether the key fits', async () => {
   expect(existsSync(join(folder.path, 'data'))).toBe(false);
 });
 
-it.runIf(hasTerminals)('knows the limit of open files', async () => {
+it('knows the limit of open files', async () => {
   using folder = makeFolder();
-  const doctor = `'${process.execPath}' '${binary}' doctor --data-dir '${folder.path}' --admin-listen none`;
-  await using terminal = startTerminal(`ulimit -n 3000; ${doctor} --kafka-listen 127.0.0.1:${await freePort()}`);
-  await terminal.shows(/WARNING {2}open files +up to 3000, and max\.connections/);
-  expect(await terminal.ended).toBe(0);
+  const args = ['--data-dir', folder.path, '--admin-listen', 'none', '--kafka-listen', `127.0.0.1:${await freePort()}`];
+  expect(await examineWithFewFiles(args)).toMatch(/WARNING {2}open files +up to 3000, and max\.connections/);
 });
 
 it('does not disturb a running broker whose clients need certificates', async () => {

@@ -1,11 +1,10 @@
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { buildBinary, type Ended, runCli } from './cli-process.ts';
+import { type Ended, runCli } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 let cluster: RunningCluster;
 beforeAll(async () => {
-  await buildBinary();
   const config = { adminListen: { host: '127.0.0.1', port: 0 } };
   cluster = await startCluster({ brokers: 3, config, onLine: (id, line) => void noteAdmin(id, line) });
 });

@@ -1,29 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
-import { connectClient } from '@streambus-testing/broker';
+import { startCommand, useBroker, useDirectory } from '@streambus-testing/broker';
 import { ShareConsumer } from 'streambus';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { buildBinary, type Cli, type Ended, makeFolder, runBinary, runCli, startCli } from './cli-process.ts';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { type Ended, runBinary } from './cli-process.ts';
 import { patience } from './patience.ts';
 
-let folder: ReturnType<typeof makeFolder>;
-let broker: Cli;
-let bootstrap = '';
+const test = useBroker({ config: { autoCreateTopicsEnable: false } });
+const { run } = test;
+const directory = useDirectory();
 
 beforeAll(async () => {
-  await buildBinary();
-  folder = makeFolder();
-  const data = ['--data-dir', join(folder.path, 'data')];
-  broker = startCli(['start', ...data, '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none']);
-  [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
   await run(['topics', 'create', 'orders', '--partitions', '2']);
   await run(['produce', 'orders', '--from-json'], records(0, 10) + records(1, 5));
-});
-
-afterAll(async () => {
-  await broker[Symbol.asyncDispose]();
-  folder[Symbol.dispose]();
 });
 
 /** Records whose timestamps are an hour apart, the last one an hour ago. */
@@ -36,17 +26,13 @@ function records(partition: number, count: number): string {
   ).join('');
 }
 
-function run(args: readonly string[], input = ''): Promise<Ended> {
-  return runCli(args, { environment: { STREAMBUS_BOOTSTRAP: bootstrap }, input });
-}
-
 function groups(...args: readonly string[]): Promise<Ended> {
   return run(['groups', ...args]);
 }
 
 /** Commits offsets for a group without members, as consumers do that assign partitions themselves. */
 async function commit(groupId: string, offsets: Readonly<Record<number, number>>): Promise<void> {
-  await using client = await connectClient(bootstrap);
+  const { client } = test;
   await vi.waitFor(async () => {
     expect((await client.call(apis.findCoordinator, 2, { key: groupId, keyType: 0 })).errorCode).toBe(0);
     const partitions = Object.entries(offsets).map(([partition, committedOffset]) => ({
@@ -63,7 +49,7 @@ async function commit(groupId: string, offsets: Readonly<Record<number, number>>
 
 /** The committed offsets, sorted by partition. */
 async function committed(groupId: string): Promise<readonly number[]> {
-  await using client = await connectClient(bootstrap);
+  const { client } = test;
   const answer = await client.call(apis.offsetFetch, 7, { groupId, topics: null });
   const partitions = answer.topics[0]?.partitions ?? [];
   return partitions
@@ -90,8 +76,8 @@ it('lists groups by their lag, with names that stay in one line', async () => {
 });
 
 it('shows who reads a partition, and changes nothing while the group has members', async () => {
-  await using consumer = startCli(['consume', 'orders', '--group', 'live', '--from-beginning'], {
-    environment: { STREAMBUS_BOOTSTRAP: bootstrap },
+  const consumer = startCommand(['consume', 'orders', '--group', 'live', '--from-beginning'], {
+    environment: { STREAMBUS_BOOTSTRAP: test.broker.bootstrap },
   });
   await vi.waitFor(async () => {
     const { stdout } = await groups('describe', 'live');
@@ -109,7 +95,7 @@ it('shows who reads a partition, and changes nothing while the group has members
   ]) {
     expect(await groups(...args)).toMatchObject({ code: 1, stdout: '', stderr: expect.stringMatching(inUse) });
   }
-  consumer.process.kill('SIGINT');
+  consumer.stop('SIGINT');
   await consumer.ended;
   expect(await committed('live')).toEqual([10, 5]);
   expect((await groups('delete', 'live')).stdout).toBe('deleted live\n');
@@ -135,7 +121,7 @@ it.each([
 });
 
 it('manages share groups too', async () => {
-  await using client = await connectClient(bootstrap);
+  const { client } = test;
   const startOffsets = [6, 3].map((startOffset, partitionIndex) => ({ partitionIndex, startOffset }));
   const request = { groupId: 'mailers', topics: [{ topicName: 'orders', partitions: startOffsets }] };
   // This creates the group, and the topic for its deliveries.
@@ -154,7 +140,7 @@ it('manages share groups too', async () => {
 
 it('lets a share group that has finished its records begin again', async () => {
   const worker = new ShareConsumer({
-    brokers: [bootstrap],
+    brokers: [test.broker.bootstrap],
     groupId: 'bakers',
     topics: ['orders'],
     fromBeginning: true,
@@ -211,7 +197,7 @@ it('shows what a reset does before it asks', async () => {
 
 it('restores saved offsets, of its own output or of Kafka', async () => {
   await commit('saved', { 0: 6, 1: 3 });
-  const file = join(folder.path, 'offsets');
+  const file = join(directory, 'offsets');
   const restore = async (content: string): Promise<readonly number[]> => {
     await groups('reset', 'saved', '--to-beginning', '--yes');
     writeFileSync(file, content);
@@ -225,7 +211,7 @@ it('restores saved offsets, of its own output or of Kafka', async () => {
 
 it('does not mistake a partition of a file or of --topic for a topic of the same name', async () => {
   await run(['topics', 'create', 'twin', 'twin-0', 'lone-0']);
-  const file = join(folder.path, 'twin');
+  const file = join(directory, 'twin');
   writeFileSync(file, 'twin,0,0\n');
   for (const args of [
     ['--topic', 'twin:0', '--to-end', '--yes'],
@@ -240,7 +226,7 @@ it('does not mistake a partition of a file or of --topic for a topic of the same
 
 it('names what is wrong', async () => {
   await commit('billing', { 0: 6 });
-  const file = join(folder.path, 'wrong');
+  const file = join(directory, 'wrong');
   writeFileSync(file, 'orders,0,1\norders,x,1\n');
   const cases: readonly (readonly [args: string, code: number, text: string])[] = [
     ['describe biling', 1, 'cannot describe the group: there is no group "biling"; did you mean billing?'],
@@ -269,7 +255,7 @@ it('reads --to-datetime without a zone as UTC, as kafka-consumer-groups does', a
   await commit('zoned', { 0: 0 });
   const time = new Date(Date.now() - 5.5 * 3_600_000).toISOString().slice(0, -1);
   const args = ['groups', '--reset-offsets', '--group', 'zoned', '--topic', 'orders:0', '--to-datetime', time];
-  const environment = { STREAMBUS_BOOTSTRAP: bootstrap, TZ: 'America/Los_Angeles' };
+  const environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap, TZ: 'America/Los_Angeles' };
   const { stdout } = await runBinary([...args, '--dry-run', '--json'], { environment });
   expect(JSON.parse(stdout).partitions).toMatchObject([{ to: 5 }]);
 });

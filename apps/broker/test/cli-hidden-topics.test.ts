@@ -1,18 +1,13 @@
 import { makeFolder, useCluster } from '@streambus-testing/broker';
 import { afterAll, expect, it, vi } from 'vitest';
-import { type Ended, runCli } from './cli-process.ts';
 
 const backup = makeFolder();
-const { broker, leadersOf } = useCluster(
+const { broker, leadersOf, run } = useCluster(
   3,
   { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true, backupLocation: `file:${backup.path}` },
   { idsFromZero: true },
 );
 afterAll(() => backup[Symbol.dispose]());
-
-function run(command: string): Promise<Ended> {
-  return runCli([...command.split(' '), '--bootstrap', broker(1).bootstrap], { input: '' });
-}
 
 it('reports no success for all partitions to a user who may not describe some of them', async () => {
   await run('topics create payroll --partitions 3 --replicas 1');

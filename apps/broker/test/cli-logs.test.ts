@@ -2,10 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createFullPipe } from '@streambus/logging/testing';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { binary, buildBinary, makeFolder } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { describe, expect, it } from 'vitest';
+import { binary, makeFolder } from './cli-process.ts';
 
 interface LoggingBroker extends Disposable {
   kill(signal: NodeJS.Signals): void;

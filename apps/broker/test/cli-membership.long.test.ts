@@ -3,7 +3,7 @@ import { apis } from '@streambus/kafka';
 import { connectClient, createTopic, fresh } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { buildBinary, makeFolder, runCli, startCli } from './cli-process.ts';
+import { makeFolder, runCli, startCli } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 const timeout = 300_000;
@@ -12,7 +12,6 @@ vi.setConfig({ testTimeout: timeout, hookTimeout: timeout });
 let cluster: RunningCluster;
 
 beforeAll(async () => {
-  await buildBinary();
   cluster = await startCluster({ brokers: 3 });
   await cluster.add();
 });

@@ -1,8 +1,7 @@
-import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process';
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { forwardProgrammingErrors } from '@streambus/runtime/testing';
 import { type Ended, runCommand } from '@streambus-testing/broker';
 
@@ -11,12 +10,6 @@ export { type Ended, makeFolder } from '@streambus-testing/broker';
 
 const packageFolder = fileURLToPath(new URL('..', import.meta.url));
 export const binary: string = join(packageFolder, 'bin', 'streambus.js');
-
-/** Bundles the binary again, since vitest by itself does not build; `npm test` has done so. */
-export async function buildBinary(): Promise<void> {
-  if (process.env['TEST_SET'] !== undefined) return;
-  await promisify(execFile)(process.execPath, [join(packageFolder, 'scripts', 'bundle.ts')]);
-}
 
 /** A running `streambus`. */
 export interface Cli extends AsyncDisposable {
@@ -90,8 +83,8 @@ export function startCli(args: readonly string[], options: CliOptions = {}): Cli
   };
 }
 
-/** Commands that run a broker, or say something about their own process. */
-const ownProcess = ['start', 'dev', 'doctor'];
+/** Commands that run a broker. */
+const ownProcess = ['start', 'dev'];
 
 /**
  * Runs a command to its end: in this process where it is a client of a broker, since a process of its own takes half a second. The

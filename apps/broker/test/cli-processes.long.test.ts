@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { buildBinary, makeFolder, runCli } from './cli-process.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { makeFolder, runCli } from './cli-process.ts';
 import {
   ask,
   hostOf,
@@ -16,7 +16,6 @@ import {
 import { patience } from './patience.ts';
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
-beforeAll(buildBinary);
 
 interface Status {
   readonly brokers: readonly {

@@ -3,14 +3,10 @@ import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { useCluster } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { type Ended, makeFolder, runCli } from './cli-process.ts';
+import { makeFolder } from './cli-process.ts';
 import { patience } from './patience.ts';
 
-const { ids, broker } = useCluster(3);
-
-function run(args: readonly string[], input = ''): Promise<Ended> {
-  return runCli([...args, '--bootstrap', ids.map((id) => broker(id).bootstrap).join()], { input });
-}
+const { broker, run } = useCluster(3);
 
 async function reassign(...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await run(['cluster', 'reassign', ...args]);

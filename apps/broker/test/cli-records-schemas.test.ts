@@ -1,29 +1,11 @@
-import { PassThrough } from 'node:stream';
-import { type CliContext, runProgram } from '@streambus/cli';
 import { connect } from '@streambus/client';
-import { createNodeDisk, nodeClock } from '@streambus/runtime/node';
 import { useBroker } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
 import { freePort } from './cli-process.ts';
 
 const test = useBroker();
 
-async function run(args: readonly string[], input = '', bootstrap = test.broker.bootstrap) {
-  const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
-  stdin.end(input);
-  const context = {
-    stdin,
-    stdout,
-    stderr,
-    environment: {},
-    disk: createNodeDisk(),
-    clock: nodeClock,
-    stopSignal: () => new AbortController().signal,
-    watchReader: () => () => {},
-  } as unknown as CliContext;
-  const code = await runProgram([...args, '--bootstrap', bootstrap], context);
-  return { code, stdout: String(stdout.read() ?? ''), stderr: String(stderr.read() ?? '') };
-}
+const { run } = test;
 
 async function register(subject: string, schema: object | string, schemaType = 'AVRO'): Promise<void> {
   const response = await fetch(`${test.broker.registryUrl}/subjects/${encodeURIComponent(subject)}/versions`, {
@@ -113,8 +95,10 @@ it('records without a readable schema are printed as they are, with the reason',
 it('the next address is asked for schemas if a broker does not answer', async () => {
   await register('found-value', '"string"');
   const bootstrap = `127.0.0.1:${await freePort()},${test.broker.bootstrap}`;
-  expect(await run(['produce', 'found', '--schema', 'found-value'], '"a"\n', bootstrap)).toMatchObject({ code: 0 });
-  const shown = await run(['schemas', 'delete', 'found-value', '--yes'], '', bootstrap);
+  expect(await run(['produce', 'found', '--schema', 'found-value', '--bootstrap', bootstrap], '"a"\n')).toMatchObject({
+    code: 0,
+  });
+  const shown = await run(['schemas', 'delete', 'found-value', '--yes', '--bootstrap', bootstrap]);
   expect(shown).toMatchObject({ code: 0, stdout: 'deleted 1 versions of found-value\n' });
 });
 

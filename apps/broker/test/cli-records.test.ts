@@ -3,30 +3,18 @@ import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { open as openFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PassThrough } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { type CliContext, runProgram } from '@streambus/cli';
-import { createNodeDisk, nodeClock } from '@streambus/runtime/node';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { binary, buildBinary, type Cli, type Ended, makeFolder, runCli, startCli } from './cli-process.ts';
+import { createNodeDisk } from '@streambus/runtime/node';
+import { startCommand, useBroker } from '@streambus-testing/broker';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { binary, makeFolder, runCli } from './cli-process.ts';
 
 function hasGnuTail(): boolean {
   return spawnSync('tail', ['--version'], { encoding: 'utf8' }).stdout?.includes('GNU') === true;
 }
 
-let broker: Cli;
-let bootstrap = '';
-
-beforeAll(async () => {
-  await buildBinary();
-  broker = startCli(['dev', '--storage', 'memory', '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none']);
-  [, bootstrap = ''] = await broker.line(/kafka=(\S+)/);
-});
-afterAll(() => broker?.[Symbol.asyncDispose]());
-
-const run = (args: readonly string[], input: string | Buffer = ''): Promise<Ended> =>
-  runCli([...args, '--bootstrap', bootstrap], { input });
+const test = useBroker();
+const { run } = test;
 
 /** What a topic has, as text or in another way. */
 async function read(topic: string, ...args: readonly string[]): Promise<string> {
@@ -85,17 +73,20 @@ describe('files and expressions', () => {
     expect(await read('customers', '--format', '%o\\n')).toBe('0\n1\n');
   });
 
-  it.skipIf(process.platform === 'win32')('refuses a named pipe without opening it, and reads /dev/stdin', async () => {
-    using folder = makeFolder();
-    const pipe = join(folder.path, 'pipe');
-    spawnSync('mkfifo', [pipe]);
-    expect(await run(['produce', 'piped', pipe])).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('is a pipe'),
-    });
-    await send('piped', 'one\n', '/dev/null', '/dev/stdin');
-    expect(await read('piped')).toBe('one\n');
-  });
+  it.skipIf(process.platform === 'win32')(
+    'refuses a named pipe without opening it, and reads /dev/stdin (needs a POSIX system)',
+    async () => {
+      using folder = makeFolder();
+      const pipe = join(folder.path, 'pipe');
+      spawnSync('mkfifo', [pipe]);
+      expect(await run(['produce', 'piped', pipe])).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('is a pipe'),
+      });
+      await send('piped', 'one\n', '/dev/null', '/dev/stdin');
+      expect(await read('piped')).toBe('one\n');
+    },
+  );
 
   it('a group continues behind the last record that was printed', async () => {
     await send('filtered', 'a1\nb1\na2\nb2\n');
@@ -125,25 +116,17 @@ it.each([
   using folder = makeFolder();
   const path = join(folder.path, 'lines.txt');
   writeFileSync(path, `${'x'.repeat(999)}\n`.repeat(600));
-  const stop = new AbortController();
   const disk = createNodeDisk();
   let opened = 0;
   const open: typeof disk.open = (name, mode) => {
-    if (name === path && ++opened === openings) stop.abort('SIGTERM');
+    if (name === path && ++opened === openings) command.stop('SIGTERM');
     return disk.open(name, mode);
   };
-  const stderr = new PassThrough();
-  const context = {
-    environment: { STREAMBUS_BOOTSTRAP: bootstrap },
-    stdin: new PassThrough(),
-    stdout: new PassThrough(),
-    stderr,
-    clock: nodeClock,
+  const command = startCommand(['produce', 'interrupted', path, '--bootstrap', test.broker.bootstrap], {
     disk: { ...disk, open },
-    stopSignal: () => stop.signal,
-  } as unknown as CliContext;
-  expect(await runProgram(['produce', 'interrupted', path], context)).toBe(1);
-  expect(await text(stderr.end())).toContain(`interrupted by SIGTERM while reading ${path}`);
+  });
+  const stderr = expect.stringContaining(`interrupted by SIGTERM while reading ${path}`);
+  expect(await command.ended).toMatchObject({ code: 1, stderr });
 });
 
 it('produce fails when it is interrupted while stdin is redirected from a file', async () => {
@@ -152,7 +135,7 @@ it('produce fails when it is interrupted while stdin is redirected from a file',
   // The first line causes a warning, which shows that reading has begun.
   writeFileSync(path, `\0\n${'x\n'.repeat(5_000_000)}`);
   await using file = await openFile(path);
-  const child = spawn(process.execPath, [binary, 'produce', 'redirected', '--bootstrap', bootstrap], {
+  const child = spawn(process.execPath, [binary, 'produce', 'redirected', '--bootstrap', test.broker.bootstrap], {
     stdio: [file.fd, 'ignore', 'pipe'],
   });
   let stderr = '';
@@ -163,23 +146,11 @@ it('produce fails when it is interrupted while stdin is redirected from a file',
 
 it('on a terminal, a command that waits for new records says so', async () => {
   await run(['topics', 'create', 'quiet']);
-  const stop = new AbortController();
-  const terminal = (): PassThrough => Object.assign(new PassThrough(), { isTTY: true });
-  const [stdout, stderr] = [terminal(), terminal()];
-  const shown = text(stderr);
-  stderr.once('data', () => stop.abort('SIGINT'));
-  const context = {
-    environment: { STREAMBUS_BOOTSTRAP: bootstrap },
-    stdin: terminal(),
-    stdout,
-    stderr,
-    clock: nodeClock,
-    stopSignal: () => stop.signal,
-    watchReader: () => () => {},
-  } as unknown as CliContext;
-  expect(await runProgram(['consume', 'quiet'], context)).toBe(0);
-  stderr.end();
-  expect(await shown).toBe('waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n');
+  const command = startCommand(['consume', 'quiet', '--bootstrap', test.broker.bootstrap], { isTerminal: true });
+  await expect.poll(command.stderr).not.toBe('');
+  command.stop('SIGINT');
+  const stderr = 'waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n';
+  expect(await command.ended).toEqual({ code: 0, stdout: '', stderr });
 });
 
 describe('whole records', () => {
@@ -301,28 +272,45 @@ describe('consume begins', () => {
 
 describe('consume ends', () => {
   // Without GNU tail it ends with the next record.
-  it.skipIf(!hasGnuTail())('when its reader has gone, though no record comes any more', async () => {
+  it.skipIf(!hasGnuTail())('when its reader has gone, though no record comes any more (needs GNU tail)', async () => {
     await send('ends', 'one\n');
     const pipeline = '"$0" "$1" consume ends --from-beginning --bootstrap "$2" | head -n 1';
-    const { stdout, stderr } = await promisify(execFile)('sh', ['-c', pipeline, process.execPath, binary, bootstrap]);
+    const { stdout, stderr } = await promisify(execFile)('sh', [
+      '-c',
+      pipeline,
+      process.execPath,
+      binary,
+      test.broker.bootstrap,
+    ]);
     expect([stdout, stderr]).toEqual(['one\n', '']);
   });
 
-  it.skipIf(!existsSync('/dev/full'))('with exit code 1 when the disk is full, and commits nothing then', async () => {
-    await send('full', 'one\n');
-    const args = ['consume', 'full', '--group', 'full', '--from-beginning', '--exit-on-end', '--bootstrap', bootstrap];
-    const command = ['-c', '"$0" "$@" > /dev/full', process.execPath, binary, ...args];
-    await expect(promisify(execFile)('sh', command)).rejects.toMatchObject({
-      code: 1,
-      stderr: expect.stringMatching(/^streambus: cannot write to stdout: ENOSPC.*\n$/),
-    });
-    expect((await runCli(args)).stdout).toBe('one\n');
-  });
+  it.skipIf(!existsSync('/dev/full'))(
+    'with exit code 1 when the disk is full, and commits nothing then (needs /dev/full)',
+    async () => {
+      await send('full', 'one\n');
+      const args = [
+        'consume',
+        'full',
+        '--group',
+        'full',
+        '--from-beginning',
+        '--exit-on-end',
+        '--bootstrap',
+        test.broker.bootstrap,
+      ];
+      const command = ['-c', '"$0" "$@" > /dev/full', process.execPath, binary, ...args];
+      await expect(promisify(execFile)('sh', command)).rejects.toMatchObject({
+        code: 1,
+        stderr: expect.stringMatching(/^streambus: cannot write to stdout: ENOSPC.*\n$/),
+      });
+      expect((await runCli(args)).stdout).toBe('one\n');
+    },
+  );
 
   it('when no record has come for --timeout-ms', async () => {
-    await send('quiet', 'one\n');
-    const { code, stdout } = await run(['consume', 'quiet', '--from-beginning', '--timeout-ms', '3000']);
-    expect([code, stdout]).toEqual([0, 'one\n']);
+    await send('idle', 'old\n');
+    expect(await run(['consume', 'idle', '--timeout-ms', '50'])).toMatchObject({ code: 0, stdout: '' });
   });
 
   it('with an error when --timeout-ms expires before the end of --exit-on-end', async () => {
@@ -373,7 +361,7 @@ describe('names', () => {
   });
 
   it('of Kafka’s flags are taken', async () => {
-    const kafka = ['--bootstrap-server', bootstrap, '--topic', 'kafka'];
+    const kafka = ['--bootstrap-server', test.broker.bootstrap, '--topic', 'kafka'];
     const created = await runCli(['topics', '--create', ...kafka, '--partitions', '2', '--replication-factor', '1']);
     expect(created.stdout).toBe('created kafka\n');
     expect((await runCli(['topics', '--alter', ...kafka, '--partitions', '3'])).stdout).toBe('changed kafka\n');

@@ -1,20 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PassThrough } from 'node:stream';
-import { type CliContext, runProgram } from '@streambus/cli';
-import { createNodeDisk } from '@streambus/runtime/node';
 import { useBroker } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { makeFolder } from './cli-process.ts';
 
 const test = useBroker();
 
-const run = async (...args: string[]) => {
-  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
-  const context = { stdin: new PassThrough(), stdout, stderr, environment: {}, disk: createNodeDisk() } as unknown;
-  const code = await runProgram(['schemas', ...args, '--bootstrap', test.broker.bootstrap], context as CliContext);
-  return { code, stdout: String(stdout.read() ?? ''), stderr: String(stderr.read() ?? '') };
-};
+const run = (...args: string[]) => test.run(['schemas', ...args]);
 
 const order = (...fields: readonly string[]) =>
   JSON.stringify({ type: 'record', name: 'Order', fields: fields.map((name) => ({ name, type: 'string' })) });

@@ -1,19 +1,10 @@
-import { spawn } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import {
-  binary,
-  buildBinary,
-  type Cli,
-  type CliOptions,
-  freePort,
-  makeFolder,
-  runCli,
-  startCli,
-} from './cli-process.ts';
+import { type Cli, type CliOptions, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
 import { patience } from './patience.ts';
+import { binaryCommand, hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
 const folder = makeFolder();
 const adminFile = join(folder.path, 'admin.txt');
@@ -25,7 +16,6 @@ let secured = '';
 const authority = join(folder.path, 'certs', 'authority.pem');
 
 beforeAll(async () => {
-  await buildBinary();
   writeFileSync(adminFile, 'admin-secret\n');
   chmodSync(adminFile, 0o600);
   const admin = ['--admin-user', 'admin', '--admin-password-file', adminFile, '--admin-listen', 'none'];
@@ -33,9 +23,10 @@ beforeAll(async () => {
   secured = `127.0.0.1:${await freePort()}`;
   const listeners = ['--listeners', `SASL_PLAINTEXT://127.0.0.1:0,SASL_SSL://${secured}`];
   const certificate = ['--ssl-keystore-location', join(folder.path, 'certs', 'broker-1', 'broker.pem')];
+  const noDelays = ['--group-initial-rebalance-delay-ms', '0', '--offsets-topic-num-partitions', '1'];
   const audit = ['--audit-log-file', auditFile];
   const data = ['--data-dir', join(folder.path, 'data')];
-  broker = startCli(['start', ...data, ...admin, ...listeners, ...certificate, ...audit]);
+  broker = startCli(['start', ...data, ...admin, ...listeners, ...certificate, ...audit, ...noDelays]);
   [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
 });
 
@@ -144,34 +135,19 @@ it('stays on the listener that it was given', async () => {
   );
 });
 
-/** Types an answer to each question on a terminal; resolves with everything that the terminal has shown. */
-function type(args: string, answers: readonly (readonly [question: string, answer: string])[]): Promise<string> {
-  const command = `${process.execPath} ${binary} ${args} --bootstrap ${bootstrap}`;
-  const terminal = spawn('/usr/bin/script', ['-qefc', command, '/dev/null'], { stdio: ['pipe', 'pipe', 'inherit'] });
-  const waiting = [...answers];
-  let shown = '';
-  terminal.stdout.setEncoding('utf8').on('data', (text: string) => {
-    shown += text;
-    const [next] = waiting;
-    if (next !== undefined && shown.endsWith(next[0])) {
-      waiting.shift();
-      terminal.stdin.write(`${next[1]}\r`);
-    }
-  });
-  return new Promise((resolve) => terminal.once('close', () => resolve(shown)));
-}
-
-// Other systems have a program of this name with other options.
-const hasTerminals = process.platform === 'linux' && existsSync('/usr/bin/script');
-
-it.skipIf(!hasTerminals)('asks for passwords on a terminal, which does not show them', async () => {
-  const answers = [
-    ['password of admin: ', 'admin-secret'],
-    ['new password of dora: ', 'dora-secret'],
-    ['the same again: ', 'dora-secret'],
-  ] as const;
-  const shown = await type('users add dora --user admin', answers);
-  expect(shown.split('\r\n')).toEqual([...answers.map(([question]) => question), 'added user dora', '']);
+it.runIf(hasTerminals)(`asks for passwords on a terminal, which does not show them ${needsTerminal}`, async () => {
+  const answers = {
+    'password of admin: ': 'admin-secret',
+    'new password of dora: ': 'dora-secret',
+    'the same again: ': 'dora-secret',
+  };
+  await using terminal = startTerminal(`${binaryCommand} users add dora --user admin --bootstrap ${bootstrap}`);
+  for (const [prompt, answer] of Object.entries(answers)) {
+    await terminal.shows(new RegExp(prompt));
+    terminal.type(`${answer}\r`);
+  }
+  expect(await terminal.ended).toBe(0);
+  expect(terminal.output().split('\r\n')).toEqual([...Object.keys(answers), 'added user dora', '']);
   expect(await as('dora', 'dora-secret', 'topics list --json')).toBe('[]\n');
 });
 

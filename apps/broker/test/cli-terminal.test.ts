@@ -1,38 +1,16 @@
-import { PassThrough } from 'node:stream';
-import { text } from 'node:stream/consumers';
-import { type CliContext, runProgram } from '@streambus/cli';
-import { createNodeDisk, nodeClock } from '@streambus/runtime/node';
+import { startCommand } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
-import { brokerCommands } from '../src/cli/broker-commands.ts';
 import { makeFolder } from './cli-process.ts';
 
 /** Runs `streambus dev` as if a person watched, until it says how to stop, and then does that. */
-async function watch(args: readonly string[], environment: CliContext['environment']): Promise<string> {
-  const stop = new AbortController();
-  const stdout = Object.assign(new PassThrough(), { isTTY: true });
-  const shown = text(stdout);
-  stdout.on('data', (data) => {
-    if (String(data).includes('Ctrl-C')) stop.abort('SIGINT');
-  });
-  const context: CliContext = {
-    environment,
-    stdin: new PassThrough(),
-    stdout,
-    stderr: new PassThrough(),
-    clock: nodeClock,
-    disk: createNodeDisk(),
-    startedAtMs: nodeClock.wallTimeMs(),
-    version: () => '0.0.0',
-    stopSignal: () => stop.signal,
-    watchReader: () => () => {},
-    onUncaught() {},
-    onExit() {},
-    saveCompiledCode() {},
-  };
+async function watch(args: readonly string[], environment: Readonly<Record<string, string>>): Promise<string> {
   const listen = ['--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none'];
-  expect(await runProgram(['dev', ...listen, ...args], context, brokerCommands)).toBe(0);
-  stdout.end();
-  return shown;
+  const command = startCommand(['dev', ...listen, ...args], { environment, isTerminal: true });
+  await expect.poll(command.stdout).toContain('Ctrl-C');
+  command.stop('SIGINT');
+  const { code, stdout } = await command.ended;
+  expect(code).toBe(0);
+  return stdout;
 }
 
 it('dev tells a person what to try, how to stop and where the data is', async () => {

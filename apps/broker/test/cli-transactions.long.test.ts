@@ -2,8 +2,8 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
 import { connectClient, type ProtocolClient } from '@streambus-testing/broker';
-import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { buildBinary, type Cli, type Ended, makeFolder, runCli, startCli } from './cli-process.ts';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { type Cli, type Ended, makeFolder, runCli, startCli } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 const id = 'billing-1';
@@ -11,8 +11,6 @@ let folder: ReturnType<typeof makeFolder>;
 let broker: Cli;
 let client: ProtocolClient;
 let environment = {};
-
-beforeAll(buildBinary);
 
 beforeEach(async () => {
   folder = makeFolder();

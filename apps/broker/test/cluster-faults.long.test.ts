@@ -2,14 +2,12 @@ import { apis } from '@streambus/kafka';
 import { connectClient, errorName, given, produce } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster, type TestTopic } from 'streambus/testing';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { buildBinary } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 let cluster: RunningCluster;
 let topic: TestTopic;
 
 beforeAll(async () => {
-  await buildBinary();
   cluster = await startCluster();
 });
 afterAll(() => cluster?.close());

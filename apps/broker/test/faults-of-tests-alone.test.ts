@@ -1,12 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, expect, it } from 'vitest';
-import { buildBinary } from './cli-process.ts';
+import { expect, it } from 'vitest';
 
 const bundle = fileURLToPath(new URL('../dist/bundle', import.meta.url));
-
-beforeAll(buildBinary, 120_000);
 
 /** All code that a program of the package can load. */
 function codeOf(name: string, found = new Map<string, string>()): ReadonlyMap<string, string> {

@@ -2,13 +2,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, expect, it, vi } from 'vitest';
-import { buildBinary, makeFolder } from './cli-process.ts';
+import { expect, it, vi } from 'vitest';
+import { makeFolder } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 const program = fileURLToPath(new URL('./left-behind.ts', import.meta.url));
-
-beforeAll(buildBinary, 120_000);
 
 function isRunning(pid: number): boolean {
   try {

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { buildBinary, makeFolder, runCli } from './cli-process.ts';
+import { describe, expect, it } from 'vitest';
+import { makeFolder, runCli } from './cli-process.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -47,8 +47,6 @@ function shownCommands(): ReadonlyMap<string, ReadonlySet<string>> {
 }
 
 describe('the manual', () => {
-  beforeAll(buildBinary);
-
   it.each(['docs', 'docs/formats'])('has an index of all pages in %s', (folder) => {
     const names = readdirSync(join(root, folder)).filter((name) => /^[a-z].*\.md$/.test(name));
     expect(names.filter((name) => !read(`${folder}/README.md`).includes(`](${name})`))).toEqual([]);

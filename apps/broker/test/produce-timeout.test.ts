@@ -1,17 +1,17 @@
-import { apis, encodeRecordBatch } from '@streambus/kafka';
+import { apis, createProtocolClient, encodeRecordBatch } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
-import { createMemoryDisk } from '@streambus/runtime/testing';
+import { createManualClock, createMemoryDisk, createMemoryNetwork } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
-import { connectClient, createTopic, errorName, given, type ProtocolClient } from '@streambus-testing/broker';
-import { expect, it, vi } from 'vitest';
+import { connectClient, errorName, given, type ProtocolClient } from '@streambus-testing/broker';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
 import { Machines, toldOf } from './machines.ts';
 import { patience } from './patience.ts';
 
 const topic = 'slow';
 
-async function produceWithin(client: ProtocolClient, timeoutMs: number, acks: number): Promise<string> {
-  const partitionData = [{ index: 0, records: encodeRecordBatch([{ value: 'v' }], { timestamp: Date.now() }) }];
+async function produceWithin(client: Pick<ProtocolClient, 'call'>, timeoutMs: number, acks: number): Promise<string> {
+  const partitionData = [{ index: 0, records: encodeRecordBatch([{ value: 'v' }], { timestamp: 1 }) }];
   const { responses } = await client.call(apis.produce, 9, {
     acks,
     timeoutMs,
@@ -21,19 +21,23 @@ async function produceWithin(client: ProtocolClient, timeoutMs: number, acks: nu
 }
 
 it.each([1, -1])('acks=%i waits for the disk, however short the time that the client gives', async (acks) => {
-  const disk = createMemoryDisk({ directories: ['/data'] });
-  const kafkaListen = { host: '127.0.0.1', port: 0 };
+  const clock = createManualClock();
+  const [network, disk] = [createMemoryNetwork({ clock }), createMemoryDisk({ directories: ['/data'] })];
+  const kafkaListen = { host: '127.0.0.1', port: 9092 };
   const config = makeBrokerConfig({ dataDir: '/data', kafkaListen, adminListen: undefined });
-  await using broker = await runBroker(config, { logger: silentLogger, disk });
-  await using client = await connectClient(broker.bootstrap);
-  await createTopic(client, topic);
-  expect(await produceWithin(client, 0, acks)).toBe('NONE');
+  const broker = await clock.until(runBroker(config, { logger: silentLogger, clock, network, disk }));
+  onTestFinished(() => clock.until(broker.close()));
+  const connection = await clock.until(network.connect(kafkaListen, { timeoutMs: 1000 }));
+  const client = createProtocolClient(connection, { clientId: 'test', clock });
+  onTestFinished(() => client.close());
+  const topics = [{ name: topic, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
+  await clock.until(client.call(apis.createTopics, 7, { topics }));
+  expect(await clock.until(produceWithin(client, 0, acks))).toBe('NONE');
   const release = disk.hang();
-  const startedMs = performance.now();
   const answer = produceWithin(client, 5, acks);
-  await vi.waitFor(() => expect(performance.now() - startedMs).toBeGreaterThan(50), patience);
+  await clock.advance(1000);
   release();
-  expect(await answer).toBe('NONE');
+  expect(await clock.until(answer)).toBe('NONE');
 });
 
 it('acks=all does not wait longer than that for the other replicas', async () => {

@@ -1,9 +1,7 @@
-import { beforeAll, expect, it, vi } from 'vitest';
-import { buildBinary, type Cli, freePort, startCli } from './cli-process.ts';
+import { expect, it, vi } from 'vitest';
+import { type Cli, freePort, startCli } from './cli-process.ts';
 import { listProcesses } from './machine-processes.ts';
 import { patience } from './patience.ts';
-
-beforeAll(buildBinary);
 
 async function startDev(environment: Record<string, string> = {}) {
   const address = `127.0.0.1:${await freePort()}`;

@@ -2,7 +2,6 @@ import { apis } from '@streambus/kafka';
 import { connectClient, createTopic, fresh, given, produceValues, valuesFrom } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { buildBinary } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 const timeout = 300_000;
@@ -46,7 +45,6 @@ function without(leaders: readonly number[], lost: number): readonly number[] {
 }
 
 beforeAll(async () => {
-  await buildBinary();
   cluster = await startCluster({ brokers: 3, config: { leaderImbalanceCheckIntervalSeconds: 1 } });
 }, timeout);
 

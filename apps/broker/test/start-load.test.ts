@@ -1,10 +1,8 @@
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, expect, it, vi } from 'vitest';
-import { buildBinary, makeFolder, startCli } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { expect, it, vi } from 'vitest';
+import { makeFolder, startCli } from './cli-process.ts';
 
 const bundleFolder = fileURLToPath(new URL('../dist/bundle/', import.meta.url));
 

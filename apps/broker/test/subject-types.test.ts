@@ -5,7 +5,7 @@ import { connect, topic } from '@streambus/client';
 import { fromSubject } from '@streambus/schemas/registry';
 import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { buildBinary, runCli } from './cli-process.ts';
+import { runCli } from './cli-process.ts';
 
 interface Order {
   readonly item: string;
@@ -21,7 +21,6 @@ beforeAll(async () => {
   broken.url = `http://127.0.0.1:${(broken.server.address() as AddressInfo).port}`;
 });
 afterAll(() => broken.server.close());
-beforeAll(buildBinary);
 
 async function register(subject: string, ...fields: object[]): Promise<void> {
   const response = await fetch(`${test.broker.registryUrl}/subjects/${subject}/versions`, {

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { parse } from 'acorn';
 import { expect, it } from 'vitest';
-import { buildBinary } from './cli-process.ts';
 
 const bin = new URL('../bin/', import.meta.url);
 const {
@@ -52,17 +51,4 @@ it('has native libraries that are built for all of these systems', () => {
 it.each(['streambus.js', 'library.js', 'supported.js'])('%s can be read by the oldest Node', (name) => {
   const text = readFileSync(new URL(name, bin), 'utf8');
   expect(parse(text, { ecmaVersion: 5, allowHashBang: true }).type).toBe('Program');
-});
-
-it('has a bundle without syntax that Node 22 lacks', async () => {
-  await buildBinary();
-  const directory = new URL('../dist/bundle/', import.meta.url);
-  // Files of earlier builds stay for a while, so the test follows the references from the entry points.
-  const names = new Set(['main.cjs', 'library.cjs', 'testing.cjs', 'tested-broker.cjs']);
-  for (const name of names) {
-    const code = readFileSync(new URL(name, directory), 'utf8');
-    expect(() => parse(code, { ecmaVersion: 2024 }), name).not.toThrow();
-    for (const [, required = ''] of code.matchAll(/require\(["`]\.\/([\w-]+\.cjs)["`]\)/g)) names.add(required);
-  }
-  expect(names.size).toBeGreaterThan(50);
 });

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { vi } from 'vitest';
 import { binary } from './cli-process.ts';
 import { patience } from './patience.ts';
@@ -21,8 +21,11 @@ export interface TerminalOptions {
   readonly rows?: number;
 }
 
-/** Whether this machine has a `script` that can run a command. */
-export const hasTerminals: boolean = process.platform === 'linux';
+/** Other systems have a `script` with other options. */
+export const hasTerminals: boolean = /util-linux/.test(spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout);
+
+/** For the title of a test that is skipped without it. */
+export const needsTerminal = '(needs the program "script" of util-linux)';
 
 /** The command line of the binary, for a shell. */
 export const binaryCommand: string = `'${process.execPath}' '${binary}'`;

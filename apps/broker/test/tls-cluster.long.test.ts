@@ -1,11 +1,9 @@
-import { execFile, spawn, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { beforeAll, expect, it } from 'vitest';
-import { binary, buildBinary, makeFolder } from './cli-process.ts';
-
-beforeAll(buildBinary);
+import { expect, it } from 'vitest';
+import { binary, makeFolder, runCli } from './cli-process.ts';
 
 const inNetwork = ['--net', 'sh', '-c', 'ip link set lo up && echo up'];
 const hasNamespaces = spawnSync('unshare', inNetwork, { encoding: 'utf8' }).stdout === 'up\n';
@@ -79,3 +77,17 @@ it.skipIf(!hasNamespaces)(
     }
   },
 );
+
+const hasKeytool = spawnSync('keytool', ['-help']).error === undefined;
+
+it.skipIf(!hasKeytool)('Java accepts the CA certificate (needs keytool)', async () => {
+  using folder = makeFolder();
+  await runCli(['certs', 'create', '--client', 'billing'], { cwd: folder.path });
+  const store = ['-keystore', 'trust.p12', '-storepass', 'changeit'];
+  execFileSync('keytool', ['-importcert', '-noprompt', '-file', 'streambus-certs/authority.pem', ...store], {
+    cwd: folder.path,
+    stdio: 'ignore',
+  });
+  const listed = execFileSync('keytool', ['-list', ...store], { cwd: folder.path, encoding: 'utf8' });
+  expect(listed).toContain('trustedCertEntry');
+});

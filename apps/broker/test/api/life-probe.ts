@@ -1,11 +1,11 @@
-/** A process that starts a broker, uses it, closes it, and says what of it is left; told by its arguments what to do. */
+/** A process that starts a broker, uses it, closes it, and says what of it is left. */
 import { readdirSync, readlinkSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { apis } from '@streambus/kafka';
 import { connectClient, createTopic, fetchFrom, produceValues } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 
-const [, , task, dir = ''] = process.argv;
+const [, , dir = ''] = process.argv;
 
 /** What keeps this process alive, but for its own streams. */
 function resources(): string[] {
@@ -47,18 +47,8 @@ async function use(storage: 'memory' | { readonly dir: string }): Promise<void> 
   await Promise.all([client.ended, idle.ended, waiting.ended]);
 }
 
-if (task === 'close') {
-  await use('memory');
-  await use({ dir });
-  // A handle that was ended is off the books when the loop has come round to its callbacks.
-  for (let turn = 0; turn < 3; turn++) await setImmediate();
-  process.stdout.write(JSON.stringify({ resources: resources(), files: openFiles(dir) }));
-} else {
-  try {
-    await using broker = await startBroker({ storage: { dir } });
-    process.stdout.write(JSON.stringify({ started: broker.bootstrap }));
-  } catch (thrown) {
-    const { code, message } = thrown as { code?: string; message?: string };
-    process.stdout.write(JSON.stringify({ code, message }));
-  }
-}
+await use('memory');
+await use({ dir });
+// A handle that was ended is off the books when the loop has come round to its callbacks.
+for (let turn = 0; turn < 3; turn++) await setImmediate();
+process.stdout.write(JSON.stringify({ resources: resources(), files: openFiles(dir) }));

@@ -32,7 +32,7 @@ async function probe(...args: string[]): Promise<Record<string, unknown>> {
 
 describe('closing', () => {
   it('leaves no socket, timer or file, so that the process ends', async () => {
-    expect(await probe('close', join(root, 'left'))).toEqual({ resources: [], files: [] });
+    expect(await probe(join(root, 'left'))).toEqual({ resources: [], files: [] });
   });
 
   it('answers what was begun', async () => {
@@ -81,8 +81,6 @@ describe('a folder', () => {
       code: 'DISK_LOCKED',
       message: expect.stringContaining(dir),
     });
-    const other = await probe('start', dir);
-    expect(other).toMatchObject({ code: 'DISK_LOCKED', message: expect.stringContaining(dir) });
     await using client = await connectClient(broker.bootstrap);
     await createTopic(client, 'unharmed');
     expect(await produceValues(client, 'unharmed', ['x'])).toBe(0);

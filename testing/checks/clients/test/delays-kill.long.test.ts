@@ -78,6 +78,12 @@ async function memoryOf(pid: number): Promise<number> {
   return Math.round(Number(/^VmRSS:\s+(\d+)/m.exec(status)?.[1] ?? 0) / 1024);
 }
 
+async function countWaiting(brokers: BrokerProcesses): Promise<number> {
+  const pages = brokers.ids.map(async (id) => (await fetch(`${brokers.of(id).adminUrl}/metrics`)).text());
+  const found = (await Promise.all(pages)).join('\n').matchAll(/^streambus_delayed_records(?:\{.*\})? (.*)$/gm);
+  return [...found].reduce((sum, [, waiting]) => sum + Number(waiting), 0);
+}
+
 it('delayed records arrive once and not early while three brokers are killed again and again', async () => {
   await using folder = await makeTemporaryFolder();
   await using brokers = await startBrokerProcesses({ dataDir: folder.path });
@@ -126,7 +132,7 @@ it('delayed records arrive once and not early while three brokers are killed aga
   }
   await killing;
   // Repeated ones would come with the last deliveries.
-  await sleep(2000);
+  await expect.poll(() => countWaiting(brokers), { interval: 500 }).toBe(0);
   await arrivals.follow(brokers);
   const late = [0.5, 0.99].map((part) => arrivals.latenessOf(part)).join(' and ');
   console.log(

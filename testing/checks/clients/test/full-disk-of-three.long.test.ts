@@ -43,9 +43,7 @@ it.skipIf(!mayMount)(
     };
     await send(10);
     await takeAllSpace(join(disk.path, 'rest'));
-    const startedMs = performance.now();
     await send(1);
-    console.info(`acknowledged ${(performance.now() - startedMs).toFixed(0)} ms after the disk was full`);
     await send(20);
     expect(await leaders()).not.toContain(1);
 

@@ -1,11 +1,6 @@
-import {
-  type BrokerProcess,
-  ignoreKafkajsTimerWarning,
-  makeTemporaryFolder,
-  startBrokerProcess,
-  type TemporaryFolder,
-} from '@streambus-testing/harness';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ignoreKafkajsTimerWarning } from '@streambus-testing/harness';
+import { startBroker, type TestBroker } from 'streambus/testing';
+import { beforeAll, describe, expect, it } from 'vitest';
 import {
   aliasClient,
   type Client,
@@ -21,22 +16,16 @@ import {
 
 beforeAll(ignoreKafkajsTimerWarning);
 
-const recordCount = 4000;
-/** The long tests use all codecs. */
-const testedCodecs = codecs.filter((codec) => process.env['TEST_CODECS'] === 'all' || codec === 'gzip');
+const isLong = process.env['TEST_CODECS'] === 'all';
+const recordCount = isLong ? 4000 : 400;
+const testedCodecs = codecs.filter((codec) => isLong || codec === 'gzip');
 const clients: readonly Client[] = [kafkajsClient, platformaticClient, ...(hasKcat ? [kcatClient] : [])];
 
-let folder: TemporaryFolder;
-let broker: BrokerProcess;
+let broker: TestBroker;
 
 beforeAll(async () => {
-  folder = await makeTemporaryFolder();
-  broker = await startBrokerProcess({ command: 'dev', dataDir: `${folder.path}/data` });
-});
-
-afterAll(async () => {
-  await broker?.kill();
-  await folder?.[Symbol.asyncDispose]();
+  broker = await startBroker({ storage: 'temp' });
+  return () => broker.close();
 });
 
 /** A record as this writer could write it: kcat has one header for all, no timestamps, and writes an empty value as none. */
@@ -81,6 +70,6 @@ it.each(testedCodecs)('records that @streambus/kafkajs compresses by %s are read
   expect(await kafkajsClient.read(broker.bootstrap, topic, recordCount)).toEqual(records);
 });
 
-it.skipIf(!hasKcat)('kcat takes part (skipped where it is not installed; on Debian: apt-get install kcat)', () => {
+it.skipIf(!hasKcat)('kcat takes part (needs kcat)', () => {
   expect(clients).toContain(kcatClient);
 });

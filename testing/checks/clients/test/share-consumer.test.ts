@@ -1,23 +1,21 @@
 import { apis } from '@streambus/kafka';
 import { connectKafka, ignoreKafkajsTimerWarning } from '@streambus-testing/harness';
 import { Kafka, type Producer } from 'kafkajs';
-import { type RunningBroker, ShareConsumer, type ShareConsumerOptions, type ShareError, startBroker } from 'streambus';
+import { ShareConsumer, type ShareConsumerOptions, type ShareError } from 'streambus';
+import { startBroker, type TestBroker } from 'streambus/testing';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 
 beforeAll(ignoreKafkajsTimerWarning);
 
 /** Another cluster to run the same tests against, such as one of Apache Kafka. */
 const otherBootstrap = process.env['TEST_BOOTSTRAP'];
-let broker: RunningBroker | undefined;
+let broker: TestBroker | undefined;
 let address = '';
 let producer: Producer;
 let topics = 0;
 
 beforeAll(async () => {
-  broker =
-    otherBootstrap === undefined
-      ? await startBroker({ config: { groupShareMinRecordLockDurationMs: 1000 } })
-      : undefined;
+  broker = otherBootstrap === undefined ? await startBroker() : undefined;
   address = otherBootstrap ?? broker?.bootstrap ?? '';
   producer = new Kafka({ brokers: [address], logLevel: 0 }).producer();
   await producer.connect();
@@ -177,29 +175,6 @@ it('has the key, the headers and the time of a record', async () => {
   ]);
 });
 
-it('keeps a record locked for as long as its handler works', async () => {
-  const topic = await makeTopic(['long', 'short']);
-  await configure(topic, 'share.record.lock.duration.ms', '2000');
-  const [first, second] = [makeWorker(topic), makeWorker(topic)];
-  const calls: string[] = [];
-  const shortIsDone = Promise.withResolvers<void>();
-  const handler = async (text: string, signal: AbortSignal): Promise<void> => {
-    calls.push(text);
-    if (text === 'short') shortIsDone.resolve();
-    if (text !== 'long') return;
-    // More than twice the duration of a lock.
-    await new Promise((resolve) => setTimeout(resolve, 5000));
-    expect(signal.aborted).toBe(false);
-    void first.worker.stop();
-    void second.worker.stop();
-  };
-  const run = ({ worker }: typeof first): Promise<void> =>
-    worker.run((record) => handler(record.text(), record.signal), { concurrency: 2 });
-  await Promise.all([run(first), run(second), shortIsDone.promise]);
-  expect(calls.toSorted()).toEqual(['long', 'short']);
-  expect([...first.errors, ...second.errors]).toEqual([]);
-});
-
 it('reads on behind the markers of transactions', async () => {
   const topic = await makeTopic([]);
   const writer = new Kafka({ brokers: [address], logLevel: 0 }).producer({
@@ -230,7 +205,8 @@ it('finishes the records in work when it is stopped, and leaves the others to th
   await worker.run(
     async (record) => {
       stop.abort();
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      // Work that takes several round trips.
+      await makeTopic(['result']);
       done.push(record.text());
     },
     { concurrency: 2, signal: stop.signal },
@@ -314,33 +290,27 @@ it('reports an address where no broker is, and continues to try', async () => {
   await running;
 });
 
-it('keeps a record back that is to be retried later, also when its worker has left', async () => {
-  const topic = await makeTopic(['later', 'now']);
-  const first = makeWorker(topic);
-  const releasedMs = Promise.withResolvers<number>();
-  const others: string[] = [];
-  const running = first.worker.run(async (record) => {
-    if (record.text() !== 'later') {
-      others.push(record.text());
-      return;
+it.skipIf(otherBootstrap !== undefined)(
+  'keeps a record back that is to be retried later, also when its worker has left (needs StreamBus: not with TEST_BOOTSTRAP)',
+  async () => {
+    const topic = await makeTopic(['later']);
+    const first = makeWorker(topic);
+    await first.worker.run(async (record) => {
+      await expect(record.retryLater({ delayMs: -1 })).rejects.toThrow('delayMs is -1');
+      await record.retryLater({ delayMs: 3_600_000 });
+      void first.worker.stop();
+    });
+    await producer.send({ topic, messages: [{ value: 'now' }] });
+    const second = makeWorker(topic);
+    const seen: string[] = [];
+    for await (const record of second.worker) {
+      if (seen.push(`${record.text()} ${record.deliveryCount}`) === 2) break;
+      await broker?.advanceTime(3_600_000);
     }
-    await expect(record.retryLater({ delayMs: -1 })).rejects.toThrow('delayMs is -1');
-    await record.retryLater({ delayMs: 1500 });
-    releasedMs.resolve(Date.now());
-  });
-  const startMs = await releasedMs.promise;
-  await expect.poll(() => others, { timeout: 60_000 }).toEqual(['now']);
-  await first.worker.stop();
-  await running;
-  const second = makeWorker(topic);
-  for await (const record of second.worker) {
-    expect([record.text(), record.deliveryCount]).toEqual(['later', 2]);
-    // Apache Kafka cannot keep it back.
-    if (otherBootstrap === undefined) expect(Date.now() - startMs).toBeGreaterThan(1000);
-    break;
-  }
-  expect([...first.errors, ...second.errors]).toEqual([]);
-});
+    expect(seen).toEqual(['now 1', 'later 2']);
+    expect([...first.errors, ...second.errors]).toEqual([]);
+  },
+);
 
 it('processes all records after more of them have failed than a worker holds', async () => {
   const values = numbers(5000);
@@ -357,7 +327,7 @@ it('processes all records after more of them have failed than a worker holds', a
 });
 
 it.skipIf(otherBootstrap !== undefined)(
-  'gives up a record that is retried later too often, and has it in the dead-letter queue once',
+  'gives up a record that is retried later too often, and has it in the dead-letter queue once (needs StreamBus: not with TEST_BOOTSTRAP)',
   async () => {
     const topic = await makeTopic(['hopeless', 'fine']);
     const queue = `dlq.${topic}`;

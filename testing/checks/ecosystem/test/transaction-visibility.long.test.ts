@@ -1,5 +1,5 @@
 import { makeTemporaryFolder, skipMissing } from '@streambus-testing/harness';
-import { it, type TestContext } from 'vitest';
+import { expect, it, type TestContext } from 'vitest';
 import { ClientProgram, javaCommand, startApacheKafka } from '../src/index.ts';
 import { Comparison, type OpenReader, openClientReader } from './visibility/comparison.ts';
 import { generateHistory } from './visibility/history.ts';
@@ -20,6 +20,12 @@ async function prepareJavaReader(context: TestContext): Promise<OpenReader> {
     };
   };
 }
+
+it('the client gets the records of the model from the local log, a mirror, remote storage and a restore', async () => {
+  const few = [1, 4, 5, 10].map(generateHistory);
+  expect(Object.entries(countSituations(few)).filter(([, count]) => count === 0)).toEqual([]);
+  await new Comparison(few, [openClientReader]).compareStreamBus();
+});
 
 it("Java's consumer and the client get the records of the model from Apache Kafka, and from its mirror", async (context) => {
   const comparison = new Comparison(histories, [await prepareJavaReader(context), openClientReader]);

@@ -11,60 +11,63 @@ const flags = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=http']
 const timeoutMs = 600_000;
 
 // What is committed is what npm gets.
-describe.skipIf(!existsSync(join(root, '.git')))('npm builds the package from the URL of the Git repository', () => {
-  let url: readonly string[];
-  // npm clones three times for each installation, and the whole history would take longer than the build.
-  beforeAll(async () => {
-    const clone = await makeTemporaryFolder();
-    await runIn({ folder: clone.path }, 'git', 'clone', '--bare', '--depth=1', pathToFileURL(root).href, '.');
-    // npm 12 asks for the permission, and older ones do not know it.
-    url = ['--allow-git=all', `git+${pathToFileURL(clone.path).href}`];
-    return () => clone[Symbol.asyncDispose]();
-  });
+describe.skipIf(!existsSync(join(root, '.git')))(
+  'npm builds the package from the URL of the Git repository (needs a Git clone)',
+  () => {
+    let url: readonly string[];
+    // npm clones three times for each installation, and the whole history would take longer than the build.
+    beforeAll(async () => {
+      const clone = await makeTemporaryFolder();
+      await runIn({ folder: clone.path }, 'git', 'clone', '--bare', '--depth=1', pathToFileURL(root).href, '.');
+      // npm 12 asks for the permission, and older ones do not know it.
+      url = ['--allow-git=all', `git+${pathToFileURL(clone.path).href}`];
+      return () => clone[Symbol.asyncDispose]();
+    });
 
-  it(
-    'into a project',
-    async () => {
-      await using temporary = await makeTemporaryFolder();
-      const folder = temporary.path;
-      await writeFile(join(folder, 'package.json'), '{}');
-      await runIn({ folder, timeoutMs }, 'npm', 'install', ...flags, ...url);
-      const program = `import { startBroker } from 'streambus/testing';
+    it(
+      'into a project',
+      async () => {
+        await using temporary = await makeTemporaryFolder();
+        const folder = temporary.path;
+        await writeFile(join(folder, 'package.json'), '{}');
+        await runIn({ folder, timeoutMs }, 'npm', 'install', ...flags, ...url);
+        const program = `import { startBroker } from 'streambus/testing';
       const broker = await startBroker();
       const orders = await broker.topic();
       await orders.send('two coffees');
       console.log((await orders.records()).map(({ value }) => value).join());
       await broker.close();`;
-      expect(await runIn({ folder }, process.execPath, '--input-type=module', '-e', program)).toBe('two coffees\n');
-    },
-    2 * timeoutMs,
-  );
+        expect(await runIn({ folder }, process.execPath, '--input-type=module', '-e', program)).toBe('two coffees\n');
+      },
+      2 * timeoutMs,
+    );
 
-  it(
-    'as a command, where npx has never run',
-    async () => {
-      await using temporary = await makeTemporaryFolder();
-      const folder = temporary.path;
-      // The downloads of the machine's cache, without the programs that npx has installed there.
-      const cache = join(folder, 'cache');
-      const downloads = join((await runIn({ folder }, 'npm', 'config', 'get', 'cache')).trim(), '_cacache');
-      await Promise.all([mkdir(cache), mkdir(downloads, { recursive: true })]);
-      await symlink(downloads, join(cache, '_cacache'), 'junction');
+    it(
+      'as a command, where npx has never run',
+      async () => {
+        await using temporary = await makeTemporaryFolder();
+        const folder = temporary.path;
+        // The downloads of the machine's cache, without the programs that npx has installed there.
+        const cache = join(folder, 'cache');
+        const downloads = join((await runIn({ folder }, 'npm', 'config', 'get', 'cache')).trim(), '_cacache');
+        await Promise.all([mkdir(cache), mkdir(downloads, { recursive: true })]);
+        await symlink(downloads, join(cache, '_cacache'), 'junction');
 
-      await runIn(
-        { folder, timeoutMs },
-        'npm',
-        'install',
-        '--global',
-        '--prefix',
-        folder,
-        '--cache',
-        cache,
-        ...flags,
-        ...url,
-      );
-      expect(await runIn({ folder }, join(folder, 'bin', 'streambus'), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
-    },
-    2 * timeoutMs,
-  );
-});
+        await runIn(
+          { folder, timeoutMs },
+          'npm',
+          'install',
+          '--global',
+          '--prefix',
+          folder,
+          '--cache',
+          cache,
+          ...flags,
+          ...url,
+        );
+        expect(await runIn({ folder }, join(folder, 'bin', 'streambus'), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
+      },
+      2 * timeoutMs,
+    );
+  },
+);

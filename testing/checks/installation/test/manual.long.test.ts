@@ -47,14 +47,20 @@ it('every treatment matches an example', () => {
   expect(unused).toEqual([]);
 });
 
-describe.skipIf(!canRun)('with the packages of a local registry (needs user namespaces, ip, curl, jq and kcat)', () => {
-  it.for(pages)('the examples of $path run in order, in an empty directory', async ({ path, steps }) => {
-    const outer = join(project.path, path.replaceAll('/', '-'));
-    const folder = join(outer, basename(path, '.md'));
-    await mkdir(folder, { recursive: true });
-    await writeFile(join(outer, 'hosts'), `127.0.0.1 localhost\n127.0.0.2 ${otherHosts.join(' ')}\n`);
-    const prelude = `mount --bind ../hosts /etc/hosts; PATH='${join(project.path, 'node_modules/.bin')}':$PATH`;
-    await writeFile(join(outer, 'page.sh'), `${prelude}\n${scriptOf(steps, plans[path] ?? {}, common)}\necho the end`);
-    expect(await runIn({ folder }, 'unshare', ...namespaces, 'bash', '../page.sh')).toMatch(/^the end$/m);
-  });
-});
+describe.skipIf(!canRun)(
+  'with the packages of a local registry (needs user namespaces, ip, curl, jq, kcat and git)',
+  () => {
+    it.for(pages)('the examples of $path run in order, in an empty directory', async ({ path, steps }) => {
+      const outer = join(project.path, path.replaceAll('/', '-'));
+      const folder = join(outer, basename(path, '.md'));
+      await mkdir(folder, { recursive: true });
+      await writeFile(join(outer, 'hosts'), `127.0.0.1 localhost\n127.0.0.2 ${otherHosts.join(' ')}\n`);
+      const prelude = `mount --bind ../hosts /etc/hosts; PATH='${join(project.path, 'node_modules/.bin')}':$PATH`;
+      await writeFile(
+        join(outer, 'page.sh'),
+        `${prelude}\n${scriptOf(steps, plans[path] ?? {}, common)}\necho the end`,
+      );
+      expect(await runIn({ folder }, 'unshare', ...namespaces, 'bash', '../page.sh')).toMatch(/^the end$/m);
+    });
+  },
+);

@@ -76,10 +76,7 @@ describe('the packed file, installed by npm into an empty folder', { timeout }, 
       const bootstrap = /kafka=(\S+)/.exec(line)?.[1] ?? '';
       const example = readmeExample('README.md', 'js', 'kitchen').replace('localhost:9092', bootstrap);
       // It would read for ever.
-      const ending = example.replace(
-        'console.log(',
-        'process.exitCode = 0; setTimeout(() => process.exit(), 100); console.log(',
-      );
+      const ending = example.replace('console.log(', '((line) => process.stdout.write(line, () => process.exit()))(');
       await writeFile(join(folder, 'example.mjs'), ending);
       expect(await node('example.mjs')).toContain('orders[0]@0: two coffees');
       child.kill('SIGTERM');

@@ -1,4 +1,5 @@
-import { Readable, Writable } from 'node:stream';
+import { PassThrough, Writable } from 'node:stream';
+import type { Disk } from '@streambus/runtime';
 import { createNodeDisk, nodeClock } from '@streambus/runtime/node';
 import { brokerCommands, runProgram, version } from 'streambus/internal';
 
@@ -11,46 +12,76 @@ export interface Ended {
 
 export interface CommandOptions {
   readonly environment?: Readonly<Record<string, string>>;
-  /** The content of stdin. */
+  /** The content of stdin. Without it, stdin of {@link startCommand} stays open. */
   readonly input?: string | Buffer;
   /** The encoding of the output; `latin1` keeps every byte. Default `utf8`. */
   readonly encoding?: BufferEncoding;
+  /** Whether the standard streams claim to be a terminal. */
+  readonly isTerminal?: boolean;
+  readonly disk?: Disk;
 }
 
-/** Runs a `streambus` command to its end in this process, from the sources. */
-export async function runCommand(args: readonly string[], options: CommandOptions = {}): Promise<Ended> {
-  const written = { stdout: [] as Buffer[], stderr: [] as Buffer[] };
-  const sink = (chunks: Buffer[]): Writable =>
-    new Writable({
-      decodeStrings: true,
-      write: (chunk: Buffer, _encoding, done) => {
+export interface RunningCommand {
+  readonly stdin: Writable;
+  /** Everything written so far. */
+  stdout(): string;
+  stderr(): string;
+  /** Has the effect of a signal. */
+  stop(signal: NodeJS.Signals): void;
+  readonly ended: Promise<Ended>;
+}
+
+/** Starts a `streambus` command in this process, from the sources. */
+export function startCommand(args: readonly string[], options: CommandOptions = {}): RunningCommand {
+  const terminal = { isTTY: options.isTerminal === true };
+  const createOutput = () => {
+    const chunks: Buffer[] = [];
+    const stream = new Writable({
+      write(chunk: Buffer, _encoding, done) {
         // The writer may use its buffer again.
         chunks.push(Buffer.from(chunk));
         done();
       },
     });
-  const [stdout, stderr] = [sink(written.stdout), sink(written.stderr)];
+    return { stream: Object.assign(stream, terminal), text: () => Buffer.concat(chunks).toString(options.encoding) };
+  };
+  const [stdin, stdout, stderr] = [Object.assign(new PassThrough(), terminal), createOutput(), createOutput()];
+  if (options.input !== undefined) stdin.end(options.input);
   const stop = new AbortController();
-  const code = await runProgram(
-    args,
-    {
-      environment: options.environment ?? {},
-      clock: nodeClock,
-      disk: createNodeDisk(),
-      startedAtMs: Date.now(),
-      stdin: Readable.from([Buffer.from(options.input ?? '')]),
-      stdout,
-      stderr,
-      version: () => version,
-      stopSignal: () => stop.signal,
-      watchReader: () => () => {},
-      onUncaught: () => {},
-      onExit: () => {},
-      saveCompiledCode: () => {},
-    },
-    brokerCommands,
-  );
-  await Promise.all([stdout, stderr].map((stream) => new Promise<void>((resolve) => stream.end(resolve))));
-  const textOf = (chunks: readonly Buffer[]): string => Buffer.concat(chunks).toString(options.encoding ?? 'utf8');
-  return { code, stdout: textOf(written.stdout), stderr: textOf(written.stderr) };
+  const context = {
+    environment: options.environment ?? {},
+    clock: nodeClock,
+    disk: options.disk ?? createNodeDisk(),
+    startedAtMs: Date.now(),
+    stdin,
+    stdout: stdout.stream,
+    stderr: stderr.stream,
+    version: () => version,
+    stopSignal: () => stop.signal,
+    watchReader: () => () => {},
+    onUncaught: () => {},
+    onExit: () => {},
+    saveCompiledCode: () => {},
+  };
+  const ended = runProgram(args, context, brokerCommands).then(async (code) => {
+    await Promise.all([stdout, stderr].map(({ stream }) => new Promise<void>((resolve) => stream.end(resolve))));
+    return { code, stdout: stdout.text(), stderr: stderr.text() };
+  });
+  return { stdin, stdout: stdout.text, stderr: stderr.text, stop: (signal) => stop.abort(signal), ended };
+}
+
+/** Runs a `streambus` command to its end in this process, from the sources. */
+export function runCommand(args: readonly string[], options: CommandOptions = {}): Promise<Ended> {
+  return startCommand(args, { input: '', ...options }).ended;
+}
+
+/** Runs a command against one cluster. A string is split at its spaces. */
+export type RunAgainst = (args: string | readonly string[], input?: string | Buffer) => Promise<Ended>;
+
+export function runAgainst(bootstrap: () => string): RunAgainst {
+  return (args, input = '') =>
+    runCommand(typeof args === 'string' ? args.split(' ') : args, {
+      environment: { STREAMBUS_BOOTSTRAP: bootstrap() },
+      input,
+    });
 }

@@ -12,6 +12,7 @@ import {
 import { type RunningBroker, type StartBrokerOptions, startBroker } from 'streambus';
 import { afterAll, beforeAll } from 'vitest';
 import { connectClient, type ProtocolClient } from './protocol-client.ts';
+import { type RunAgainst, runAgainst } from './run-command.ts';
 import { type Variation, varied } from './variations.ts';
 
 /** A broker in memory and a client of it, shared by the tests of one file. */
@@ -20,6 +21,7 @@ export interface TestBroker {
   readonly client: ProtocolClient;
   /** Another connection, ended with the file's tests. */
   connect(): Promise<ProtocolClient>;
+  readonly run: RunAgainst;
 }
 
 /** Starts a broker before the tests of a file and closes it behind them. */
@@ -49,6 +51,7 @@ export function useBroker(options: StartBrokerOptions = {}, variation: Variation
       return given(clients[0]);
     },
     connect,
+    run: runAgainst(() => given(broker).bootstrap),
   };
 }
 

@@ -4,6 +4,7 @@ import { startSlowLink } from '@streambus/runtime/testing';
 import { type RunningBroker, type StartBrokerOptions, startBroker } from 'streambus';
 import { afterAll, beforeAll } from 'vitest';
 import { connectClient, type ProtocolClient } from './protocol-client.ts';
+import { type RunAgainst, runAgainst } from './run-command.ts';
 import { given } from './test-broker.ts';
 import { type Variation, varied } from './variations.ts';
 
@@ -12,6 +13,7 @@ export interface TestCluster {
   readonly ids: readonly number[];
   broker(id: number): RunningBroker;
   client(id: number): ProtocolClient;
+  readonly run: RunAgainst;
   /** Starts the next of the brokers that were not there from the beginning. */
   startNext(): Promise<void>;
   /** Who leads the partitions of a topic, as one broker tells it; -1 where nobody does. */
@@ -72,6 +74,7 @@ export function useCluster(
     ids,
     client,
     broker: (id) => given(brokers[id - firstId]),
+    run: runAgainst(() => brokers.map(({ bootstrap }) => bootstrap).join()),
     startNext: () => start([firstId + brokers.length]),
     async leadersOf(topic, told) {
       const { topics } = await client(told).call(apis.metadata, 9, { topics: [{ name: topic }] });

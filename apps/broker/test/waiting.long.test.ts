@@ -3,7 +3,7 @@ import { createRecordingLogger } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type RunningBroker, runBroker } from '../src/broker/start.ts';
-import { buildBinary, type Cli, makeFolder, startCli } from './cli-process.ts';
+import { type Cli, makeFolder, startCli } from './cli-process.ts';
 import { patience } from './patience.ts';
 
 const timeout = 300_000;
@@ -16,7 +16,6 @@ const peer = (id: number, port = 9093) => `${id}@${network}.${id}:${port}`;
 describe('a broker that waits for others says for whom and why, and stops at once', () => {
   let folder: ReturnType<typeof makeFolder>;
   beforeAll(async () => {
-    await buildBinary();
     folder = makeFolder();
   });
   afterAll(() => folder[Symbol.dispose]());

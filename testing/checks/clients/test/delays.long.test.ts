@@ -196,7 +196,7 @@ describe('records that are due later', () => {
     expect(found.map(({ value }) => value)).toEqual(['new']);
   });
 
-  it.skipIf(!hasKcat)('can be sent by kcat (skipped: it is not installed)', async () => {
+  it.skipIf(!hasKcat)('can be sent by kcat (needs kcat)', async () => {
     const topic = 'shell';
     await createTopic(broker.kafkaAddress.port, topic, 1, delaying);
     await kcat(['-b', broker.bootstrap, '-P', '-t', topic, '-H', 'streambus.delay-ms=1500'], 'later');

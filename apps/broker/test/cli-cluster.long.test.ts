@@ -4,13 +4,11 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { buildBinary, type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
+import { describe, expect, it } from 'vitest';
+import { type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
 
 /** A loopback address that no other process's test has, so that a row of ports is free. */
 const host = `127.${4 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}.1`;
-
-beforeAll(buildBinary);
 
 describe('dev --brokers 3', () => {
   it('runs three brokers with one log, whose lines say whose they are, and ends them all on SIGINT', async () => {

@@ -1,38 +1,29 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildBinary, type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
-import { binaryCommand, hasTerminals, startTerminal } from './terminal.ts';
+import { useBroker, useDirectory } from '@streambus-testing/broker';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { makeFolder, runCli, startCli } from './cli-process.ts';
+import { binaryCommand, hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
-let folder: ReturnType<typeof makeFolder>;
-let broker: Cli;
+const test = useBroker();
+const directory = useDirectory();
 let environment: { readonly STREAMBUS_BOOTSTRAP: string };
 
 beforeAll(async () => {
-  await buildBinary();
-  folder = makeFolder();
-  const data = ['--data-dir', join(folder.path, 'data')];
-  broker = startCli(['start', ...data, '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none']);
-  const [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
-  environment = { STREAMBUS_BOOTSTRAP: bootstrap };
-  await runCli(['topics', 'create', 'orders'], { environment });
-  await runCli(['groups', 'reset', '\u001b[5;5Hevil', 'orders', '--to-end', '--yes'], { environment });
-});
-
-afterAll(async () => {
-  await broker[Symbol.asyncDispose]();
-  folder[Symbol.dispose]();
+  environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap };
+  await test.run('topics create orders');
+  await test.run('groups reset \u001b[5;5Hevil orders --to-end --yes');
 });
 
 const watch = ['cluster', 'watch', '--interval', '1'];
 
-describe.runIf(hasTerminals)('on a terminal', () => {
+describe.runIf(hasTerminals)(`on a terminal ${needsTerminal}`, () => {
   it.each([
     ['q', 'q'],
     ['Ctrl-C', '\u0003'],
   ])('it shows new records, fits itself to the size, and %s ends it', async (_, key) => {
-    const tty = join(folder.path, 'tty');
+    const tty = join(directory, 'tty');
     const command = `tty > '${tty}'; ${binaryCommand} ${watch.join(' ')}`;
     await using terminal = startTerminal(command, { environment });
     await terminal.shows(/\[\?1049h.*controller 1 .*q quits.*no problems/s);

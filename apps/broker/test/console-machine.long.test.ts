@@ -1,11 +1,10 @@
 import { join } from 'node:path';
-import { beforeAll, expect, it, vi } from 'vitest';
-import { buildBinary, makeFolder } from './cli-process.ts';
+import { expect, it, vi } from 'vitest';
+import { makeFolder } from './cli-process.ts';
 import { ask, hostOf, startMachine } from './machine-processes.ts';
 import { patience } from './patience.ts';
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
-beforeAll(buildBinary);
 
 it('the console of a machine with several processes is served by one that is ready', async () => {
   using folder = makeFolder();

@@ -1,9 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { type CliContext, runProgram } from '@streambus/cli';
 import { useBroker } from '@streambus-testing/broker';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
@@ -21,13 +19,8 @@ describe('streambus schemas import', () => {
   };
   const record = (name: string, ...fields: object[]): string => JSON.stringify({ type: 'record', name, fields });
 
-  const run = async (...options: string[]) => {
-    const [stdout, stderr] = [new PassThrough(), new PassThrough()];
-    const context = { stdout, stderr, environment: {} } as unknown as CliContext;
-    const from = ['--from', old.broker.registryUrl ?? '', '--bootstrap', next.broker.bootstrap];
-    const code = await runProgram(['schemas', 'import', ...from, ...options], context);
-    return { code, stdout: String(stdout.read() ?? ''), stderr: String(stderr.read() ?? '') };
-  };
+  const run = (...options: string[]) =>
+    next.run(['schemas', 'import', '--from', old.broker.registryUrl ?? '', ...options]);
 
   /** Forwards requests to a broker. A failing POST is carried out nevertheless, unless the status is 200. @returns the URL */
   const startProxy = async (

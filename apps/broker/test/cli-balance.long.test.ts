@@ -1,7 +1,7 @@
 import { useCluster } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
-import { buildBinary, runCli } from './cli-process.ts';
-import { binaryCommand, hasTerminals, startTerminal } from './terminal.ts';
+import { runCli } from './cli-process.ts';
+import { binaryCommand, hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
 const { ids, broker } = useCluster(3, { balanceCheckIntervalSeconds: 1, balanceDiskPercent: 100 });
 
@@ -12,8 +12,7 @@ async function run(...args: readonly string[]): Promise<string> {
   return stdout;
 }
 
-it.runIf(hasTerminals)('cluster watch says why partitions move, and s stops that', async () => {
-  await buildBinary();
+it.runIf(hasTerminals)(`cluster watch says why partitions move, and s stops that ${needsTerminal}`, async () => {
   await run('topics', 'create', 'orders', '--partitions', '6', '--replicas', '1');
   await run('cluster', 'reassign', '--off', '3', '--wait');
   // Nothing arrives before the limit is gone.
