@@ -15,7 +15,7 @@ async function start(
   folder: string,
   ...args: readonly string[]
 ): Promise<{ readonly cli: Cli; readonly port: number }> {
-  await runCli(['certs', 'create', '--brokers', '1'], { cwd: folder });
+  await runCli(['certs', 'create', '--brokers', '1', '--dir', join(folder, 'streambus-certs')]);
   writeFileSync(join(folder, 'password'), `${password}\n`);
   chmodSync(join(folder, 'password'), 0o600);
   const cli = startCli(
@@ -52,18 +52,22 @@ function get(folder: string, port: number, path: string, auth?: string): Promise
   });
 }
 
+async function expectLoginRequired(ask: (path: string, auth?: string) => Promise<Answer>): Promise<void> {
+  expect(await ask('/health/ready')).toMatchObject({ status: 200, text: '{"status":"ready"}' });
+  expect((await ask('/metrics')).status).toBe(401);
+  expect((await ask('/metrics', 'root:wrong')).status).toBe(401);
+  // At localhost too, which `ask` uses: the console is only open without TLS.
+  expect((await ask('/api/v1/topics')).status).toBe(401);
+  expect((await ask('/api/v1/topics', `root:${password}`)).status).toBe(200);
+}
+
 describe('an admin listener with TLS', () => {
   it('shows metrics to users of the cluster, answers health checks, and gets new certificates without a restart', async () => {
     using folder = makeFolder();
     const { cli, port } = await start(folder.path, '--kafka-listen', '127.0.0.1:0');
     await using _ = cli;
     const ask = (path: string, auth?: string): Promise<Answer> => get(folder.path, port, path, auth);
-    expect(await ask('/health/ready')).toMatchObject({ status: 200, text: '{"status":"ready"}' });
-    expect((await ask('/metrics')).status).toBe(401);
-    expect((await ask('/metrics', 'root:wrong')).status).toBe(401);
-    // At localhost too, which `ask` uses: the console is only open without TLS.
-    expect((await ask('/api/v1/topics')).status).toBe(401);
-    expect((await ask('/api/v1/topics', `root:${password}`)).status).toBe(200);
+    await expectLoginRequired(ask);
     const { status, text, serial } = await ask('/metrics', `root:${password}`);
     expect([status, text]).toEqual([
       200,
@@ -73,7 +77,7 @@ describe('an admin listener with TLS', () => {
       plainRequest({ port, path: '/health/live' }, resolve).once('error', reject).end();
     });
     await expect(plain).rejects.toThrow();
-    await runCli(['certs', 'renew'], { cwd: folder.path });
+    await runCli(['certs', 'renew', '--dir', join(folder.path, 'streambus-certs')]);
     await expect.poll(async () => (await ask('/health/live')).serial, patience).not.toBe(serial);
     cli.process.kill('SIGTERM');
     const { stderr } = await cli.ended;
@@ -94,12 +98,7 @@ describe('an admin listener with TLS', () => {
     );
     await using _ = cli;
     const ask = (path: string, auth?: string): Promise<Answer> => get(folder.path, port, path, auth);
-    expect(await ask('/health/ready')).toMatchObject({ status: 200, text: '{"status":"ready"}' });
-    expect((await ask('/metrics')).status).toBe(401);
-    expect((await ask('/metrics', 'root:wrong')).status).toBe(401);
-    // At localhost too, which `ask` uses: the console is only open without TLS.
-    expect((await ask('/api/v1/topics')).status).toBe(401);
-    expect((await ask('/api/v1/topics', `root:${password}`)).status).toBe(200);
+    await expectLoginRequired(ask);
     expect(await ask('/metrics', `root:${password}`)).toMatchObject({
       status: 200,
       text: expect.stringContaining('process="1001"'),

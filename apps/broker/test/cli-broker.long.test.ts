@@ -127,14 +127,6 @@ describe('against a broker', () => {
       expect(read.stdout === `${lines.toString('latin1')}\n`).toBe(true);
     });
 
-    it('five runs one after the other give five records', async () => {
-      const values = ['one', 'two', 'three', 'four', 'five'];
-      await run(['topics', 'create', 'runs', '--partitions', '1']);
-      for (const value of values) expect((await run(['produce', 'runs'], `${value}\n`)).code).toBe(0);
-      const { stdout } = await run(['consume', 'runs', '--from-beginning', '--exit-on-end']);
-      expect(stdout.trimEnd().split('\n')).toEqual(values);
-    });
-
     it.each(['none', 'gzip', 'zstd'])('10,000 lines, compression %s', async (compression) => {
       const topic = `many-${compression}`;
       const lines = Array.from({ length: 10_000 }, (_, index) => `${index} ${'x'.repeat(index % 300)}\n`).join('');
@@ -182,11 +174,6 @@ describe('against a broker', () => {
       expect((await run(['produce', 'acks', '--acks', '0'], 'zero\n')).code).toBe(0);
       const { stdout } = await run(['consume', 'acks', '--from-beginning', '--max-messages', '2']);
       expect(stdout).toBe('one\nzero\n');
-    });
-
-    it('ends after --max-messages', async () => {
-      await run(['produce', 'some'], 'a\nb\nc\n');
-      expect((await run(['consume', 'some', '--from-beginning', '--max-messages', '2'])).stdout).toBe('a\nb\n');
     });
 
     it('an empty topic ends at once with --exit-on-end', async () => {

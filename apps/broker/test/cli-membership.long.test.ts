@@ -6,9 +6,6 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { makeFolder, runCli, startCli } from './cli-process.ts';
 import { patience } from './patience.ts';
 
-const timeout = 300_000;
-vi.setConfig({ testTimeout: timeout, hookTimeout: timeout });
-
 let cluster: RunningCluster;
 
 beforeAll(async () => {

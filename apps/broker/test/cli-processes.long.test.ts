@@ -15,8 +15,6 @@ import {
 } from './machine-processes.ts';
 import { patience } from './patience.ts';
 
-vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
-
 interface Status {
   readonly brokers: readonly {
     readonly id: number;

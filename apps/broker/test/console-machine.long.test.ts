@@ -4,8 +4,6 @@ import { makeFolder } from './cli-process.ts';
 import { ask, hostOf, startMachine } from './machine-processes.ts';
 import { patience } from './patience.ts';
 
-vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
-
 it('the console of a machine with several processes is served by one that is ready', async () => {
   using folder = makeFolder();
   await using machine = await startMachine(5, join(folder.path, 'data'), 2, ['--admin-login', 'remote']);

@@ -22,24 +22,19 @@ it.each<[string, (pid: number) => unknown]>([
   ['SIGKILL', (pid) => process.kill(pid, 'SIGKILL')],
   ['Ctrl-C', (pid) => process.kill(-pid, 'SIGINT')],
   ['its own exit', () => undefined],
-])(
-  'no broker and no folder outlives a test process that is ended by %s',
-  async (name, end) => {
-    using temporary = makeFolder();
-    const args = ['--conditions=@streambus/source', program, ...(name === 'its own exit' ? ['--exit'] : [])];
-    const child = spawn(process.execPath, args, {
-      detached: true,
-      env: { ...process.env, TMPDIR: temporary.path },
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    const [line] = await once(child.stdout.setEncoding('utf8'), 'data');
-    const pids: readonly number[] = JSON.parse(line);
-    expect(pids).toHaveLength(2);
-    // Node keeps compiled code there too.
-    const folders = (): readonly string[] =>
-      readdirSync(temporary.path).filter((name) => name.startsWith('streambus-'));
-    end(child.pid ?? 0);
-    await vi.waitFor(() => expect([pids.filter(isRunning), folders()]).toEqual([[], []]), patience);
-  },
-  300_000,
-);
+])('no broker and no folder outlives a test process that is ended by %s', async (name, end) => {
+  using temporary = makeFolder();
+  const args = ['--conditions=@streambus/source', program, ...(name === 'its own exit' ? ['--exit'] : [])];
+  const child = spawn(process.execPath, args, {
+    detached: true,
+    env: { ...process.env, TMPDIR: temporary.path },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const [line] = await once(child.stdout.setEncoding('utf8'), 'data');
+  const pids: readonly number[] = JSON.parse(line);
+  expect(pids).toHaveLength(2);
+  // Node keeps compiled code there too.
+  const folders = (): readonly string[] => readdirSync(temporary.path).filter((name) => name.startsWith('streambus-'));
+  end(child.pid ?? 0);
+  await vi.waitFor(() => expect([pids.filter(isRunning), folders()]).toEqual([[], []]), patience);
+});

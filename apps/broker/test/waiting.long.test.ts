@@ -6,9 +6,6 @@ import { type RunningBroker, runBroker } from '../src/broker/start.ts';
 import { type Cli, makeFolder, startCli } from './cli-process.ts';
 import { patience } from './patience.ts';
 
-const timeout = 300_000;
-vi.setConfig({ testTimeout: timeout, hookTimeout: timeout });
-
 /** Loopback addresses that no other test uses. */
 const network = `127.${103 + ((process.pid >>> 8) % 100)}.${process.pid & 0xff}`;
 const peer = (id: number, port = 9093) => `${id}@${network}.${id}:${port}`;

@@ -1,7 +1,5 @@
 import { spawn } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
-
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
+import { ownBinary } from '@streambus-testing/harness';
 
 /** Starts a broker and kills it (SIGKILL) so many milliseconds later, wherever it has come to. Resolves when it is gone. */
 export function killWhileStarting(
@@ -13,7 +11,7 @@ export function killWhileStarting(
   const listen = ['--kafka-listen', `127.0.0.1:${kafkaPort}`, '--admin-listen', 'none'];
   const child = spawn(
     process.execPath,
-    [binary, 'start', '--data-dir', dataDir, ...listen, ...settings.flatMap((setting) => ['--set', setting])],
+    [ownBinary, 'start', '--data-dir', dataDir, ...listen, ...settings.flatMap((setting) => ['--set', setting])],
     { stdio: 'ignore' },
   );
   return new Promise((resolve, reject) => {

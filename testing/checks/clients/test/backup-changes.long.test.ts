@@ -3,19 +3,14 @@ import { type Cluster, connect } from '@streambus/client';
 import {
   type BrokerProcesses,
   makeTemporaryFolder,
-  runProgram,
+  runStreambus,
   startBrokerProcess,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
+const streambus = (...args: readonly string[]): Promise<string> => runStreambus(args);
 const partitions = 3;
-
-async function streambus(...args: readonly string[]): Promise<void> {
-  const { code, stderr } = await runProgram(process.execPath, [binary, ...args]);
-  expect(code, stderr).toBe(0);
-}
 
 async function untilSaved(brokers: BrokerProcesses): Promise<void> {
   for (const id of brokers.ids) {

@@ -1,9 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runStreambus, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 
 it('a topic is copied into a running cluster with its replicas, settings, and groups that have no members', async () => {
   await using folder = await makeTemporaryFolder();
@@ -38,9 +36,7 @@ it('a topic is copied into a running cluster with its replicas, settings, and gr
   expect((await reading.next()).done).toBe(false);
 
   const copy = ['restore', '--from', location, '--bootstrap', brokers.bootstrap, '--topic', 'orders', '--as', 'copied'];
-  const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...copy, '--json']);
-  expect(code, stderr).toBe(0);
-  const { copied } = JSON.parse(stdout.toString());
+  const { copied } = JSON.parse(await runStreambus([...copy, '--json']));
   expect(copied).toEqual([
     { topic: 'orders', name: 'copied', records: 41, warnings: [], groups: ['idle'], activeGroups: ['busy'] },
   ]);

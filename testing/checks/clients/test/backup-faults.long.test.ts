@@ -3,7 +3,9 @@ import { type Cluster, connect } from '@streambus/client';
 import {
   type BrokerProcess,
   makeTemporaryFolder,
+  ownBinary,
   runProgram,
+  runStreambus,
   startBrokerProcess,
   type TemporaryFolder,
 } from '@streambus-testing/harness';
@@ -12,7 +14,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 type Fault = FakeS3['fault'];
 
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const skewMs = 20 * 60_000;
 
 let bucket: FakeS3;
@@ -39,11 +40,7 @@ function answerWith(fault: Fault): void {
   };
 }
 
-async function streambus(...args: readonly string[]): Promise<string> {
-  const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...args], { environment });
-  expect(code, stderr).toBe(0);
-  return stdout.toString();
-}
+const streambus = (...args: readonly string[]): Promise<string> => runStreambus(args, { environment });
 
 async function send(value: string): Promise<void> {
   await cluster.send('orders', { value });
@@ -117,14 +114,8 @@ it.each([
   expect(await backupDetail()).toMatch(/^cannot save the newest records since 2\d{3}-/);
   expect(await metric('failing')).toBe(1);
   expect(await metric('lag_seconds')).toBeGreaterThan(0);
-  const status = await runProgram(process.execPath, [
-    binary,
-    'backup',
-    'status',
-    '--bootstrap',
-    broker.bootstrap,
-    '--json',
-  ]);
+  const asking = ['backup', 'status', '--bootstrap', broker.bootstrap, '--json'];
+  const status = await runProgram(process.execPath, [ownBinary, ...asking]);
   expect(status.code).toBe(1);
   const [told] = JSON.parse(status.stdout.toString());
   expect(told).toMatchObject({ broker: 1, problem: expect.stringMatching(problem), since: expect.any(String) });

@@ -1,16 +1,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
 import { ShareConsumer } from 'streambus';
 import { expect, it } from 'vitest';
 
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
-
-async function streambus(...args: readonly string[]): Promise<string> {
-  const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...args]);
-  expect(code, stderr).toBe(0);
-  return stdout.toString();
-}
+const streambus = (...args: readonly string[]): Promise<string> => runStreambus(args);
 
 /** Processes some records of a share group. */
 async function work(bootstrap: string, count: number): Promise<readonly string[]> {

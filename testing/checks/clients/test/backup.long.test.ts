@@ -3,13 +3,12 @@ import { CloseError, type Cluster, connect } from '@streambus/client';
 import {
   type BrokerProcesses,
   makeTemporaryFolder,
+  ownBinary,
   runProgram,
   startBrokerProcess,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 
 /** A record that a broker has acknowledged. */
 interface Acknowledged {
@@ -122,7 +121,7 @@ it('a cluster whose brokers were killed in turn and then all lost is restored fr
 
   const dataDir = `${folder.path}/restored`;
   const restored = await runProgram(process.execPath, [
-    ...[binary, 'restore', '--from', location, '--data-dir', dataDir, '--json', '--accept-loss'],
+    ...[ownBinary, 'restore', '--from', location, '--data-dir', dataDir, '--json', '--accept-loss'],
   ]);
   expect(restored).toMatchObject({ code: 0 });
   const { transactionsMs, missing: gaps, unsaved, damaged } = JSON.parse(restored.stdout.toString());

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { connectKafka, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { connectKafka, makeTemporaryFolder, startBrokerProcesses, streambusOutput } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { patience, streambus } from './support/mirrored-clusters.ts';
+import { patience } from './support/mirrored-clusters.ts';
 import { mayMount, mountSmallDisk } from './support/small-disk.ts';
 
 const diskBytes = 64 * 1024 * 1024;
@@ -48,7 +48,7 @@ it.skipIf(!mayMount)(
       settings,
       onStderr: (id, text) => logs.set(id, `${logs.get(id) ?? ''}${text}`),
     });
-    const run = (...args: readonly string[]): Promise<string> => streambus(cluster.bootstrap, ...args);
+    const run = (...args: readonly string[]): Promise<string> => streambusOutput(cluster.bootstrap, ...args);
     const balance = async (): Promise<Balance> => JSON.parse(await run('cluster', 'balance', '--json'));
     const replicas = async (): Promise<readonly number[]> =>
       (await balance()).brokers.map(({ replicaCount }) => replicaCount);

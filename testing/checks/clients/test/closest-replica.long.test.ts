@@ -40,5 +40,4 @@ it.skipIf(!hasKcat)(
       expect(await given()).toEqual(expected);
     }
   },
-  300_000,
 );

@@ -1,17 +1,10 @@
-import { type RunningCluster, startCluster } from 'streambus';
+import type { RunningCluster } from 'streambus';
 import { expect, it, vi } from 'vitest';
-import { createSeededRandom, seedOfThisRun } from '../src/seeded-random.ts';
 import { createTopic, leaderOf, metadataGroup, unregisterBroker } from '../src/wire-calls.ts';
-import { expectAllStored, startWriter } from './support/writers.ts';
+import { portOf, startLoadedCluster } from './support/loaded-cluster.ts';
+import { expectAllStored } from './support/writers.ts';
 
-const topic = 'orders';
-const partitionCount = 3;
 const patience = { timeout: 120_000, interval: 100 };
-
-function portOf(cluster: RunningCluster, id: number): number {
-  const address = cluster.bootstrapOf(id);
-  return Number(address.slice(address.lastIndexOf(':') + 1));
-}
 
 /** Adds a broker whose process is killed as soon as the cluster has let it in, and starts that again. */
 async function addOverKill(cluster: RunningCluster, lines: readonly string[]): Promise<number> {
@@ -31,49 +24,33 @@ async function addOverKill(cluster: RunningCluster, lines: readonly string[]): P
 }
 
 it('a cluster grows from three brokers to five and gives one back, under a producer and kills: nothing acknowledged is lost', async () => {
-  const seed = seedOfThisRun();
-  const random = createSeededRandom(seed);
-  const lines: string[] = [];
-  await using cluster = await startCluster({ brokers: 3, onLine: (id, line) => lines.push(`${id} ${line}`) });
-  const port = portOf(cluster, 1);
-  const place = {
-    port,
-    portOf: async (partition: number) => portOf(cluster, await leaderOf(port, topic, partition)),
-    topic,
-    partitionCount,
-  };
-  try {
-    await createTopic(port, topic, partitionCount, { replicationFactor: 3, configs: { 'min.insync.replicas': '2' } });
-    await using writer = startWriter('kafkajs', place, 'kafkajs', random.below(2 ** 31));
-    await writer.more(20);
+  await using loaded = await startLoadedCluster(3);
+  const { cluster, port, place, writer, lines } = loaded;
+  await writer.more(20);
 
-    const fourth = await addOverKill(cluster, lines);
-    await writer.more(20);
-    expect(await metadataGroup(portOf(cluster, fourth))).toMatchObject({ voters: [1, 2, 3], learners: [4] });
+  const fourth = await addOverKill(cluster, lines);
+  await writer.more(20);
+  expect(await metadataGroup(portOf(cluster, fourth))).toMatchObject({ voters: [1, 2, 3], learners: [4] });
 
-    // The fifth joins by whoever runs, and knows its cluster without being told from then on.
-    const fifth = await cluster.add();
-    await vi.waitFor(async () => expect((await metadataGroup(port)).voters).toEqual([1, 2, 3, 4, 5]), patience);
-    await cluster.kill(fifth);
-    await writer.more(20);
-    await cluster.restart(fifth);
+  // The fifth joins by whoever runs, and knows its cluster without being told from then on.
+  const fifth = await cluster.add();
+  await vi.waitFor(async () => expect((await metadataGroup(port)).voters).toEqual([1, 2, 3, 4, 5]), patience);
+  await cluster.kill(fifth);
+  await writer.more(20);
+  await cluster.restart(fifth);
 
-    // What is created now is on the new ones too.
-    await createTopic(portOf(cluster, fifth), 'spread', 5, { replicationFactor: 3 });
-    await expect(unregisterBroker(port, fifth)).rejects.toThrow(/it holds \d+ replicas/);
-    const leaders = await Promise.all([0, 1, 2, 3, 4].map((partition) => leaderOf(port, 'spread', partition)));
-    expect(leaders.toSorted()).toEqual([1, 2, 3, 4, 5]);
+  // What is created now is on the new ones too.
+  await createTopic(portOf(cluster, fifth), 'spread', 5, { replicationFactor: 3 });
+  await expect(unregisterBroker(port, fifth)).rejects.toThrow(/it holds \d+ replicas/);
+  const leaders = await Promise.all([0, 1, 2, 3, 4].map((partition) => leaderOf(port, 'spread', partition)));
+  expect(leaders.toSorted()).toEqual([1, 2, 3, 4, 5]);
 
-    // Two of five may be lost at once.
-    await Promise.all([cluster.kill(fourth), cluster.kill((await metadataGroup(port)).leader === 2 ? 2 : 3)]);
-    await writer.more(20);
-    for (const id of cluster.ids) if (cluster.pidOf(id) === undefined) await cluster.restart(id);
-    await writer.more(20);
+  // Two of five may be lost at once.
+  await Promise.all([cluster.kill(fourth), cluster.kill((await metadataGroup(port)).leader === 2 ? 2 : 3)]);
+  await writer.more(20);
+  for (const id of cluster.ids) if (cluster.pidOf(id) === undefined) await cluster.restart(id);
+  await writer.more(20);
 
-    const total = await expectAllStored(place, new Map([['kafkajs', await writer.finish()]]));
-    console.info(`${total} records acknowledged`);
-  } catch (thrown) {
-    const last = lines.slice(-80).join('\n');
-    throw new Error(`TEST_SEED=${seed}; the brokers' last lines:\n${last}`, { cause: thrown });
-  }
-}, 300_000);
+  const total = await expectAllStored(place, new Map([['kafkajs', await writer.finish()]]));
+  console.info(`${total} records acknowledged`);
+});

@@ -51,35 +51,31 @@ const updates = Array.from({ length: keyCount * rounds }, (_, index): TestRecord
 });
 
 describe('a compacted topic', () => {
-  it.each(codecs)(
-    'of records compressed by %s is read by every client, without what was replaced',
-    async (codec) => {
-      await using broker = await startBroker({ storage: 'temp', adminPort: 0, config: { logCleanerBackoffMs: 20 } });
-      const { port } = broker.kafkaAddress;
-      const topic = `accounts-${codec}`;
-      await createTopic(port, topic, 1, {
-        configs: { 'cleanup.policy': 'compact', 'segment.bytes': '20000', 'min.cleanable.dirty.ratio': '0.01' },
-      });
-      await kafkajsClient.write(broker.bootstrap, topic, codec, updates);
-      await expect
-        .poll(() => metric(broker, 'streambus_compaction_removed_bytes_total'), { timeout: 120_000 })
-        .toBeGreaterThan(0);
-      await expect.poll(() => metric(broker, 'streambus_compaction_max_dirty_ratio'), { timeout: 120_000 }).toBe(0);
-      const count = await countRecords(port, topic);
-      expect(count).toBeLessThan(updates.length / 4);
-      for (const reader of readers) {
-        const found = await reader.read(broker.bootstrap, topic, count);
-        expect(found, reader.name).toHaveLength(count);
-        const last = new Map(found.map(({ key, value }) => [key, value]));
-        expect([...last].sort(), reader.name).toEqual(
-          Array.from({ length: keyCount }, (_, key) => [`key-${key}`, `last of ${key}`]).sort(),
-        );
-        // What is left is as it was sent, and in its order.
-        const places = found.map((record) => Number(record.headers[0]?.[1]));
-        expect(found, reader.name).toEqual(places.map((place) => updates[place]));
-        expect(places, reader.name).toEqual([...places].sort((a, b) => a - b));
-      }
-    },
-    300_000,
-  );
+  it.each(codecs)('of records compressed by %s is read by every client, without what was replaced', async (codec) => {
+    await using broker = await startBroker({ storage: 'temp', adminPort: 0, config: { logCleanerBackoffMs: 20 } });
+    const { port } = broker.kafkaAddress;
+    const topic = `accounts-${codec}`;
+    await createTopic(port, topic, 1, {
+      configs: { 'cleanup.policy': 'compact', 'segment.bytes': '20000', 'min.cleanable.dirty.ratio': '0.01' },
+    });
+    await kafkajsClient.write(broker.bootstrap, topic, codec, updates);
+    await expect
+      .poll(() => metric(broker, 'streambus_compaction_removed_bytes_total'), { timeout: 120_000 })
+      .toBeGreaterThan(0);
+    await expect.poll(() => metric(broker, 'streambus_compaction_max_dirty_ratio'), { timeout: 120_000 }).toBe(0);
+    const count = await countRecords(port, topic);
+    expect(count).toBeLessThan(updates.length / 4);
+    for (const reader of readers) {
+      const found = await reader.read(broker.bootstrap, topic, count);
+      expect(found, reader.name).toHaveLength(count);
+      const last = new Map(found.map(({ key, value }) => [key, value]));
+      expect([...last].sort(), reader.name).toEqual(
+        Array.from({ length: keyCount }, (_, key) => [`key-${key}`, `last of ${key}`]).sort(),
+      );
+      // What is left is as it was sent, and in its order.
+      const places = found.map((record) => Number(record.headers[0]?.[1]));
+      expect(found, reader.name).toEqual(places.map((place) => updates[place]));
+      expect(places, reader.name).toEqual([...places].sort((a, b) => a - b));
+    }
+  });
 });

@@ -4,24 +4,20 @@ import {
   type BrokerProcess,
   freePort,
   makeTemporaryFolder,
-  runProgram,
+  runStreambus,
   startBrokerProcess,
   type TemporaryFolder,
 } from '@streambus-testing/harness';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, it } from 'vitest';
 import { runScript } from '../src/index.ts';
 
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const here = fileURLToPath(new URL('.', import.meta.url));
 const password = 'a "secret" of $alice';
 
 let folder: TemporaryFolder;
 let broker: BrokerProcess;
 
-async function streambus(args: readonly string[], input = ''): Promise<void> {
-  const { code, stderr } = await runProgram(process.execPath, [binary, ...args], { input });
-  expect(code, stderr).toBe(0);
-}
+const streambus = (args: readonly string[], input = ''): Promise<string> => runStreambus(args, { input });
 
 /** A broker with a listener for each way in which clients are known. */
 beforeAll(async () => {

@@ -1,9 +1,8 @@
 import { connect, ShareConsumer, type ShareError } from '@streambus/client';
 import { Kafka, logLevel } from '@streambus/kafkajs';
-import { freePort } from '@streambus-testing/harness';
+import { freePort, streambusOutput } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { streambus } from './support/mirrored-clusters.ts';
 import { startTcpProxy } from './support/tcp-proxy.ts';
 
 const resources = new AsyncDisposableStack();
@@ -29,7 +28,7 @@ afterAll(() => resources.disposeAsync());
 
 it.each([[[]], [['--group', 'printers']]])('streambus consume %j stops at a corrupt batch', async (group) => {
   const consume = (...more: readonly string[]): Promise<string> =>
-    streambus(bootstrap, 'consume', 'orders', '--from-beginning', '--exit-on-end', ...group, ...more);
+    streambusOutput(bootstrap, 'consume', 'orders', '--from-beginning', '--exit-on-end', ...group, ...more);
   expect(await consume()).toMatch(new RegExp(`^first\n[^\n]*${complaint}`));
   expect(await consume('--no-check-crcs')).toMatch(/Xecond\nthird\n$/);
 });

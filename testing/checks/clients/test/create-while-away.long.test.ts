@@ -3,16 +3,13 @@ import { startCluster } from 'streambus';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
 import { withWireConnection } from '../src/wire-connection.ts';
-
-function portOf(address: string): number {
-  return Number(address.slice(address.lastIndexOf(':') + 1));
-}
+import { portOf } from './support/loaded-cluster.ts';
 
 const timeoutMs = 300_000;
 
 it('while one of three brokers is away, topics, partitions and moves that need it are accepted; its replicas come with it', async () => {
   await using cluster = await startCluster({ config: { offsetsTopicNumPartitions: 2 } });
-  const port = portOf(cluster.bootstrapOf(1));
+  const port = portOf(cluster, 1);
   const call = <A extends Api>(api: A, version: number, request: RequestInputOf<A>): Promise<ResponseOf<A>> =>
     withWireConnection(port, (connection) => connection.call(api, version, request));
   const partitionsOf = async (name: string) => {

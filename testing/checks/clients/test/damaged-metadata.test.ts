@@ -67,22 +67,18 @@ async function damagedCopy(
 }
 
 describe(`the log of the metadata, of a killed broker (TEST_SEED=${seed})`, () => {
-  it.each(['zeros', 'garbage'] as const)(
-    'what follows its end is cut off: %s',
-    async (kind) => {
-      for (let count = 0; count < casesPerKind; count++) {
-        const { dataDir } = await damagedCopy(kind, 'last record');
-        await using broker = await start(dataDir);
-        for (const topic of topics) {
-          const { records } = await readPartition(broker.kafkaAddress.port, topic, 0);
-          expect(records).toMatchObject([{ offset: 0, value: `in ${topic}` }]);
-        }
-        expect((await readPartition(broker.kafkaAddress.port, 'last', 0)).records).toEqual([]);
-        await createTopic(broker.kafkaAddress.port, 'another', 1);
+  it.each(['zeros', 'garbage'] as const)('what follows its end is cut off: %s', async (kind) => {
+    for (let count = 0; count < casesPerKind; count++) {
+      const { dataDir } = await damagedCopy(kind, 'last record');
+      await using broker = await start(dataDir);
+      for (const topic of topics) {
+        const { records } = await readPartition(broker.kafkaAddress.port, topic, 0);
+        expect(records).toMatchObject([{ offset: 0, value: `in ${topic}` }]);
       }
-    },
-    300_000,
-  );
+      expect((await readPartition(broker.kafkaAddress.port, 'last', 0)).records).toEqual([]);
+      await createTopic(broker.kafkaAddress.port, 'another', 1);
+    }
+  });
 
   it.each(['cut', 'zeroed'] as const)(
     'the broker refuses to start without a record that it has acknowledged: %s',
@@ -92,7 +88,6 @@ describe(`the log of the metadata, of a killed broker (TEST_SEED=${seed})`, () =
         await expect(start(dataDir)).rejects.toThrow(/had \d+ records, and the newest one is missing/);
       }
     },
-    300_000,
   );
 
   it('a flipped bit before the end: the broker refuses to start, with file and byte, and changes nothing', async () => {

@@ -1,10 +1,8 @@
-import { fileURLToPath } from 'node:url';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryFolder, runStreambus, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
 
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const topic = 'jobs';
 const partitions = 6;
 const minuteMs = 60_000;
@@ -50,8 +48,7 @@ it.each([-2, -1, 1])(
         '--bootstrap',
         brokers.bootstrap,
       ];
-      const { code, stderr } = await runProgram(process.execPath, [binary, ...args]);
-      expect(code, stderr).toBe(0);
+      await runStreambus(args);
     };
     await using cluster = connect(brokers.bootstrap);
     const dueMs = Date.now() + 5000;

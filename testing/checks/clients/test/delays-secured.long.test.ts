@@ -1,17 +1,16 @@
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { connect } from '@streambus/client';
 import {
   type BrokerProcesses,
   makeTemporaryFolder,
+  ownBinary,
   runProgram,
   startBrokerProcesses,
   type TemporaryFolder,
 } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const partitions = 6;
 
 let folder: TemporaryFolder;
@@ -48,7 +47,7 @@ async function run(
   ...args: readonly string[]
 ): Promise<{ readonly code: number | null; readonly text: string }> {
   const login = ['--bootstrap', brokers.bootstrap, '--user', user, '--password-file', passwordFile(user)];
-  const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...args, ...login]);
+  const { code, stdout, stderr } = await runProgram(process.execPath, [ownBinary, ...args, ...login]);
   return { code, text: `${stdout}${stderr}` };
 }
 

@@ -68,5 +68,4 @@ it.skipIf(!mayMount)(
       }, patience);
     }
   },
-  300_000,
 );

@@ -99,5 +99,4 @@ it.skipIf(!mayMount)(
       { offset: 0, value: 'there is room' },
     ]);
   },
-  300_000,
 );

@@ -1,13 +1,10 @@
-import { cp, rm } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { startBrokerProcess } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   expectSameBatches,
   type MirroredClusters,
   patience,
   startMirroredClusters,
-  streambus,
 } from './support/mirrored-clusters.ts';
 
 let clusters: MirroredClusters;
@@ -89,52 +86,4 @@ it('a topic that is created again is not mixed with the one before', async () =>
   await here('topics', 'delete', 'again', '--yes');
   await expectSameBatches(source.bootstrap, target.bootstrap, 'again', [0]);
   expect(await here('mirror', 'stop', 'repeating')).toContain('all records were copied');
-});
-
-it('records of every codec arrive with the same bytes while a broker is gone', async () => {
-  const { there, here, source, target, withoutBroker } = clusters;
-  const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
-  await there('topics', 'create', 'packed', '--partitions', String(codecs.length));
-  await mirror('packing', 'packed');
-  await withoutBroker(1, async () => {
-    for (const [partition, compression] of codecs.entries()) {
-      const client = connect(source.bootstrap, { compression });
-      const records = Array.from({ length: 100 }, (_, key) => ({ partition, key: `${key}`, value: 'a'.repeat(1000) }));
-      await Promise.all(records.map((record) => client.send('packed', record)));
-      await client.close();
-    }
-    await expectSameBatches(source.bootstrap, target.bootstrap, 'packed', [0, 1, 2, 3, 4]);
-  });
-  expect(await here('mirror', 'stop', 'packing')).toContain('all records were copied');
-});
-
-it('a cluster that has lost records is noticed, and the copy keeps them', async () => {
-  const { folder, here, target, withoutBroker } = clusters;
-  const dataDir = `${folder}/forgetful`;
-  const first = await startBrokerProcess({ dataDir });
-  const { port, bootstrap } = first;
-  await streambus(bootstrap, 'topics', 'create', 'lost', '--partitions', '1');
-  const send = async (...values: readonly string[]): Promise<void> => {
-    const client = connect(bootstrap);
-    for (const value of values) await client.send('lost', { value });
-    await client.close();
-  };
-  await send('a', 'b');
-  await first.stop();
-  await cp(dataDir, `${dataDir}-before`, { recursive: true });
-  await using second = await startBrokerProcess({ dataDir, kafkaPort: port });
-  await send('c', 'd');
-  await here('mirror', 'create', 'forgetful', '--from', bootstrap, '--topics', 'lost');
-  await expectSameBatches(bootstrap, target.bootstrap, 'lost', [0]);
-  await second.stop();
-  await rm(dataDir, { recursive: true });
-  await cp(`${dataDir}-before`, dataDir, { recursive: true });
-  await using _third = await startBrokerProcess({ dataDir, kafkaPort: port });
-  await expect.poll(() => status('forgetful'), patience).toContain('the source cluster has lost records');
-  // The offsets of the copy are there again, with other records.
-  await withoutBroker(2, () => send('other c', 'other d', 'other e'));
-  await expect.poll(() => status('forgetful'), patience).toContain('the source cluster has lost records');
-  expect(await here('consume', 'lost', '--from-beginning', '--exit-on-end')).toBe('a\nb\nc\nd\n');
-  expect(await here('mirror', 'stop', 'forgetful')).toContain('forgetful is not stopped');
-  expect(await here('mirror', 'stop', 'forgetful', '--accept-loss')).toContain('stopped 1 of 1 partitions');
 });

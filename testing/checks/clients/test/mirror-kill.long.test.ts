@@ -1,21 +1,21 @@
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runProgram, startBrokerProcess, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  makeTemporaryFolder,
+  startBrokerProcess,
+  startBrokerProcesses,
+  streambusOutput,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
+import { patience } from './support/mirrored-clusters.ts';
 
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
-const patience = { timeout: 120_000, interval: 300 };
 const partitionCount = 6;
 
 it('a mirror survives the loss of its brokers, and stops after the loss of the other cluster', async () => {
   await using folder = await makeTemporaryFolder();
   await using source = await startBrokerProcess({ dataDir: `${folder.path}/source` });
   await using target = await startBrokerProcesses({ dataDir: folder.path });
-  const run = async (bootstrap: string, ...parameters: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await runProgram(process.execPath, [binary, ...parameters, '--bootstrap', bootstrap]);
-    return `${stdout}${stderr}`;
-  };
-  await run(source.bootstrap, 'topics', 'create', 'orders', '--partitions', String(partitionCount));
-  await run(source.bootstrap, 'topics', 'create', 'others', '--partitions', '994');
+  await streambusOutput(source.bootstrap, 'topics', 'create', 'orders', '--partitions', String(partitionCount));
+  await streambusOutput(source.bootstrap, 'topics', 'create', 'others', '--partitions', '994');
   const client = connect(source.bootstrap, { timeoutMs: 2000 });
   const first = connect(source.bootstrap);
   await Promise.all(Array.from({ length: 994 }, (_, partition) => first.send('others', { partition, value: 'one' })));
@@ -32,9 +32,18 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
     while (source.isRunning) await sendAll();
   })().catch(() => {});
 
-  const created = await run(target.bootstrap, 'mirror', 'create', 'old', '--from', source.bootstrap, '--topics', '*');
+  const created = await streambusOutput(
+    target.bootstrap,
+    'mirror',
+    'create',
+    'old',
+    '--from',
+    source.bootstrap,
+    '--topics',
+    '*',
+  );
   expect(created).toContain('created mirror old');
-  const status = () => run(target.bootstrap, 'mirror', 'status');
+  const status = () => streambusOutput(target.bootstrap, 'mirror', 'status');
   await expect.poll(status, patience).toMatch(/others +994 +complete/);
   for (const id of target.ids) {
     await target.of(id).kill();
@@ -46,7 +55,7 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
   await source.kill();
   await producing;
   const startedMs = Date.now();
-  const stopped = await run(target.bootstrap, 'mirror', 'stop', 'old', '--accept-loss');
+  const stopped = await streambusOutput(target.bootstrap, 'mirror', 'stop', 'old', '--accept-loss');
   console.info(`stopped 1000 partitions in ${Date.now() - startedMs} ms`);
   expect(stopped).toContain('stopped 1000 of 1000 partitions of mirror old\nnot copied to the end');
   expect(await status()).toBe('there are no mirrors\n');
@@ -54,7 +63,14 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
   const here = connect(target.bootstrap);
   await here.send('orders', { partition: 0, value: 'new' });
   await here.close();
-  const consumed = await run(target.bootstrap, 'consume', 'orders', '--from-beginning', '--exit-on-end', '--json');
+  const consumed = await streambusOutput(
+    target.bootstrap,
+    'consume',
+    'orders',
+    '--from-beginning',
+    '--exit-on-end',
+    '--json',
+  );
   const records: { partition: number; offset: number; value: string }[] = consumed
     .split('\n')
     .filter((line) => line.startsWith('{'))

@@ -1,7 +1,12 @@
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, startBrokerProcess, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  makeTemporaryFolder,
+  startBrokerProcess,
+  startBrokerProcesses,
+  streambusOutput,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { expectSameBatches, patience, streambus } from './support/mirrored-clusters.ts';
+import { expectSameBatches, patience } from './support/mirrored-clusters.ts';
 
 const partitions = [0, 1, 2];
 
@@ -14,7 +19,7 @@ async function sendAll(bootstrap: string, value: string): Promise<void> {
 /** Reads so many records in the group, and commits them. */
 async function read(bootstrap: string, count: number): Promise<readonly string[]> {
   const options = ['--group', 'kitchen', '--from-beginning', '--max-messages', String(count), '--json'];
-  const lines = (await streambus(bootstrap, 'consume', 'orders', ...options)).split('\n');
+  const lines = (await streambusOutput(bootstrap, 'consume', 'orders', ...options)).split('\n');
   const records = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
   return records.map(({ value }: { readonly value: string }) => value).sort();
 }
@@ -23,8 +28,8 @@ it('the old cluster follows the new one, without what was never copied, and take
   await using folder = await makeTemporaryFolder();
   await using old = await startBrokerProcesses({ dataDir: folder.path });
   await using next = await startBrokerProcess({ dataDir: `${folder.path}/next` });
-  const onOld = (...args: readonly string[]): Promise<string> => streambus(old.bootstrap, ...args);
-  const onNew = (...args: readonly string[]): Promise<string> => streambus(next.bootstrap, ...args);
+  const onOld = (...args: readonly string[]): Promise<string> => streambusOutput(old.bootstrap, ...args);
+  const onNew = (...args: readonly string[]): Promise<string> => streambusOutput(next.bootstrap, ...args);
   await onOld('topics', 'create', 'orders', '--partitions', '3', '--replicas', '3');
   await sendAll(old.bootstrap, 'copied');
   expect(await read(old.bootstrap, 3)).toEqual(['copied', 'copied', 'copied']);

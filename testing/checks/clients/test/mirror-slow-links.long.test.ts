@@ -1,7 +1,13 @@
 import { connect } from '@streambus/client';
-import { freePort, makeTemporaryFolder, startBrokerProcess, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  freePort,
+  makeTemporaryFolder,
+  startBrokerProcess,
+  startBrokerProcesses,
+  streambusOutput,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { patience, streambus } from './support/mirrored-clusters.ts';
+import { patience } from './support/mirrored-clusters.ts';
 import { startTcpProxy } from './support/tcp-proxy.ts';
 
 const delayMs = 150;
@@ -28,7 +34,7 @@ it('a mirror stops with round trips of 300 ms, and a new leader commits what the
     linkDelayMs: delayMs,
     settings: ['default.replication.factor=3', 'offsets.topic.num.partitions=3'],
   });
-  const mirror = (...args: readonly string[]): Promise<string> => streambus(target.bootstrap, 'mirror', ...args);
+  const mirror = (...args: readonly string[]): Promise<string> => streambusOutput(target.bootstrap, 'mirror', ...args);
   const there = connect(from);
   await using here = connect(target.bootstrap);
   for (const topic of ['orders', 'payments']) await there.admin.createTopic(topic, { partitions: 1 });

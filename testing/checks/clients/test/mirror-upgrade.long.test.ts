@@ -1,7 +1,12 @@
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, startBrokerProcess, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  makeTemporaryFolder,
+  startBrokerProcess,
+  startBrokerProcesses,
+  streambusOutput,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { expectSameBatches, patience, streambus } from './support/mirrored-clusters.ts';
+import { expectSameBatches, patience } from './support/mirrored-clusters.ts';
 import { hasSetting, openPreviousBuild, previousBuild } from './support/previous-build.ts';
 
 const reason = previousBuild === undefined ? ' (TEST_PREVIOUS_BUILD does not name a build of an earlier version)' : '';
@@ -13,7 +18,7 @@ it.skipIf(previousBuild === undefined)(
     skip(await hasSetting(previous, 'mirror.throttled.rate'), 'that version already has mirrors');
     await using folder = await makeTemporaryFolder();
     await using source = await startBrokerProcess({ dataDir: `${folder.path}/source` });
-    await streambus(source.bootstrap, 'topics', 'create', 'orders', '--partitions', '1');
+    await streambusOutput(source.bootstrap, 'topics', 'create', 'orders', '--partitions', '1');
     const client = connect(source.bootstrap);
     await client.send('orders', { value: 'coffee' });
     await client.close();
@@ -23,7 +28,7 @@ it.skipIf(previousBuild === undefined)(
       binary: (id) => (upgraded.has(id) ? undefined : previous.binary),
     });
     const create = (bootstrap: string): Promise<string> =>
-      streambus(bootstrap, 'mirror', 'create', 'old', '--from', source.bootstrap, '--topics', '*');
+      streambusOutput(bootstrap, 'mirror', 'create', 'old', '--from', source.bootstrap, '--topics', '*');
     for (const id of cluster.ids) {
       expect(await create(cluster.bootstrap)).toMatch(/upgrade/);
       for (const each of cluster.ids) expect(await create(cluster.of(each).bootstrap)).toMatch(/upgrade/);

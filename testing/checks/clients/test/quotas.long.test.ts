@@ -37,23 +37,19 @@ async function throttledSeconds(broker: BrokerProcess, quota: string): Promise<n
 
 const clients: readonly Client[] = [kafkajsClient, platformaticClient, ...(hasKcat ? [kcatClient] : [])];
 
-it.each(clients)(
-  '$name writes and reads everything, more slowly',
-  async (client) => {
-    await using folder = await makeTemporaryFolder();
-    await using broker = await startBrokerProcess({ dataDir: folder.path, settings: shortBurst });
-    // All records fit one request and one answer, which have more than this: however slow the machine is, both are throttled.
-    await limit(broker, { producer_byte_rate: 200_000, consumer_byte_rate: 200_000, request_percentage: 5 });
-    const records = makeRecords(5000, 1);
-    await createTopic(broker.port, 'orders', 1);
-    await client.write(broker.bootstrap, 'orders', 'none', records);
-    const found = await client.read(broker.bootstrap, 'orders', records.length);
-    expect(found.map(({ value }) => value)).toEqual(records.map(({ value }) => value));
-    expect(await throttledSeconds(broker, 'producer_byte_rate')).toBeGreaterThan(0);
-    expect(await throttledSeconds(broker, 'consumer_byte_rate')).toBeGreaterThan(0);
-  },
-  300_000,
-);
+it.each(clients)('$name writes and reads everything, more slowly', async (client) => {
+  await using folder = await makeTemporaryFolder();
+  await using broker = await startBrokerProcess({ dataDir: folder.path, settings: shortBurst });
+  // All records fit one request and one answer, which have more than this: however slow the machine is, both are throttled.
+  await limit(broker, { producer_byte_rate: 200_000, consumer_byte_rate: 200_000, request_percentage: 5 });
+  const records = makeRecords(5000, 1);
+  await createTopic(broker.port, 'orders', 1);
+  await client.write(broker.bootstrap, 'orders', 'none', records);
+  const found = await client.read(broker.bootstrap, 'orders', records.length);
+  expect(found.map(({ value }) => value)).toEqual(records.map(({ value }) => value));
+  expect(await throttledSeconds(broker, 'producer_byte_rate')).toBeGreaterThan(0);
+  expect(await throttledSeconds(broker, 'consumer_byte_rate')).toBeGreaterThan(0);
+});
 
 it('a member of a group keeps its session while it waits for longer than that lasts', async () => {
   await using folder = await makeTemporaryFolder();

@@ -77,4 +77,4 @@ it('three brokers with TLS everywhere get new certificates under load, and no cl
   expect(lost).toEqual([]);
   for (const socket of idle) socket.destroy();
   await Promise.all([producer.disconnect(), admin.disconnect()]);
-}, 300_000);
+});

@@ -4,18 +4,15 @@ import { expect, it } from 'vitest';
 import { hasKcat } from '../src/index.ts';
 import { startKcatWriter } from '../src/kcat-writer.ts';
 import { createTopic } from '../src/wire-calls.ts';
+import { portOf } from './support/loaded-cluster.ts';
 
 const topic = 'orders';
 const partitionCount = 6;
 const recordsPerRestart = 50;
 
-function portOf(address: string): number {
-  return Number(address.slice(address.lastIndexOf(':') + 1));
-}
-
 it(`three brokers are restarted in turn, and no application with a client's default settings hears of it${hasKcat ? '' : ' (without kcat, which is not on this machine)'}`, async () => {
   await using cluster = await startCluster({ brokers: 3, config: { offsetsTopicNumPartitions: 3 } });
-  const port = portOf(cluster.bootstrapOf(1));
+  const port = portOf(cluster, 1);
   await createTopic(port, topic, partitionCount, { replicationFactor: 3, configs: { 'min.insync.replicas': '2' } });
   const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
   const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
@@ -57,4 +54,4 @@ it(`three brokers are restarted in turn, and no application with a client's defa
   const { code, fed, stderr } = await kcat.finish();
   expect(code, stderr).toBe(0);
   expect(kcat.delivered).toHaveLength(fed);
-}, 300_000);
+});

@@ -46,7 +46,7 @@ describe.each(testedCodecs)('records compressed by %s', (codec: Codec) => {
 
     beforeAll(async () => {
       await writer.write(broker.bootstrap, topic, codec, records);
-    }, 300_000);
+    });
 
     it.each([...clients, aliasClient].filter((client) => client.codecs.includes(codec)))(
       'are read back equal and in order by $name',
@@ -58,7 +58,6 @@ describe.each(testedCodecs)('records compressed by %s', (codec: Codec) => {
         const different = comparable.findIndex((record, at) => JSON.stringify(record) !== JSON.stringify(expected[at]));
         expect(comparable[different]).toEqual(expected[different]);
       },
-      300_000,
     );
   });
 });

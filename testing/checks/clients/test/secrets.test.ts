@@ -2,19 +2,17 @@ import { createHash, createHmac, createPrivateKey, pbkdf2Sync, randomBytes } fro
 import { readFileSync } from 'node:fs';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { apis } from '@streambus/kafka';
 import {
   connectKafka,
   type KafkaClient,
   makeTemporaryFolder,
+  ownBinary,
   runProgram,
   type SpawnedBroker,
   spawnBroker,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 
 /** Everything that must not be shown, by a name for the message of a failure. */
 class Secrets {
@@ -100,7 +98,7 @@ it('secrets appear in no log, answer, metric, process list and configuration', a
   await using folder = await makeTemporaryFolder();
   const at = (name: string): string => join(folder.path, name);
   const cli = async (...args: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await runProgram(process.execPath, [binary, ...args], {});
+    const { stdout, stderr } = await runProgram(process.execPath, [ownBinary, ...args], {});
     return stdout.toString() + stderr;
   };
   await cli('certs', 'create', '--dir', at('certs'), '--broker', '1=127.0.0.1');

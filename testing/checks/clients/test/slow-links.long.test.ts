@@ -1,5 +1,5 @@
 import { type Cluster, connect, ShareConsumer } from '@streambus/client';
-import { freePort, makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { freePort, makeTemporaryFolder, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { startFakeS3 } from 'streambus/internal';
 import { afterAll, beforeAll, describe, type ExpectStatic, it } from 'vitest';
@@ -10,7 +10,6 @@ const linkDelayMs = 300;
 const storeRequestMs = 2000;
 const partitions = [0, 1, 2];
 const poll = { timeout: 180_000, interval: 500 };
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const environment = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret' };
 
 const resources = new AsyncDisposableStack();
@@ -58,15 +57,11 @@ beforeAll(async () => {
     logLevel: kafkajs.logLevel.NOTHING,
     retry: { retries: 10 },
   });
-}, 300_000);
+});
 
 afterAll(() => resources.disposeAsync(), 120_000);
 
-async function streambus(...args: readonly string[]): Promise<string> {
-  const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...args], { environment });
-  if (code !== 0) throw new Error(`streambus ${args.join(' ')} exited with ${code}: ${stdout}${stderr}`);
-  return `${stdout}`;
-}
+const streambus = (...args: readonly string[]): Promise<string> => runStreambus(args, { environment });
 
 async function createTopic(topic: string, config: Readonly<Record<string, string>> = {}): Promise<void> {
   await cluster.admin.createTopic(topic, { partitions: partitions.length, replicas: 3, config });

@@ -48,4 +48,4 @@ it('the program of docs/transactions.md bills each order once, although it is ki
     await reader.disconnect();
   }
   expect(bills).toEqual(orders.map((value) => `bill: ${value}`));
-}, 300_000);
+});

@@ -4,14 +4,11 @@ import { startCluster } from 'streambus';
 import { expect, it } from 'vitest';
 import { commitOffset, committedOffset, createTopic, leaderOf, readPartition } from '../src/wire-calls.ts';
 import { withWireConnection } from '../src/wire-connection.ts';
+import { portOf } from './support/loaded-cluster.ts';
 
 const topics = ['one', 'two'] as const;
 const partitionCount = 4;
 const recordsPerRound = 20;
-
-function portOf(address: string): number {
-  return Number(address.slice(address.lastIndexOf(':') + 1));
-}
 
 /** Where the coordinator of a group is. */
 async function coordinatorPort(port: number, key: string): Promise<number> {
@@ -33,7 +30,7 @@ it('all three brokers are killed at once, and any two that come back serve every
     config: { offsetsTopicNumPartitions: 4, brokerSessionTimeoutMs: 2000 },
     onLine: (id, line) => lines.push(`${id} ${line}`),
   });
-  const port = portOf(cluster.bootstrapOf(1));
+  const port = portOf(cluster, 1);
   for (const [index, topic] of topics.entries()) {
     const configs = { 'min.insync.replicas': String(index + 1) };
     await createTopic(port, topic, partitionCount, { replicationFactor: 3, configs });
@@ -61,7 +58,7 @@ it('all three brokers are killed at once, and any two that come back serve every
 
   /** Each group may be kept by another partition of the offsets topic. */
   const commit = async (broker: number, offset: number): Promise<void> => {
-    const anyPort = portOf(cluster.bootstrapOf(broker));
+    const anyPort = portOf(cluster, broker);
     for (const group of ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']) {
       await untilDone(async () => {
         const coordinator = await coordinatorPort(anyPort, group);
@@ -80,12 +77,12 @@ it('all three brokers are killed at once, and any two that come back serve every
       await Promise.all(back.map((id) => cluster.restart(id)));
       await produce(`without ${absent}`);
       await commit(back[0] ?? 0, 10 + absent);
-      const reachable = portOf(cluster.bootstrapOf(back[0] ?? 0));
+      const reachable = portOf(cluster, back[0] ?? 0);
       for (const topic of topics) {
         const stored = new Set<string>();
         for (let partition = 0; partition < partitionCount; partition += 1) {
           const leader = await leaderOf(reachable, topic, partition);
-          const { records } = await readPartition(portOf(cluster.bootstrapOf(leader)), topic, partition);
+          const { records } = await readPartition(portOf(cluster, leader), topic, partition);
           for (const { value } of records) stored.add(value);
         }
         expect([...(acknowledged.get(topic) ?? [])].filter((value) => !stored.has(value))).toEqual([]);
@@ -95,4 +92,4 @@ it('all three brokers are killed at once, and any two that come back serve every
   } catch (thrown) {
     throw new Error(`the brokers' last lines:\n${lines.slice(-80).join('\n')}`, { cause: thrown });
   }
-}, 300_000);
+});

@@ -1,9 +1,12 @@
-import { fileURLToPath } from 'node:url';
-import { hasProgram, makeTemporaryFolder, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  hasProgram,
+  makeTemporaryFolder,
+  ownBinary,
+  runProgram,
+  startBrokerProcesses,
+} from '@streambus-testing/harness';
 import { describe, expect, it } from 'vitest';
 import { dashboardQueries, readRepositoryFile, startPrometheus } from '../src/index.ts';
-
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 
 /** Panels that are empty as long as nothing goes wrong. */
 const emptyWhenWell = ['Errors, by API'];
@@ -18,7 +21,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     });
     const streambus = async (line: string, input = ''): Promise<void> => {
       const [, ...words] = `streambus ${line} --bootstrap ${brokers.bootstrap}`.split(' ');
-      const parameters = [binary, ...words];
+      const parameters = [ownBinary, ...words];
       const { code, stderr } = await runProgram(process.execPath, parameters, { input });
       expect([code, stderr], line).toEqual([0, '']);
     };

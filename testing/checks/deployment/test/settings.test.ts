@@ -1,6 +1,5 @@
-import { fileURLToPath } from 'node:url';
 import { isConfigKey } from '@streambus/settings';
-import { runProgram } from '@streambus-testing/harness';
+import { ownBinary, runProgram } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { readRepositoryFile } from '../src/index.ts';
 
@@ -36,11 +35,10 @@ it('alerts recommend commands that there are', async () => {
   const text = readRepositoryFile('deploy/prometheus/streambus.rules.yml');
   const commands = [...text.matchAll(/"streambus ([^"]+)"/g)].map(([, words = '']) => words.split(' '));
   expect(commands.length).toBeGreaterThan(1);
-  const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
   for (const words of commands) {
     const options = words.filter((word) => word.startsWith('--'));
     const names = words.filter((word) => !word.startsWith('--'));
-    const { code, stdout } = await runProgram(process.execPath, [binary, ...names, '--help']);
+    const { code, stdout } = await runProgram(process.execPath, [ownBinary, ...names, '--help']);
     expect(code, words.join(' ')).toBe(0);
     for (const option of options) expect(stdout.toString()).toContain(option);
   }

@@ -1,5 +1,4 @@
-import { fileURLToPath } from 'node:url';
-import { runProgram, skipMissing } from '@streambus-testing/harness';
+import { ownBinary, runProgram, skipMissing } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, type TestContext } from 'vitest';
@@ -12,7 +11,6 @@ const clients = [
   { name: 'librdkafka', prepare: () => pythonCommand('group_member.py', 'newest.txt') },
 ] as const;
 
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const partitionCount = 6;
 const patience = { timeout: 120_000, interval: 100 };
 // Another cluster may be given, to compare with. Its brokers are not killed.
@@ -177,7 +175,7 @@ it('kafka-consumer-groups and streambus show the members of a group, and move it
   await expect
     .poll(async () => (await run('--describe', '--group', topic)).find(isOffset)?.slice(0, 6), patience)
     .toEqual([topic, topic, '0', '2', '2', '0']);
-  const shown = await runProgram(process.execPath, [binary, 'groups', 'describe', topic, '--bootstrap', bootstrap]);
+  const shown = await runProgram(process.execPath, [ownBinary, 'groups', 'describe', topic, '--bootstrap', bootstrap]);
   expect(shown.stdout.toString()).toMatch(
     new RegExp(`^${topic}: consumer group, Stable, 1 member, lag 0, assignor uniform`),
   );

@@ -53,20 +53,14 @@ async function loseCoordinator(): Promise<void> {
   isLost = true;
 }
 
-it.for(clients)(
-  '$name goes on when its coordinator and a leader are killed',
-  {
-    timeout: 300_000,
-  },
-  async (client, context) => {
-    try {
-      await runs.get(client);
-    } catch (thrown) {
-      if (thrown instanceof MissingError) skipMissing(context, thrown);
-      throw new Error(
-        `${client.name}: ${String(thrown).slice(0, 500)}\nthe brokers' last lines:\n${brokerLines.slice(-30).join('\n')}`,
-        { cause: thrown },
-      );
-    }
-  },
-);
+it.for(clients)('$name goes on when its coordinator and a leader are killed', async (client, context) => {
+  try {
+    await runs.get(client);
+  } catch (thrown) {
+    if (thrown instanceof MissingError) skipMissing(context, thrown);
+    throw new Error(
+      `${client.name}: ${String(thrown).slice(0, 500)}\nthe brokers' last lines:\n${brokerLines.slice(-30).join('\n')}`,
+      { cause: thrown },
+    );
+  }
+});

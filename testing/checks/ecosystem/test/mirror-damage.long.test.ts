@@ -1,11 +1,10 @@
 import { open } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runProgram, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryFolder, skipMissing, startBrokerProcesses, streambusOutput } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const patience = { timeout: 90_000, interval: 300 };
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
@@ -41,10 +40,6 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
     dataDir: folder.path,
     settings: ['default.replication.factor=3'],
   });
-  const run = async (bootstrap: string, ...args: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await runProgram(process.execPath, [binary, ...args, '--bootstrap', bootstrap]);
-    return `${stdout}${stderr}`;
-  };
   const admin = new kafkajs.Kafka({ brokers: [kafka.bootstrap], logLevel: kafkajs.logLevel.NOTHING }).admin();
   await admin.connect();
   await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: codecs.length + damages.length }] });
@@ -60,9 +55,9 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
     ),
   );
 
-  await run(target.bootstrap, 'mirror', 'create', 'old', '--from', kafka.bootstrap, '--topics', '*');
+  await streambusOutput(target.bootstrap, 'mirror', 'create', 'old', '--from', kafka.bootstrap, '--topics', '*');
   const problems = async (): Promise<string[]> =>
-    (await run(target.bootstrap, 'mirror', 'status')).match(/^ {2}orders-\d.*$/gm) ?? [];
+    (await streambusOutput(target.bootstrap, 'mirror', 'status')).match(/^ {2}orders-\d.*$/gm) ?? [];
   const expected = damages.map(({ says }, index) =>
     expect.stringMatching(new RegExp(`^  orders-${codecs.length + index}: .*${says.source}`)),
   );
@@ -70,13 +65,24 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
   await target.of(1).kill();
   await expect.poll(problems, patience).toEqual(expected);
   const consumed = (bootstrap: string, partition: number): Promise<string> =>
-    run(bootstrap, 'consume', 'orders', '--partition', `${partition}`, '--from-beginning', '--exit-on-end', '--json');
+    streambusOutput(
+      bootstrap,
+      'consume',
+      'orders',
+      '--partition',
+      `${partition}`,
+      '--from-beginning',
+      '--exit-on-end',
+      '--json',
+    );
   for (const partition of codecs.keys())
     expect(await consumed(target.bootstrap, partition)).toBe(await consumed(kafka.bootstrap, partition));
   await target.start(1);
 
   for (const repair of repairs) await repair();
-  await expect.poll(() => run(target.bootstrap, 'mirror', 'status'), patience).toMatch(/orders +9 +complete +0/);
+  await expect
+    .poll(() => streambusOutput(target.bootstrap, 'mirror', 'status'), patience)
+    .toMatch(/orders +9 +complete +0/);
   for (const index of damages.keys()) {
     const partition = codecs.length + index;
     expect(await consumed(target.bootstrap, partition)).toBe(await consumed(kafka.bootstrap, partition));

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import {
   freePort,
   makeTemporaryFolder,
+  ownBinary,
   runProgram,
   skipMissing,
   startBrokerProcesses,
@@ -11,14 +12,13 @@ import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 import { startSecuredBroker } from './support/secured-broker.ts';
 
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const patience = { timeout: 90_000, interval: 300 };
 /** Characters that mean something to shells, properties files and login modules. */
 const difficult = `Käse "$1" \\ 'x';#=:!%`;
 
 /** Runs `streambus` in a folder; resolves with all that it prints. */
 async function streambusIn(folder: string, args: readonly string[], input = ''): Promise<string> {
-  const inFolder = ['-c', 'cd "$0" && exec "$@"', folder, process.execPath, binary, ...args];
+  const inFolder = ['-c', 'cd "$0" && exec "$@"', folder, process.execPath, ownBinary, ...args];
   const { stdout, stderr } = await runProgram('bash', inFolder, { input });
   return `${stdout}${stderr}`;
 }

@@ -1,11 +1,10 @@
 import { setTimeout } from 'node:timers/promises';
-import { makeTemporaryFolder, runProgram, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryFolder, skipMissing, startBrokerProcess, streambusOutput } from '@streambus-testing/harness';
 import kafkajs, { CompressionTypes } from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 
 const patience = { timeout: 90_000, interval: 300 };
-const binary = new URL('../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 
 function connect(bootstrap: string): kafkajs.Kafka {
   return new kafkajs.Kafka({ brokers: bootstrap.split(','), logLevel: kafkajs.logLevel.NOTHING });
@@ -65,15 +64,7 @@ it('a mirror copies compacted topics and transactions of Apache Kafka with their
   await read(source.bootstrap, 'orders', 'kitchen', 3);
   await send('orders', 'second');
 
-  const run = async (...parameters: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await runProgram(process.execPath, [
-      binary,
-      ...parameters,
-      '--bootstrap',
-      target.bootstrap,
-    ]);
-    return `${stdout}${stderr}`;
-  };
+  const run = (...args: readonly string[]): Promise<string> => streambusOutput(target.bootstrap, ...args);
   const created = await run('mirror', 'create', 'old', '--from', source.bootstrap, '--topics', '*', '--groups', '*');
   expect(created).toContain('created mirror old');
   await expect

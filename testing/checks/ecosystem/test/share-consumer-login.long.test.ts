@@ -31,19 +31,15 @@ it.each<ShareLogin>([
   { mechanism: 'SCRAM-SHA-256', ...user },
   { mechanism: 'SCRAM-SHA-512', ...user },
   { mechanism: 'OAUTHBEARER', token: () => broker.tokenOf('alice') },
-])(
-  'a worker logs in over TLS with $mechanism and takes its records',
-  async (sasl) => {
-    const found: string[] = [];
-    const worker = workerOf(sasl);
-    await worker.run(async (record) => {
-      found.push(record.text());
-      if (found.length === 2) void worker.stop();
-    });
-    expect(found).toEqual(['one', 'two']);
-  },
-  300_000,
-);
+])('a worker logs in over TLS with $mechanism and takes its records', async (sasl) => {
+  const found: string[] = [];
+  const worker = workerOf(sasl);
+  await worker.run(async (record) => {
+    found.push(record.text());
+    if (found.length === 2) void worker.stop();
+  });
+  expect(found).toEqual(['one', 'two']);
+});
 
 it('a worker is refused with a wrong password, and without a right to the topic', async () => {
   const wrong = workerOf({ mechanism: 'SCRAM-SHA-256', ...user, password: 'wrong' });

@@ -21,7 +21,7 @@ beforeAll(async () => {
   expect(files).toHaveLength(names.length);
   const runtime = files.find((file) => file.includes('streambus-runtime-'));
   await install(folder, ...files, `second-runtime@file:${runtime}`);
-}, 300_000);
+});
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());
 

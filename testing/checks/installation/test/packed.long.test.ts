@@ -17,7 +17,6 @@ import {
   startPythonClient,
 } from '../src/index.ts';
 
-const timeout = 300_000;
 const recordCount = 100_000;
 const tools = join(root, 'node_modules', '.bin');
 
@@ -31,7 +30,7 @@ beforeAll(async () => {
   await packBroker(folder);
   const packed = await packLibraries(folder, ['@streambus/client']);
   await install(folder, ...packed, 'kafkajs@2', '@platformatic/kafka@2');
-}, timeout);
+});
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());
 
@@ -52,7 +51,7 @@ const test = `
   const refused = await startBroker({ config: { nodeId: -1 } }).catch((error) => error);
   if (!metrics.includes('streambus_') || !(refused instanceof ConfigError)) throw new Error(String(refused));`;
 
-describe('the packed file, installed by npm into an empty folder', { timeout }, () => {
+describe('the packed file, installed by npm into an empty folder', () => {
   it('brings the command', async () => {
     expect(await runIn({ folder }, command(), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
     expect(await runIn({ folder }, command(), 'config')).toContain('kafka.listen');

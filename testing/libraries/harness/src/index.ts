@@ -24,4 +24,5 @@ export {
   type SpawnedBroker,
   spawnBroker,
 } from './spawn-broker.ts';
+export { runStreambus, streambusOutput } from './streambus-command.ts';
 export { makeTemporaryFolder, type TemporaryFolder } from './temporary-folder.ts';

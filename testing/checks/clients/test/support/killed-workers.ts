@@ -1,12 +1,10 @@
-import { fileURLToPath } from 'node:url';
-import { runProgram } from '@streambus-testing/harness';
+import { runStreambus, streambusOutput } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { expect } from 'vitest';
 import { runScript, type ScriptProcess } from '../../src/index.ts';
 import { createSeededRandom, seedOfThisRun } from '../../src/seeded-random.ts';
 
-const binary = fileURLToPath(new URL('../../../../../apps/broker/bin/streambus.js', import.meta.url));
 const topic = 'work';
 const group = 'workers';
 /** Gets the records that were delivered as often as allowed, and of which no worker has survived long enough to process them. */
@@ -66,8 +64,7 @@ class NumberSource {
 async function followQueue(kafka: kafkajs.Kafka, bootstrap: string, givenUp: Set<number>): Promise<AsyncDisposable> {
   const settings = [`errors.deadletterqueue.topic.name=${queue}`, 'errors.deadletterqueue.copy.record.enable=true'];
   const options = ['--bootstrap', bootstrap, ...settings.flatMap((setting) => ['--config', setting])];
-  const { code, stderr } = await runProgram(process.execPath, [binary, 'groups', 'alter', group, ...options], {});
-  expect(code, stderr).toBe(0);
+  await runStreambus(['groups', 'alter', group, ...options]);
   const consumer = kafka.consumer({ groupId: 'given-up' });
   await consumer.connect();
   await consumer.subscribe({ topic: queue, fromBeginning: true });
@@ -93,12 +90,7 @@ async function describeMissing(missing: readonly number[], bootstrap: string): P
     counts.set(partition, (counts.get(partition) ?? 0) + 1);
   }
   const byPartition = [...counts].map(([partition, count]) => `${count} of partition ${partition}`).join(', ');
-  const { stdout, stderr } = await runProgram(
-    process.execPath,
-    [binary, 'groups', 'describe', group, '--bootstrap', bootstrap],
-    {},
-  );
-  return `missing: ${byPartition || 'none'}\n${stdout}${stderr}`;
+  return `missing: ${byPartition || 'none'}\n${await streambusOutput(bootstrap, 'groups', 'describe', group)}`;
 }
 
 /**

@@ -2,6 +2,7 @@ import type { RunningCluster } from 'streambus';
 import { expect, vi } from 'vitest';
 import type { SeededRandom } from '../../src/seeded-random.ts';
 import { metadataGroup, ProtocolError, unregisterBroker } from '../../src/wire-calls.ts';
+import { portOf } from './loaded-cluster.ts';
 
 const patience = { timeout: 90_000, interval: 100 };
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -20,11 +21,6 @@ export class ClusterMembers {
   /** Those that belong to it. */
   get ids(): readonly number[] {
     return this.#cluster.ids.filter((id) => !this.#removed.has(id));
-  }
-
-  portOf(id: number): number {
-    const address = this.#cluster.bootstrapOf(id);
-    return Number(address.slice(address.lastIndexOf(':') + 1));
   }
 
   /** Does something by chance, and waits until all have come to terms with it. @returns what it was */
@@ -52,7 +48,7 @@ export class ClusterMembers {
   async settle(): Promise<void> {
     const count = this.ids.length;
     await vi.waitFor(async () => {
-      const told = await Promise.all(this.ids.map((id) => metadataGroup(this.portOf(id))));
+      const told = await Promise.all(this.ids.map((id) => metadataGroup(portOf(this.#cluster, id))));
       const [first] = told;
       for (const group of told) expect(group).toEqual(first);
       expect([...(first?.voters ?? []), ...(first?.learners ?? [])].toSorted()).toEqual(this.ids);
@@ -74,7 +70,7 @@ export class ClusterMembers {
     const asked = this.ids.find((each) => each !== id && each !== victim) ?? 1;
     const removed = vi.waitFor(async () => {
       try {
-        await unregisterBroker(this.portOf(asked), id);
+        await unregisterBroker(portOf(this.#cluster, asked), id);
       } catch (thrown) {
         // An answer that was lost may have been yes.
         if (!(thrown instanceof ProtocolError && thrown.message.includes('there is no such broker'))) throw thrown;

@@ -3,24 +3,16 @@ import {
   type BrokerProcess,
   type BrokerProcesses,
   makeTemporaryFolder,
-  runProgram,
   startBrokerProcess,
   startBrokerProcesses,
+  streambusOutput,
 } from '@streambus-testing/harness';
 import { expect } from 'vitest';
 import { leaderOf, requireNone } from '../../src/wire-calls.ts';
 import { withWireConnection } from '../../src/wire-connection.ts';
 
-const binary = new URL('../../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
-
 /** For conditions that take long on a busy machine. */
 export const patience = { timeout: 120_000, interval: 300 };
-
-/** Runs `streambus` for a cluster; resolves with all that it prints. */
-export async function streambus(bootstrap: string, ...args: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await runProgram(process.execPath, [binary, ...args, '--bootstrap', bootstrap]);
-  return `${stdout}${stderr}`;
-}
 
 /** A broker, and a cluster of three that mirrors it. */
 export interface MirroredClusters extends AsyncDisposable {
@@ -45,8 +37,8 @@ export async function startMirroredClusters(): Promise<MirroredClusters> {
     folder,
     source,
     target,
-    there: (...args) => streambus(source.bootstrap, ...args),
-    here: (...args) => streambus(target.bootstrap, ...args),
+    there: (...args) => streambusOutput(source.bootstrap, ...args),
+    here: (...args) => streambusOutput(target.bootstrap, ...args),
     async withoutBroker(id, work) {
       await target.of(id).kill();
       await work();

@@ -31,7 +31,6 @@ export interface Writer extends AsyncDisposable {
 
 /** The scripts that write. */
 const scripts = {
-  client: new URL('../../src/client-writer.ts', import.meta.url),
   own: new URL('../../src/idempotent-writer.ts', import.meta.url),
   kafkajs: new URL('../../src/kafkajs-writer.ts', import.meta.url),
 } as const;

@@ -1,10 +1,8 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { type BrokerProcess, makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
-
-const binary = fileURLToPath(new URL('../../../../../apps/broker/bin/streambus.js', import.meta.url));
+import { pathToFileURL } from 'node:url';
+import { type BrokerProcess, makeTemporaryFolder, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
 
 /** A broker with TLS, logins and access rules. Its administrator is `admin` with the password `admin-secret`. */
 export interface SecuredBroker extends AsyncDisposable {
@@ -44,18 +42,13 @@ export async function startSecuredBroker(): Promise<SecuredBroker> {
   const provider = createProvider();
   const folder = await makeTemporaryFolder();
   const at = (...names: readonly string[]): string => join(folder.path, ...names);
-  const run = async (args: readonly string[], input = ''): Promise<string> => {
-    const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...args], { input });
-    if (code !== 0) throw new Error(`streambus ${args.join(' ')}: ${stderr}`);
-    return stdout.toString();
-  };
   let broker: BrokerProcess | undefined;
   const close = async (): Promise<void> => {
     await broker?.kill();
     await folder[Symbol.asyncDispose]();
   };
   try {
-    await run(['certs', 'create', '--dir', at('certs'), '--broker', '1=localhost,127.0.0.1']);
+    await runStreambus(['certs', 'create', '--dir', at('certs'), '--broker', '1=localhost,127.0.0.1']);
     await writeFile(at('keys.json'), provider.keys);
     await writeFile(at('admin.txt'), 'admin-secret');
     await chmod(at('admin.txt'), 0o600);
@@ -78,23 +71,15 @@ export async function startSecuredBroker(): Promise<SecuredBroker> {
   }
   const { bootstrap, adminUrl } = broker;
   const authority = at('certs', 'authority.pem');
-  const login = [
-    '--bootstrap',
-    bootstrap,
-    '--tls-ca',
-    authority,
-    '--user',
-    'admin',
-    '--password-file',
-    at('admin.txt'),
-  ];
+  const user = ['--user', 'admin', '--password-file', at('admin.txt')];
+  const login = ['--bootstrap', bootstrap, '--tls-ca', authority, ...user];
   return {
     bootstrap,
     adminUrl,
     authority,
     folder: folder.path,
     tokenOf: provider.tokenOf,
-    administrate: (args, input) => run([...args, ...login], input),
+    administrate: (args, input = '') => runStreambus([...args, ...login], { input }),
     [Symbol.asyncDispose]: close,
   };
 }

@@ -1,13 +1,12 @@
 import { mkdir } from 'node:fs/promises';
 import { type Cluster, connect } from '@streambus/client';
-import { connectKafka, makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
+import { connectKafka, makeTemporaryFolder, ownBinary, runProgram } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { expect } from 'vitest';
 import { type History, partitions } from './history.ts';
 import { PartitionModel } from './model.ts';
 import { listOffset, playHistory } from './play-history.ts';
 
-const binary = new URL('../../../../../apps/broker/bin/streambus.js', import.meta.url).pathname;
 const poll = { timeout: 120_000, interval: 50 };
 const earliestLocal = -4;
 
@@ -39,7 +38,7 @@ export const openClientReader: OpenReader = (bootstrap) => {
 async function streambus(
   ...args: readonly string[]
 ): Promise<{ readonly code: number | null; readonly output: string }> {
-  const { code, stdout, stderr } = await runProgram(process.execPath, [binary, ...args]);
+  const { code, stdout, stderr } = await runProgram(process.execPath, [ownBinary, ...args]);
   return { code, output: `${stdout}${stderr}` };
 }
 
