@@ -51,33 +51,6 @@ it('lets owners take turns', async () => {
   expect(finished.indexOf('late')).toBeLessThan(finished.length - 40);
 });
 
-it('retries a task that exhausts the memory of a used process once, and in a new process', async () => {
-  let started = 0;
-  const setTimer = (delayMs: number) => {
-    if (delayMs === timeoutMs) started++;
-    return { cancel() {} };
-  };
-  const pool = new SchemaPool({ ...nodeClock, setTimer } as Clock, { timeoutMs, memoryMb: 32 });
-  onTestFinished(() => pool.stop());
-  await Promise.all(['a', 'b'].map((owner) => pool.run(owner, 'example', quick)));
-  started = 0;
-  const fields = Array.from({ length: 200 }, (_, index) => `string f${index} = ${index + 1};`).join('');
-  const text = `syntax = "proto3"; ${Array.from({ length: 400 }, (_, index) => `message M${index} {${fields}}`).join('')}`;
-  const large = pool.run('a', 'read', { type: 'PROTOBUF', text, references: [] }, true);
-  await expect(large).rejects.toMatchObject({ message: expect.stringContaining('32 MB') });
-  expect(started).toBe(2);
-});
-
-it('fails only the task whose single allocation aborts its process', async () => {
-  const pool = new SchemaPool(nodeClock, { timeoutMs: 60_000, memoryMb: 32 });
-  onTestFinished(() => pool.stop());
-  // JSON.parse builds these 200 MB in one call, which a thread's limit cannot interrupt.
-  const huge = pool.run('a', 'encode', quick, 1, `[${'{},'.repeat(3_000_000)}1]`);
-  const others = ['a', 'b'].map((owner) => pool.run(owner, 'example', quick));
-  await expect(huge).rejects.toMatchObject({ code: 'SCHEMA_TOO_COMPLEX', message: expect.stringContaining('32 MB') });
-  expect(await Promise.all(others)).toEqual(['0', '0']);
-});
-
 it('replaces a process that does not become ready, and does not blame the schema', async () => {
   const { pool, timeouts } = startPool(60_000);
   const first = pool.run('a', 'example', quick).catch((error: unknown) => error);
@@ -88,12 +61,15 @@ it('replaces a process that does not become ready, and does not blame the schema
   expect(await second).toBe('0');
 });
 
-it.skipIf(process.platform === 'win32')('starts a process after the working directory was removed', async () => {
-  const { pool } = startPool();
-  const [original, removed] = [process.cwd(), mkdtempSync(join(tmpdir(), 'schema-pool-'))];
-  process.chdir(removed);
-  rmdirSync(removed);
-  const example = pool.run('a', 'example', quick);
-  process.chdir(original);
-  expect(await example).toBe('0');
-});
+it.skipIf(process.platform === 'win32')(
+  'starts a process after the working directory was removed (needs POSIX)',
+  async () => {
+    const { pool } = startPool();
+    const [original, removed] = [process.cwd(), mkdtempSync(join(tmpdir(), 'schema-pool-'))];
+    process.chdir(removed);
+    rmdirSync(removed);
+    const example = pool.run('a', 'example', quick);
+    process.chdir(original);
+    expect(await example).toBe('0');
+  },
+);

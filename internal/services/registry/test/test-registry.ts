@@ -9,6 +9,7 @@ import {
   type RegistryCaller,
   type RegistryRequest,
 } from '../src/index.ts';
+import { SchemaTools } from '../src/schemas/schema-tools.ts';
 
 export interface TestAnswer {
   readonly status: number;
@@ -34,6 +35,8 @@ export interface TestRegistryOptions {
   readonly metadataLevel?: () => number;
 }
 
+/** Starting a process takes longer than most tests. These end when they are idle, or with the test worker. */
+const tools = new SchemaTools(nodeClock);
 const everything: RegistryCaller = { allows: () => true };
 
 export async function startTestRegistry({
@@ -50,6 +53,7 @@ export async function startTestRegistry({
     logger: silentLogger,
     timeoutMs,
     metadataLevel,
+    tools,
     ...limits,
     forward: (request, { allows }) =>
       leader === undefined

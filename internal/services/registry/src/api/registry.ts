@@ -57,6 +57,8 @@ export interface RegistryOptions {
   readonly maxHeldCharacters?: number;
   /** The metadata level of the cluster. Schemas that older brokers cannot parse are refused. Default: the latest. */
   readonly metadataLevel?: () => number;
+  /** Processes for schema work that outlive this registry. By default it has its own, and ends them when it stops. */
+  readonly tools?: SchemaTools;
   /**
    * Sends a request to the broker that leads `_schemas`, whose registry receives it with `isForwarded`.
    *
@@ -78,7 +80,7 @@ export class Registry implements Startable {
   constructor(options: RegistryOptions) {
     this.#options = options;
     this.#timeoutMs = options.timeoutMs ?? 10_000;
-    this.#tools = new SchemaTools(options.clock);
+    this.#tools = options.tools ?? new SchemaTools(options.clock);
     this.#reader = new LogReader({ ...options, timeoutMs: this.#timeoutMs });
     this.#catalog = new Catalog(this.#tools, options.clock);
     this.#budget = new TextBudget(options.clock, options.maxHeldCharacters);
@@ -108,7 +110,7 @@ export class Registry implements Startable {
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.#reader.stop(), this.#tools.stop()]);
+    await Promise.all([this.#reader.stop(), this.#options.tools === undefined && this.#tools.stop()]);
   }
 
   /**

@@ -1,18 +1,15 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { apis } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-const timeout = 300_000;
-
 let cluster: RunningCluster;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3 });
-}, timeout);
+});
 
-afterAll(() => cluster?.close(), timeout);
+afterAll(() => cluster?.close());
 
 async function ask(id: number, method: string, path: string, body?: object): Promise<unknown> {
   const response = await fetch(`http://${cluster.bootstrapOf(id)}${path}`, {
@@ -31,7 +28,7 @@ async function schemasPartition(broker = 1) {
   return topics[0]?.partitions[0];
 }
 
-it('clients of other brokers notice nothing when the leader of the schemas is killed', { timeout }, async () => {
+it('clients of other brokers notice nothing when the leader of the schemas is killed', async () => {
   expect(await ask(1, 'POST', '/subjects/first/versions', schemaOf('First'))).toMatchObject({ id: 1 });
   const leader = (await schemasPartition())?.leaderId ?? -1;
   const others = cluster.ids.filter((id) => id !== leader);
@@ -53,10 +50,8 @@ it('clients of other brokers notice nothing when the leader of the schemas is ki
     }
   };
   const registering = Promise.all(others.map(register));
-  const untilRegistered = async (more: number): Promise<void> => {
-    for (const wanted = registered.length + more; registered.length < wanted; )
-      await Promise.race([delay(20), registering]);
-  };
+  const untilRegistered = (more: number) =>
+    Promise.race([registering, expect.poll(() => registered.length).toBeGreaterThanOrEqual(registered.length + more)]);
   await untilRegistered(20);
   await cluster.kill(leader);
   await untilRegistered(20);
@@ -70,7 +65,7 @@ it('clients of other brokers notice nothing when the leader of the schemas is ki
   }
 });
 
-it('a broker that was down knows what was deleted and registered again meanwhile', { timeout }, async () => {
+it('a broker that was down knows what was deleted and registered again meanwhile', async () => {
   const subject = 'back/again 100% ü';
   const path = `/subjects/${encodeURIComponent(subject)}`;
   const ids: number[] = [];
@@ -84,8 +79,7 @@ it('a broker that was down knows what was deleted and registered again meanwhile
   for (const down of cluster.ids) {
     const [first = 0, second = 0] = cluster.ids.filter((id) => id !== down);
     // Writes need two in-sync replicas, so the broker that was restarted last has to be one again.
-    for (const id of cluster.ids)
-      await expect.poll(async () => (await schemasPartition(id))?.isrNodes.length, { timeout }).toBe(3);
+    for (const id of cluster.ids) await expect.poll(async () => (await schemasPartition(id))?.isrNodes.length).toBe(3);
     await cluster.kill(down);
     // A soft deletion keeps the numbers, and the other one begins anew.
     expect(await ask(first, 'DELETE', path)).toEqual([1, 2]);

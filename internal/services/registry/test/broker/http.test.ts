@@ -1,15 +1,9 @@
-import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
-import { createRecordingLogger } from '@streambus/runtime/testing';
-import { makeBrokerConfig } from '@streambus/settings';
-import { given, useBroker } from '@streambus-testing/broker';
+import { useBroker } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { type RunningBroker, runBroker } from 'streambus/internal';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 
 describe('the schema registry on the listener for Kafka clients', () => {
   const test = useBroker();
@@ -149,42 +143,4 @@ it('is off with schema.registry=false', async () => {
   await using broker = await startBroker({ config: { schemaRegistry: false } });
   expect(broker.registryUrl).toBeUndefined();
   await expect(fetch(`http://${broker.bootstrap}/`)).rejects.toThrow();
-});
-
-describe('the registry on a listener with logins', () => {
-  const logger = createRecordingLogger();
-  let broker: RunningBroker | undefined;
-  let folder = '';
-  beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'streambus-registry-'));
-    const adminPasswordFile = join(folder, 'password');
-    await writeFile(adminPasswordFile, 'secret');
-    await chmod(adminPasswordFile, 0o600);
-    const config = makeBrokerConfig({
-      storage: 'memory',
-      adminListen: undefined,
-      connectionFailedAuthenticationDelayMs: 1,
-      listeners: [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }],
-      adminUser: 'admin',
-      adminPasswordFile,
-    });
-    broker = await runBroker(config, { logger });
-  });
-  afterAll(async () => {
-    await broker?.close();
-    await rm(folder, { recursive: true });
-  });
-
-  const ask = async (login?: string): Promise<number> => {
-    const headers = login === undefined ? {} : { authorization: `Basic ${Buffer.from(login).toString('base64')}` };
-    return (await fetch(`${given(broker).registryUrl}/`, { headers })).status;
-  };
-
-  it('knows the users of the cluster', async () => {
-    expect(await ask('admin:secret')).toBe(200);
-    expect(await ask('admin:wrong')).toBe(401);
-    expect(await ask('nobody:secret')).toBe(401);
-    expect(await ask()).toBe(401);
-    expect(logger.lines.map(({ message }) => message).join()).toContain('authentication failed: ');
-  });
 });

@@ -1,12 +1,13 @@
 import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { silentLogger } from '@streambus/runtime';
+import { createRecordingLogger } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
 import { given, runCommand } from '@streambus-testing/broker';
 import { type RunningBroker, runBroker } from 'streambus/internal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
+const logger = createRecordingLogger();
 let broker: RunningBroker | undefined;
 let folder = '';
 
@@ -23,7 +24,7 @@ beforeAll(async () => {
     adminUser: 'admin',
     adminPasswordFile,
   });
-  broker = await runBroker(config, { logger: silentLogger });
+  broker = await runBroker(config, { logger });
 });
 afterAll(async () => {
   await broker?.close();
@@ -56,6 +57,16 @@ const cli = async (command: string, input?: string): Promise<string> => {
   expect({ code, stderr }).toMatchObject({ code: 0 });
   return stdout;
 };
+
+it('knows the users of the cluster', async () => {
+  const statusOf = async (login?: string): Promise<number> => {
+    const headers = login === undefined ? {} : { authorization: `Basic ${Buffer.from(login).toString('base64')}` };
+    return (await fetch(`${given(broker).registryUrl}/`, { headers })).status;
+  };
+  expect(await statusOf('admin:secret')).toBe(200);
+  for (const login of ['admin:wrong', 'nobody:secret', undefined]) expect(await statusOf(login), login).toBe(401);
+  expect(logger.lines.map(({ message }) => message).join()).toContain('authentication failed: ');
+});
 
 it('lets users do with subjects what access rules say', async () => {
   await cli('users add billing', 'password');

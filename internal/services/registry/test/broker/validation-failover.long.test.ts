@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
 import { encodeFramed, parseSchema, writeFrame } from '@streambus/schemas';
@@ -6,7 +5,6 @@ import { connectClient } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-const timeout = 300_000;
 const text = '{"type": "record", "name": "Order", "fields": [{"name": "id", "type": "int"}]}';
 const schema = parseSchema('AVRO', text);
 
@@ -14,9 +12,9 @@ let cluster: RunningCluster;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3 });
-}, timeout);
+});
 
-afterAll(() => cluster?.close(), timeout);
+afterAll(() => cluster?.close());
 
 async function register(subject: string): Promise<number> {
   const response = await fetch(`http://${cluster.bootstrapOf(1)}/subjects/${subject}/versions`, {
@@ -27,9 +25,7 @@ async function register(subject: string): Promise<number> {
   return ((await response.json()) as { id: number }).id;
 }
 
-it('a topic has only records that fit, also when its leader and that of the schemas is killed', {
-  timeout,
-}, async () => {
+it('a topic has only records that fit, also when its leader and that of the schemas is killed', async () => {
   await using client = connect(cluster.bootstrap);
   await client.admin.createTopic('orders', {
     partitions: 1,
@@ -50,11 +46,8 @@ it('a topic has only records that fit, also when its leader and that of the sche
       });
     }
   })();
-  const untilWritten = async (more: number): Promise<void> => {
-    for (const wanted = acknowledged.length + more; acknowledged.length < wanted; ) {
-      await Promise.race([delay(20), writing]);
-    }
-  };
+  const untilWritten = (more: number) =>
+    Promise.race([writing, expect.poll(() => acknowledged.length).toBeGreaterThanOrEqual(acknowledged.length + more)]);
   await untilWritten(10);
   for (const topic of ['orders', '_schemas']) {
     const leader = await leaderOf(topic);
