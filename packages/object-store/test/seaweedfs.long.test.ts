@@ -78,7 +78,7 @@ describe.skipIf(!isInstalled)('SeaweedFS as ObjectStore (needs weed on the PATH,
     await vi.waitFor(async () => expect([200, 409]).toContain(await put('/bucket')), starting);
     // The volume server joins later.
     await vi.waitFor(async () => expect(await put('/bucket/ready', 'ready')).toBe(200), starting);
-  }, 300_000);
+  });
 
   afterAll(async () => {
     if (child?.kill('SIGKILL')) await once(child, 'exit');
