@@ -1,8 +1,8 @@
 import type { GroupCoordinator, GroupTopics } from '@streambus/coordinator';
 import type { createMemoryOffsetsLog } from '@streambus/coordinator/testing';
 import { expect, it } from 'vitest';
-import { TestTopics } from './consumer/fixture.ts';
 import { commitErrorOf, commitRequest, committedOffset, createDriverFixture } from './driver-fixture.ts';
+import { TestTopics } from './managed-fixture.ts';
 
 /** The metadata of a broker, which learns of changes at {@link refresh}. */
 class LateTopics extends TestTopics implements GroupTopics {

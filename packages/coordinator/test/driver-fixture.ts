@@ -15,6 +15,7 @@ import {
   type ManualClock,
   type RecordingLogger,
 } from '@streambus/runtime/testing';
+import { joinRequest as dynamicJoin } from './core-fixture.ts';
 
 /** A coordinator on a manual clock and a log in memory. */
 export interface DriverFixture {
@@ -49,19 +50,7 @@ export function createDriverFixture(
 }
 
 export function joinRequest(request: Partial<JoinGroupRequest> = {}): JoinGroupRequest {
-  return {
-    apiVersion: 3,
-    groupId: 'group',
-    memberId: '',
-    groupInstanceId: null,
-    clientId: 'client',
-    clientHost: '/127.0.0.1',
-    sessionTimeoutMs: 10_000,
-    rebalanceTimeoutMs: 60_000,
-    protocolType: 'consumer',
-    protocols: [{ name: 'range', metadata: new Uint8Array([1]) }],
-    ...request,
-  };
+  return dynamicJoin({ apiVersion: 3, protocols: [{ name: 'range', metadata: new Uint8Array([1]) }], ...request });
 }
 
 export function commitRequest(offset: number, request: Partial<OffsetCommitRequest> = {}): OffsetCommitRequest {

@@ -1,8 +1,8 @@
 import type { GroupCoordinator } from '@streambus/coordinator';
 import { createMemoryShareStateStore } from '@streambus/coordinator/testing';
 import { expect, it } from 'vitest';
-import { TestTopics } from './consumer/fixture.ts';
 import { createDriverFixture, joinRequest } from './driver-fixture.ts';
+import { TestTopics } from './managed-fixture.ts';
 import { subtopology } from './streams/fixture.ts';
 
 const client = { clientId: 'client', clientHost: '/127.0.0.1', rackId: null };

@@ -1,4 +1,6 @@
-process.env['GROUP_SEEDS'] = '60';
+process.env['GROUP_SEEDS'] ??= '80';
 await import('./simulation.test.ts');
 await import('./consumer/simulation.test.ts');
+await import('./share-state/simulation.test.ts');
+await import('./streams/simulation.test.ts');
 await import('./transactions/simulation.test.ts');

@@ -1,21 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { seeds } from './seeds.ts';
 import { groupId } from './simulation/client.ts';
 import { checkReplays, simulate } from './simulation/run.ts';
 import { durableState } from './simulation/world.ts';
 
-/** How many from each beginning; the long tests try more. */
-const seeds = Number(process.env['GROUP_SEEDS'] ?? 3);
-
 describe('simulation: clients join, sync, beat, commit, die, leave and lose their connections', () => {
-  it.each(Array.from({ length: 6 }, (_, index) => index * 1000))('seeds from %i', (first) => {
-    for (let seed = first; seed < first + seeds; seed++) {
-      try {
-        checkReplays(simulate(seed), seed);
-      } catch (cause) {
-        throw new Error(`seed ${seed}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
-      }
-    }
-  });
+  it.each(seeds)('TEST_SEED=%i', (seed) => checkReplays(simulate(seed), seed));
 
   it('does what it is meant to do: generations, commits, failures, expiries', () => {
     const { observer, world } = simulate(42);

@@ -2,6 +2,9 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { isFinished, type RecordRun, RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: 4 }, (_, index) => firstSeed + index);
+
 const statuses: readonly RecordStatus[] = [
   { ...untouched, deliveryCount: 1 },
   { ...untouched, state: recordStates.accepted, isChanged: true },
@@ -9,7 +12,7 @@ const statuses: readonly RecordStatus[] = [
 ];
 
 describe('runs of records', () => {
-  it.each([1, 2, 3, 4])('are equal to a list with an entry for each record (seed %i)', (seed) => {
+  it.each(seeds)('are equal to a list with an entry for each record (TEST_SEED=%i)', (seed) => {
     const random = createSeededRandom(seed);
     const runs = new RecordRuns(0);
     const stored = new Map<number, number>();

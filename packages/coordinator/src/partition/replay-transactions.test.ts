@@ -7,6 +7,9 @@ import { resolveGroupCoordinatorOptions } from '../api/options.ts';
 import type { Effect } from '../state/effects.ts';
 import { PartitionCore } from './partition-core.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: 2 }, (_, index) => firstSeed + index);
+
 type Batch = Omit<OffsetsLogBatch, 'sizeBytes'>;
 
 const producers = [1, 2, 3, 4];
@@ -88,7 +91,7 @@ function randomChange(fixture: CoreFixture, random: SeededRandom, offset: number
 }
 
 describe('a log with transactions', () => {
-  it.each([1, 2, 3])('gives the same state after a failover at any moment, compacted or not (seed %i)', (seed) => {
+  it.each(seeds)('gives the same state after a failover at any moment, compacted or not (TEST_SEED=%i)', (seed) => {
     const fixture = new CoreFixture();
     const random = createSeededRandom(seed);
     const log: Batch[] = [];

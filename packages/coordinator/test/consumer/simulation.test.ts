@@ -1,29 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { seeds } from '../seeds.ts';
 import { simulate } from './simulation/run.ts';
 
-/** How many from each beginning; the long tests try more. */
-const seeds = Number(process.env['GROUP_SEEDS'] ?? 3);
-
 describe('consumers crash, stop, get stuck and lose responses; coordinators fail over; appends fail; topics change', () => {
-  it.each(Array.from({ length: 5 }, (_, index) => index * 1000))('seeds from %i', (first) => {
-    for (let seed = first; seed < first + seeds; seed++) {
-      try {
-        simulate(seed);
-      } catch (cause) {
-        throw new Error(`seed ${seed}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
-      }
-    }
-  });
+  it.each(seeds)('TEST_SEED=%i', (seed) => void simulate(seed));
 
-  it.each([0, 1000])('the same while classic consumers join and leave, seeds from %i', (first) => {
-    for (let seed = first; seed < first + seeds; seed++) {
-      try {
-        simulate(seed, 3);
-      } catch (cause) {
-        throw new Error(`seed ${seed}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
-      }
-    }
-  });
+  it.each(seeds)('the same while classic consumers join and leave, TEST_SEED=%i', (seed) => void simulate(seed, 3));
 
   it('causes what it is for', () => {
     const errors = new Set<string>();

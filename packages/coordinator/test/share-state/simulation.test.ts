@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SharePartitionKey } from '../../src/api/share-state.ts';
 import type { CallToken } from '../../src/state/effects.ts';
+import { seeds } from '../seeds.ts';
 import { lead } from './simulation/leader.ts';
 import { Observer } from './simulation/observer.ts';
 import { World } from './simulation/world.ts';
@@ -41,15 +42,7 @@ async function start(world: World, key: SharePartitionKey, startOffset: number):
 }
 
 describe('what was stored of share groups is never lost, and former leaders change nothing', () => {
-  it.each(Array.from({ length: 5 }, (_, index) => index * 1000))('seeds from %i', async (first) => {
-    for (let seed = first; seed < first + 6; seed++) {
-      try {
-        await simulate(seed);
-      } catch (cause) {
-        throw new Error(`seed ${seed}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
-      }
-    }
-  });
+  it.each(seeds)('TEST_SEED=%i', async (seed) => void (await simulate(seed)));
 
   it('does what it is meant to do, and ends with a log that has everything', async () => {
     const { world, observers } = await simulate(42);

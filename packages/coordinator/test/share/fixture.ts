@@ -14,7 +14,7 @@ import {
   type MemoryOffsetsLog,
 } from '@streambus/coordinator/testing';
 import { createManualClock, createRecordingLogger, createSeededRandom } from '@streambus/runtime/testing';
-import { TestTopics } from '../consumer/fixture.ts';
+import { TestTopics } from '../managed-fixture.ts';
 
 /** Replaces dependencies of a {@link ShareFixture}. */
 interface Given {

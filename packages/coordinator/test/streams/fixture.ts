@@ -1,20 +1,16 @@
 import type {
   DescribedStreamsGroup,
-  GroupSettings,
   StreamsGroupHeartbeatRequest,
   StreamsGroupHeartbeatResponse,
   StreamsGroupSettings,
   UpdatedTopologyDescription,
 } from '@streambus/coordinator';
-import { defaultGroupSettings } from '@streambus/coordinator';
-import { createSeededRandom } from '@streambus/runtime/testing';
-import { type GroupCoordinatorOptions, resolveGroupCoordinatorOptions } from '../../src/api/options.ts';
+import type { GroupCoordinatorOptions } from '../../src/api/options.ts';
 import { describeGroup } from '../../src/managed/streams/describe.ts';
 import { handleHeartbeat } from '../../src/managed/streams/heartbeat.ts';
 import { handleDescriptionUpdate } from '../../src/managed/streams/update-description.ts';
-import { PartitionCore } from '../../src/partition/partition-core.ts';
-import type { AppendEffect, CallToken, Effect, Moment } from '../../src/state/effects.ts';
-import { TestTopics } from '../consumer/fixture.ts';
+import type { Effect } from '../../src/state/effects.ts';
+import { ManagedFixture } from '../managed-fixture.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type TopicInfo = Topology['subtopologies'][number]['stateChangelogTopics'][number];
@@ -47,25 +43,38 @@ export function shownTasks(lists: StreamsGroupHeartbeatResponse['activeTasks'] |
   return lists?.map(({ subtopologyId, partitions }) => `${subtopologyId}:${partitions.join()}`) ?? null;
 }
 
-/** The groups of one partition on a manual clock, with their log. */
-export class StreamsFixture {
-  readonly topics: TestTopics = new TestTopics();
-  readonly log: AppendEffect['records'][number][] = [];
-  readonly options: GroupCoordinatorOptions;
+export function heartbeatRequest(request: Partial<StreamsGroupHeartbeatRequest>): StreamsGroupHeartbeatRequest {
+  return {
+    apiVersion: 1,
+    clientId: 'client',
+    clientHost: '/127.0.0.1',
+    groupId: 'group',
+    memberId: 'a',
+    memberEpoch: 0,
+    endpointInformationEpoch: 0,
+    instanceId: null,
+    rackId: null,
+    rebalanceTimeoutMs: -1,
+    topology: null,
+    activeTasks: null,
+    standbyTasks: null,
+    warmupTasks: null,
+    processId: null,
+    userEndpoint: null,
+    clientTags: null,
+    taskOffsets: null,
+    taskEndOffsets: null,
+    shutdownApplication: false,
+    ...request,
+  };
+}
+
+export class StreamsFixture extends ManagedFixture {
   topology: Topology = { epoch: 0, subtopologies: [subtopology('0', ['orders'])] };
-  settings: GroupSettings = defaultGroupSettings;
-  nowMs = 1_000_000;
-  core: PartitionCore;
-  #lastToken = 0;
 
   constructor(settings: Partial<StreamsGroupSettings> = {}, options: GroupCoordinatorOptions = {}) {
-    this.options = options;
+    super(options);
     this.configure({ initialRebalanceDelayMs: 0, assignmentIntervalMs: 0, ...settings });
-    this.core = this.#createCore();
-  }
-
-  get moment(): Moment {
-    return { monotonicMs: this.nowMs, wallTimeMs: this.nowMs };
   }
 
   configure(settings: Partial<StreamsGroupSettings>): void {
@@ -74,30 +83,8 @@ export class StreamsFixture {
 
   /** Sends a heartbeat whose records are not durable yet. */
   send(request: Partial<StreamsGroupHeartbeatRequest>): Effect[] {
-    const token = ++this.#lastToken as CallToken;
-    const complete: StreamsGroupHeartbeatRequest = {
-      apiVersion: 1,
-      clientId: 'client',
-      clientHost: '/127.0.0.1',
-      groupId: 'group',
-      memberId: 'a',
-      memberEpoch: 0,
-      endpointInformationEpoch: 0,
-      instanceId: null,
-      rackId: null,
-      rebalanceTimeoutMs: -1,
-      topology: null,
-      activeTasks: null,
-      standbyTasks: null,
-      warmupTasks: null,
-      processId: null,
-      userEndpoint: null,
-      clientTags: null,
-      taskOffsets: null,
-      taskEndOffsets: null,
-      shutdownApplication: false,
-      ...request,
-    };
+    const token = this.token();
+    const complete = heartbeatRequest(request);
     return this.core.handle((turn) => handleHeartbeat(turn, complete, token), this.moment);
   }
 
@@ -144,52 +131,13 @@ export class StreamsFixture {
     const node = { name, nodeType: 0, sourceTopics: [], sinkTopic: null, stores: [], successors: [] };
     const topologyDescription = { subtopologies: [{ subtopologyId: '0', nodes: [node] }], globalStores: [] };
     const request = { groupId: 'group', memberId, topologyEpoch: this.topology.epoch, topologyDescription };
-    const token = ++this.#lastToken as CallToken;
+    const token = this.token();
     const [effect] = this.core.handle((turn) => handleDescriptionUpdate(turn, request, token), this.moment);
     return effect?.type === 'answer' ? (effect.response as UpdatedTopologyDescription) : undefined;
   }
 
   describe(groupId = 'group'): DescribedStreamsGroup {
     return this.core.read((state) => describeGroup(state, groupId));
-  }
-
-  /** Makes every append of these effects durable; gives what follows. */
-  store(effects: readonly Effect[]): Effect[] {
-    return effects.flatMap((effect) => {
-      if (effect.type !== 'append') return [];
-      this.log.push(...effect.records);
-      return this.core.appended(effect.appendId, this.moment);
-    });
-  }
-
-  /** Lets every append of these effects fail; gives what follows. */
-  fail(effects: readonly Effect[]): Effect[] {
-    return effects.flatMap((effect) =>
-      effect.type === 'append' ? this.core.appendFailed(effect.appendId, 'COORDINATOR_NOT_AVAILABLE', this.moment) : [],
-    );
-  }
-
-  /** Lets time pass; all records are durable at once. */
-  advance(durationMs: number): void {
-    const endMs = this.nowMs + durationMs;
-    while (this.core.nextDeadlineMs <= endMs) {
-      this.nowMs = Math.max(this.nowMs, this.core.nextDeadlineMs);
-      this.store(this.core.advance(this.moment));
-    }
-    this.nowMs = endMs;
-  }
-
-  /** Another coordinator takes over, with what is durable. */
-  failOver(): void {
-    this.core = this.#createCore();
-  }
-
-  #createCore(): PartitionCore {
-    const surroundings = { topics: this.topics, settingsOf: () => this.settings };
-    const core = new PartitionCore(resolveGroupCoordinatorOptions(this.options), createSeededRandom(1), surroundings);
-    for (const [offset, record] of this.log.entries()) core.replay({ ...record, offset });
-    core.start(this.moment);
-    return core;
   }
 }
 

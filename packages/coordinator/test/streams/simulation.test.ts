@@ -1,16 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { seeds } from '../seeds.ts';
 import { simulate } from './simulation/run.ts';
 
 describe('simulation: members join, leave and crash, and coordinators fail over between any two steps', () => {
-  it.each([0, 1000, 2000, 3000])('seeds from %i', (first) => {
-    for (let seed = first; seed < first + 10; seed++) {
-      try {
-        simulate(seed);
-      } catch (cause) {
-        throw new Error(`seed ${seed}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
-      }
-    }
-  });
+  it.each(seeds)('TEST_SEED=%i', (seed) => void simulate(seed));
 
   it('does what it is meant to do', () => {
     const { world, members } = simulate(3);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { configureTopology } from '../../src/managed/streams/topology/configure-topology.ts';
-import { TestTopics } from '../consumer/fixture.ts';
+import { TestTopics } from '../managed-fixture.ts';
 import { internalTopic, subtopology } from './fixture.ts';
 
 type Subtopology = ReturnType<typeof subtopology>;

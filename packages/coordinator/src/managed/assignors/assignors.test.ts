@@ -102,7 +102,7 @@ function expectNoMove(assignor: Assignor, { topics, after }: Case, assignment: A
   expect(assignor(reversed, topics)).toEqual(assignment);
 }
 
-const runs = { numRuns: 150, seed: 848 };
+const runs = { numRuns: 150 };
 
 describe('uniform', () => {
   it('spreads equal subscriptions evenly with as few moves as possible', () => {

@@ -6,7 +6,7 @@ import { type ResolvedGroupCoordinatorOptions, resolveGroupCoordinatorOptions } 
 import { ConsumerGroup } from '../../../src/managed/consumer/consumer-group.ts';
 import { PartitionCore } from '../../../src/partition/partition-core.ts';
 import type { AnswerEffect, AppendEffect, CallToken, Effect, Moment } from '../../../src/state/effects.ts';
-import { TestTopics } from '../fixture.ts';
+import { TestTopics } from '../../managed-fixture.ts';
 
 interface Planned {
   readonly atMs: number;

@@ -2,6 +2,7 @@ import type { StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse } from
 import { assert } from '@streambus/runtime';
 import { handleHeartbeat } from '../../../src/managed/streams/heartbeat.ts';
 import { groupId, type World } from '../../consumer/simulation/world.ts';
+import { heartbeatRequest } from '../fixture.ts';
 
 type TaskLists = Exclude<StreamsGroupHeartbeatResponse['activeTasks'], null>;
 
@@ -114,29 +115,7 @@ export class SimulatedMember {
     /** Without a response if none came in time. */
     onAnswer: (response: StreamsGroupHeartbeatResponse | undefined) => void,
   ): void {
-    const complete: StreamsGroupHeartbeatRequest = {
-      apiVersion: 1,
-      clientId: 'client',
-      clientHost: '/127.0.0.1',
-      groupId,
-      memberId: this.memberId,
-      memberEpoch: 0,
-      endpointInformationEpoch: 0,
-      instanceId: null,
-      rackId: null,
-      rebalanceTimeoutMs: -1,
-      topology: null,
-      activeTasks: null,
-      standbyTasks: null,
-      warmupTasks: null,
-      processId: null,
-      userEndpoint: null,
-      clientTags: null,
-      taskOffsets: null,
-      taskEndOffsets: null,
-      shutdownApplication: false,
-      ...request,
-    };
+    const complete = heartbeatRequest({ groupId, memberId: this.memberId, ...request });
     let isOpen = true;
     const finish = (delayMs: number, response: StreamsGroupHeartbeatResponse | undefined): void =>
       this.#world.after(delayMs, () => {
