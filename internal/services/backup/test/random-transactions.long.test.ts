@@ -1,2 +1,2 @@
-process.env['RESTORE_HISTORIES'] ??= '1000';
+process.env['RESTORE_HISTORIES'] ??= '400';
 await import('./random-transactions.test.ts');

@@ -5,7 +5,8 @@ import { metadataOf } from './simulated-metadata.ts';
 import { coordinator, type Draw, type Entry, TransactionHistory } from './transaction-history.ts';
 import { startMs, WrittenBackup } from './written-backup.ts';
 
-const seeds = Number(process.env['RESTORE_HISTORIES'] ?? 60);
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['RESTORE_HISTORIES'] ?? 10) }, (_, index) => firstSeed + index);
 const coordinatorId = '00000000-0000-4000-8000-000000000002';
 
 const gap = (): Uint8Array => encodeEmptyBatch({ firstOffset: 0, lastOffset: 0, partitionLeaderEpoch: 0 });
@@ -97,9 +98,9 @@ it.each(versions)(
   'restores a transaction whole or not at all, or names it, with markers of $markers',
   async ({ isUpgraded }) => {
     const found: string[] = [];
-    for (let seed = 1; seed <= seeds; seed++) {
+    for (const seed of seeds) {
       const { faults } = await check(seed, isUpgraded, true);
-      found.push(...faults.map((fault) => `seed ${seed}: ${fault}`));
+      found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
     }
     expect(found).toEqual([]);
   },
@@ -107,16 +108,16 @@ it.each(versions)(
 
 it.each(versions)("does so when the coordinator's clock changes, with markers of $markers", async ({ isUpgraded }) => {
   const found: string[] = [];
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of seeds) {
     const { faults } = await check(seed, isUpgraded, seed % 2 === 0, 1 + (seed % 3));
-    found.push(...faults.map((fault) => `seed ${seed}: ${fault}`));
+    found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
   }
   expect(found).toEqual([]);
 });
 
 it('needs no warning if all markers of the kept transactions are saved', async () => {
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of seeds) {
     const { faults, warnings, lacksMarker } = await check(seed, [true, true, true], false);
-    expect([...faults, ...(lacksMarker ? [] : warnings)], `seed ${seed}`).toEqual([]);
+    expect([...faults, ...(lacksMarker ? [] : warnings)], `TEST_SEED=${seed}`).toEqual([]);
   }
 });

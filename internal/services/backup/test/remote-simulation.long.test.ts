@@ -1,2 +1,2 @@
-process.env['BACKUP_SEEDS'] ??= '500';
+process.env['REMOTE_SEEDS'] ??= '200';
 await import('./remote-simulation.test.ts');

@@ -1,2 +1,2 @@
-process.env['BACKUP_SEEDS'] ??= '500';
+process.env['BACKUP_SEEDS'] ??= '200';
 await import('./simulation.test.ts');

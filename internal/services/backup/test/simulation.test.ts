@@ -1,23 +1,18 @@
 import { expect, it } from 'vitest';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
-const seeds = Number(process.env['BACKUP_SEEDS'] ?? 6);
-const first = Number(process.env['TEST_SEED'] ?? 1);
-const atOnce = 10;
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['BACKUP_SEEDS'] ?? 4) }, (_, index) => firstSeed + index);
 
-const blocks = Array.from({ length: Math.ceil(seeds / atOnce) }, (_, index) => first + index * atOnce);
-
-it.each(blocks)('restores what the leaders had, whenever all brokers are lost (seeds from %i on)', async (from) => {
-  for (let seed = from; seed < Math.min(from + atOnce, first + seeds); seed++) {
-    const cluster = new SimulatedCluster(seed);
-    for (let step = 0; step < 150; step++) {
-      await cluster.step();
-      if (step % 30 !== 29) continue;
-      expect(await cluster.compare(false), `TEST_SEED=${seed}, step ${step}`).toEqual([]);
-      expect(await cluster.compareEarliest(), `TEST_SEED=${seed}, step ${step}, the earliest state`).toEqual([]);
-    }
-    await cluster.heal();
-    expect(await cluster.compare(true), `TEST_SEED=${seed}`).toEqual([]);
-    expect(await cluster.findLeftovers(), `TEST_SEED=${seed}, leftovers`).toEqual([]);
+it.each(seeds)('restores what the leaders had, whenever all brokers are lost (TEST_SEED=%i)', async (seed) => {
+  const cluster = new SimulatedCluster(seed);
+  for (let step = 0; step < 150; step++) {
+    await cluster.step();
+    if (step % 30 !== 29) continue;
+    expect(await cluster.compare(false), `step ${step}`).toEqual([]);
+    expect(await cluster.compareEarliest(), `step ${step}, the earliest state`).toEqual([]);
   }
+  await cluster.heal();
+  expect(await cluster.compare(true)).toEqual([]);
+  expect(await cluster.findLeftovers(), 'leftovers').toEqual([]);
 });

@@ -1,59 +1,57 @@
 import { describe, expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
-const runs = Number(process.env['DELAY_RUNS'] ?? 4);
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 4) }, (_, index) => firstSeed + index);
 const batches = 25;
 
-describe('delayed records', () => {
-  it.each([
-    ['one broker', 1],
-    ['two brokers that pass them on', 2],
-  ] as const)('arrive once and not early, whatever fails between their steps: %s', async (_brokers, keeper) => {
-    for (let seed = 1; seed <= runs; seed++) {
-      const world = await createWorld(seed, keeper);
-      const { clock, random } = world;
-      world.faults.isOn = true;
-      const wanted = new Map<string, number>();
-      let sequence = 0;
-      for (let index = 0; index < batches; index++) {
-        const nowMs = clock.wallTimeMs();
-        const records = Array.from({ length: 1 + random.below(4) }, (_, place) => {
-          const value = `${index}/${place}`;
-          const delayMs = random.below(3) === 0 ? 0 : random.below(3) === 0 ? 3 * 3_600_000 : random.below(3000);
-          wanted.set(value, nowMs + delayMs);
-          return { value, ...(delayMs > 0 && { headers: { 'streambus.deliver-at': String(nowMs + delayMs) } }) };
+describe.each([
+  ['one broker', 1],
+  ['two brokers that pass them on', 2],
+] as const)('delayed records: %s', (_brokers, keeper) => {
+  it.each(seeds)('arrive once and not early, whatever fails between their steps (TEST_SEED=%i)', async (seed) => {
+    const world = await createWorld(seed, keeper);
+    const { clock, random } = world;
+    world.faults.isOn = true;
+    const wanted = new Map<string, number>();
+    let sequence = 0;
+    for (let index = 0; index < batches; index++) {
+      const nowMs = clock.wallTimeMs();
+      const records = Array.from({ length: 1 + random.below(4) }, (_, place) => {
+        const value = `${index}/${place}`;
+        const delayMs = random.below(3) === 0 ? 0 : random.below(3) === 0 ? 3 * 3_600_000 : random.below(3000);
+        wanted.set(value, nowMs + delayMs);
+        return { value, ...(delayMs > 0 && { headers: { 'streambus.deliver-at': String(nowMs + delayMs) } }) };
+      });
+      const batch = batchOf(records, nowMs, sequence);
+      sequence += records.length;
+      // A producer repeats the batch until it is acknowledged.
+      for (let isDone = false, attempts = 0; !isDone; ) {
+        const sent = world.produce(batch).catch((thrown: unknown) => {
+          if (++attempts > 50) throw thrown;
+          return false;
         });
-        const batch = batchOf(records, nowMs, sequence);
-        sequence += records.length;
-        // A producer repeats the batch until it is acknowledged.
-        for (let isDone = false, attempts = 0; !isDone; ) {
-          const sent = world.produce(batch).catch((thrown: unknown) => {
-            if (++attempts > 50) throw thrown;
-            return false;
-          });
-          if (random.below(4) === 0) {
-            // The records may be on their way to their keeper.
-            await clock.advance(random.below(100));
-            await clock.until(world.crash());
-          }
-          isDone = await clock.until(sent);
+        if (random.below(4) === 0) {
+          // The records may be on their way to their keeper.
+          await clock.advance(random.below(100));
+          await clock.until(world.crash());
         }
-        if (random.below(3) === 0) await clock.advance(random.below(1000));
-        if (random.below(5) === 0) await clock.until(world.compact());
-        if (random.below(5) === 0) await clock.until(world.crash());
+        isDone = await clock.until(sent);
       }
-      world.faults.isOn = false;
-      await clock.advance(10_000);
-      if (random.below(2) === 0) await clock.until(world.crash());
-      await clock.advance(4 * 3_600_000);
-      const found = await clock.until(world.read());
-      expect(found.map(({ value }) => value).sort(), `seed ${seed}`).toEqual([...wanted.keys()].sort());
-      for (const { value, timestamp } of found)
-        expect(timestamp, `seed ${seed}: ${value}`).toBeGreaterThanOrEqual(wanted.get(value) ?? 0);
-      const atOnce = found.filter(({ headers }) => Object.keys(headers).length === 0).map(({ value }) => value);
-      expect(atOnce, `seed ${seed}`).toEqual([...wanted.keys()].filter((value) => atOnce.includes(value)));
-      expect(world.waiting).toBe(0);
-      await clock.until(world.close());
+      if (random.below(3) === 0) await clock.advance(random.below(1000));
+      if (random.below(5) === 0) await clock.until(world.compact());
+      if (random.below(5) === 0) await clock.until(world.crash());
     }
+    world.faults.isOn = false;
+    await clock.advance(10_000);
+    if (random.below(2) === 0) await clock.until(world.crash());
+    await clock.advance(4 * 3_600_000);
+    const found = await clock.until(world.read());
+    expect(found.map(({ value }) => value).sort()).toEqual([...wanted.keys()].sort());
+    for (const { value, timestamp } of found) expect(timestamp, value).toBeGreaterThanOrEqual(wanted.get(value) ?? 0);
+    const atOnce = found.filter(({ headers }) => Object.keys(headers).length === 0).map(({ value }) => value);
+    expect(atOnce).toEqual([...wanted.keys()].filter((value) => atOnce.includes(value)));
+    expect(world.waiting).toBe(0);
+    await clock.until(world.close());
   });
 });

@@ -2,11 +2,12 @@ import { expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
 const minuteMs = 60_000;
-/** The long test sets more. */
-const runs = Number(process.env['DELAY_RUNS'] ?? 1);
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 1) }, (_, index) => firstSeed + index);
 
-it('only the first record with an id arrives within its time, whatever fails', async () => {
-  for (let seed = 1; seed <= runs; seed++) {
+it.each(seeds)(
+  'only the first record with an id arrives within its time, whatever fails (TEST_SEED=%i)',
+  async (seed) => {
     const world = await createWorld(seed);
     const { clock, random } = world;
     await clock.advance(100);
@@ -38,9 +39,9 @@ it('only the first record with an id arrives within its time, whatever fails', a
     world.faults.isOn = false;
     await clock.advance(10 * minuteMs);
     const found = await clock.until(world.read());
-    expect(found.map(({ value }) => value).toSorted(), `seed ${seed}`).toEqual(wanted.toSorted());
+    expect(found.map(({ value }) => value).toSorted()).toEqual(wanted.toSorted());
     expect(wanted.length).toBeLessThan(60);
     for (const { headers } of found) expect(Object.keys(headers)).toEqual(['streambus.deliver-at']);
     await clock.until(world.close());
-  }
-});
+  },
+);

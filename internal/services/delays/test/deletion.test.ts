@@ -89,10 +89,8 @@ it('reports delayed records that are deleted from their topic while they wait fo
   await clock.until(world.close());
 });
 
-it('delivers records that waited for a transaction when the setting was deleted and the leader changed', async () => {
-  const world = await createWorld(1);
+async function beginTransaction(world: Awaited<ReturnType<typeof createWorld>>) {
   const { clock, jobs } = world;
-  await clock.advance(100);
   const timestamp = clock.wallTimeMs();
   const producer = { producerId: 9, producerEpoch: 0 };
   const open = encodeRecordBatch([{ value: 'open' }], {
@@ -103,6 +101,14 @@ it('delivers records that waited for a transaction when the setting was deleted 
   });
   const guard = jobs.verifyTransaction(9, 0, 0);
   await clock.until(world.produce(open, guard && { guard }));
+  return { producer, timestamp };
+}
+
+it('delivers records that waited for a transaction when the setting was deleted and the leader changed', async () => {
+  const world = await createWorld(1);
+  const { clock, jobs } = world;
+  await clock.advance(100);
+  const { producer, timestamp } = await beginTransaction(world);
   await clock.until(
     world.produce(batchOf([{ value: 'later', headers: { 'streambus.delay-ms': '500' } }], timestamp, 0)),
   );
@@ -119,16 +125,7 @@ it('keeps delayed records from retention until the transaction before them has e
   const { clock, jobs } = world;
   await clock.advance(100);
   jobs.configure({ ...jobs.settings, retentionMs: 1 });
-  const timestamp = clock.wallTimeMs();
-  const producer = { producerId: 9, producerEpoch: 0 };
-  const open = encodeRecordBatch([{ value: 'open' }], {
-    ...producer,
-    timestamp,
-    baseSequence: 0,
-    isTransactional: true,
-  });
-  const guard = jobs.verifyTransaction(9, 0, 0);
-  await clock.until(world.produce(open, guard && { guard }));
+  const { producer, timestamp } = await beginTransaction(world);
   const delayed = { value: 'later', headers: { 'streambus.delay-ms': String(minuteMs) } };
   await clock.until(world.produce(batchOf([delayed], timestamp, 0)));
   const retain = async (): Promise<void> => {

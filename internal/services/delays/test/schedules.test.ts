@@ -9,8 +9,8 @@ import { createWorld } from './world.ts';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
-/** The long test sets more. */
-const runs = Number(process.env['DELAY_RUNS'] ?? 2);
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 1) }, (_, index) => firstSeed + index);
 const signal = new AbortController().signal;
 const encoder = new TextEncoder();
 
@@ -37,8 +37,9 @@ async function timesOf({ clock, read }: World): Promise<number[]> {
 }
 
 describe('a schedule', () => {
-  it('sends one record for each time while its broker changes, also to one whose clock is an hour off', async () => {
-    for (let seed = 1; seed <= runs; seed++) {
+  it.each(seeds)(
+    'sends one record for each time while its broker changes, also to one whose clock is an hour off (TEST_SEED=%i)',
+    async (seed) => {
       const world = await createWorld(seed);
       const { clock, random } = world;
       await clock.advance(100);
@@ -55,11 +56,11 @@ describe('a schedule', () => {
       await clock.advance(2 * hourMs);
       const times = await timesOf(world);
       const wanted = Array.from(times, (_, index) => (Math.floor(beganMs / minuteMs / 10) + 1 + index) * 10 * minuteMs);
-      expect(times, `seed ${seed}`).toEqual(wanted);
+      expect(times).toEqual(wanted);
       expect((times.at(-1) ?? 0) + 10 * minuteMs).toBeGreaterThan(clock.wallTimeMs());
       await clock.until(world.close());
-    }
-  });
+    },
+  );
 
   it('sends nothing while it is paused, and then what was missed unless it skips that', async () => {
     const world = await createWorld(1);

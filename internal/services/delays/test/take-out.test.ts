@@ -3,6 +3,9 @@ import { decodeRecords, errorCodes } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: 8 }, (_, index) => firstSeed + index);
+
 const signal = new AbortController().signal;
 const hourMs = 3_600_000;
 
@@ -69,19 +72,20 @@ describe('records that wait', () => {
   });
 });
 
-it('does not list nothing while a replicated record is on its way to the queue', async () => {
-  for (let seed = 1; seed <= 8; seed++) {
+it.each(seeds)(
+  'does not list nothing while a replicated record is on its way to the queue (TEST_SEED=%i)',
+  async (seed) => {
     const world = await createWorld(seed, 2);
     const { clock, jobs } = world;
     await clock.advance(100);
     const record = { value: 'later', headers: { 'streambus.delay-ms': '600000' } };
     const produced = world.produce(batchOf([record], clock.wallTimeMs(), 0));
     while (jobs.highWatermark === 0) await clock.advance(1);
-    expect((await ask(world, 'list')).values, `seed ${seed}`).toEqual(['later']);
+    expect((await ask(world, 'list')).values).toEqual(['later']);
     await clock.until(produced);
     await clock.until(world.close());
-  }
-});
+  },
+);
 
 it('lists a due record whose delivery is being retried', async () => {
   const world = await createWorld(1);

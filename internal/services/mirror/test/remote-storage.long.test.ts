@@ -48,7 +48,7 @@ it('does not count records as copied that the remote storage of the target canno
     const settings = ['--config', 'remote.storage.enable=true', '--config', 'local.retention.ms=1'];
     const altered = await runCommand(['topics', 'alter', 'old', ...settings, '--bootstrap', target.bootstrap]);
     expect(altered).toMatchObject({ code: 0 });
-    await expect.poll(target.localStartOffset, { timeout: 20_000 }).toBe(1);
+    await expect.poll(target.localStartOffset).toBe(1);
     await target.mirror.whenMissing();
 
     renameSync(bucket, `${bucket}-unmounted`);

@@ -1,31 +1,22 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  connectClient,
   createTopic,
   makeFolder,
   produceValues,
   runCommand,
+  startWithClient,
   useBroker,
   valuesFrom,
 } from '@streambus-testing/broker';
-import { type StartBrokerOptions, startBroker } from 'streambus';
+import type { StartBrokerOptions } from 'streambus';
 import { expect, it } from 'vitest';
 import { mirrorCalls } from './mirror-calls.ts';
 
 const other = useBroker();
 
-async function start(dir: string, config: StartBrokerOptions['config'] = {}) {
-  const broker = await startBroker({ storage: { dir }, config });
-  const client = await connectClient(broker.bootstrap);
-  return {
-    client,
-    bootstrap: broker.bootstrap,
-    async [Symbol.asyncDispose]() {
-      await client[Symbol.asyncDispose]();
-      await broker.close();
-    },
-  };
+function start(dir: string, config: StartBrokerOptions['config'] = {}) {
+  return startWithClient({ storage: { dir }, config });
 }
 
 type Cluster = Awaited<ReturnType<typeof start>>;

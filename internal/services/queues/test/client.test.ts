@@ -64,7 +64,10 @@ describe('a queue on a broker, used through the client', () => {
   });
 
   it('applies the calls for one schedule in their order, even if they are not awaited', async () => {
-    const slowly = (value: unknown) => new Promise((resolve) => setTimeout(resolve, Number(value), { value }));
+    const slowly = async (value: unknown) => {
+      for (let turn = 0; turn < Number(value); turn++) await new Promise(setImmediate);
+      return { value };
+    };
     const schema = { '~standard': { version: 1, vendor: 'test', validate: slowly } };
     const queue = cluster.queue(fresh('reports'), { schema: schema as never }) as Queue;
     await Promise.all([

@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { accept, createWorld, gzip, type HeldJob, lockMs, reject, release, type World } from './world.ts';
 
 /** For a longer run: `QUEUE_RUNS=500`. */
-const runs = Number(process.env['QUEUE_RUNS'] ?? 2);
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['QUEUE_RUNS'] ?? 2) }, (_, index) => firstSeed + index);
 
 /** What the clients know of a job. */
 interface Known {
@@ -131,7 +132,7 @@ class Clients {
 
 it('a new leader has the jobs of the old one, and none is lost, resurrected or early', async () => {
   let runsWithMoves = 0;
-  for (let seed = 1; seed <= runs; seed++) {
+  for (const seed of seeds) {
     await using world = await createWorld(seed);
     const { clock, random } = world;
     const clients = new Clients(world);
@@ -152,7 +153,7 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
       const before = await clock.until(world.list());
       world.failOver();
       const expected = before.map((job) => (job.state === 'active' ? { ...job, state: 'waiting' } : job));
-      expect(await clock.until(world.list()), `seed ${seed}, round ${round}`).toEqual(expected);
+      expect(await clock.until(world.list()), `TEST_SEED=${seed}, round ${round}`).toEqual(expected);
     }
     await clock.advance(2 * lockMs);
     const jobs = await clock.until(world.list());
@@ -160,11 +161,11 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
     const wrong = [...clients.known].filter(([value, { isAdded, mayBeGone, isGone }]) =>
       present.has(value) ? isGone || isAdded === false : isAdded && !mayBeGone,
     );
-    expect([...wrong, ...clients.violations], `seed ${seed}`).toEqual([]);
+    expect([...wrong, ...clients.violations], `TEST_SEED=${seed}`).toEqual([]);
     expect(present.size).toBe(jobs.length);
     for (const { value, state, error } of jobs) if (state === 'failed') expect(error).toBe(`${value} failed`);
     if (world.partition.logStartOffset > (jobs[0]?.origin ?? 0)) runsWithMoves++;
     expect(world.logger.lines).toEqual([]);
   }
-  expect(runsWithMoves).toBeGreaterThan(runs / 2);
+  expect(runsWithMoves).toBeGreaterThan(seeds.length / 2);
 });

@@ -55,6 +55,17 @@ export function useBroker(options: StartBrokerOptions = {}, variation: Variation
   };
 }
 
+/** A broker of one test and a client of it, which are closed together. */
+export async function startWithClient(options: StartBrokerOptions = {}) {
+  const broker = await startBroker(options);
+  const client = await connectClient(broker.bootstrap);
+  const close = async (): Promise<void> => {
+    await client[Symbol.asyncDispose]();
+    await broker.close();
+  };
+  return { broker, client, bootstrap: broker.bootstrap, close, [Symbol.asyncDispose]: close };
+}
+
 /** What must be there. */
 export function given<T>(value: T | undefined | null): T {
   if (value === undefined || value === null) throw new Error('what the test needs is not there');

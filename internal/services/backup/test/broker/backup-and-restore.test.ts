@@ -3,29 +3,20 @@ import { join } from 'node:path';
 import { describeBackup } from '@streambus/broker-api';
 import { apis } from '@streambus/kafka';
 import {
-  connectClient,
   createTopic,
   makeFolder,
   type ProtocolClient,
   produceValues,
   runCommand,
+  startWithClient,
   valuesFrom,
 } from '@streambus-testing/broker';
-import { type StartBrokerOptions, startBroker } from 'streambus';
+import type { StartBrokerOptions } from 'streambus';
 import { expect, it } from 'vitest';
 
 /** A broker in a folder of its own, and a client of it. */
-async function start(dir: string, config: StartBrokerOptions['config'] = {}) {
-  const broker = await startBroker({ storage: { dir }, config: { offsetsTopicNumPartitions: 1, ...config } });
-  const client = await connectClient(broker.bootstrap);
-  return {
-    client,
-    bootstrap: broker.bootstrap,
-    async close() {
-      await client[Symbol.asyncDispose]();
-      await broker.close();
-    },
-  };
+function start(dir: string, config: StartBrokerOptions['config'] = {}) {
+  return startWithClient({ storage: { dir }, config: { offsetsTopicNumPartitions: 1, ...config } });
 }
 
 async function commit(client: ProtocolClient, groupId: string, topic: string, committedOffset: number) {
@@ -149,25 +140,28 @@ it('fails to copy from a state without topics', async () => {
   }
 });
 
-it.skipIf(process.platform === 'win32')('reports a partition whose leader cannot open its log', async () => {
-  using folder = makeFolder();
-  const [backup, data] = [join(folder.path, 'backup'), join(folder.path, 'data')];
-  mkdirSync(backup);
-  const first = await start(data);
-  const topicId = await createTopic(first.client, 'orders');
-  await produceValues(first.client, 'orders', ['never saved']);
-  await first.close();
-  // A link to itself cannot be opened, even by the superuser.
-  const directory = join(data, 'topics/orders', topicId, '0');
-  rmSync(directory, { recursive: true });
-  symlinkSync(directory, directory);
+it.skipIf(process.platform === 'win32')(
+  'reports a partition whose leader cannot open its log (needs POSIX)',
+  async () => {
+    using folder = makeFolder();
+    const [backup, data] = [join(folder.path, 'backup'), join(folder.path, 'data')];
+    mkdirSync(backup);
+    const first = await start(data);
+    const topicId = await createTopic(first.client, 'orders');
+    await produceValues(first.client, 'orders', ['never saved']);
+    await first.close();
+    // A link to itself cannot be opened, even by the superuser.
+    const directory = join(data, 'topics/orders', topicId, '0');
+    rmSync(directory, { recursive: true });
+    symlinkSync(directory, directory);
 
-  const second = await start(data, { backupLocation: `file:${backup}` });
-  try {
-    const problem = async () => (await second.client.call(describeBackup, 0, {})).problem;
-    await expect.poll(problem).not.toBe('has not finished checking the location yet');
-    expect(await problem()).toBe('cannot save partitions whose logs are not open: orders-0');
-  } finally {
-    await second.close();
-  }
-});
+    const second = await start(data, { backupLocation: `file:${backup}` });
+    try {
+      const problem = async () => (await second.client.call(describeBackup, 0, {})).problem;
+      await expect.poll(problem).not.toBe('has not finished checking the location yet');
+      expect(await problem()).toBe('cannot save partitions whose logs are not open: orders-0');
+    } finally {
+      await second.close();
+    }
+  },
+);

@@ -21,7 +21,7 @@ it('copies a compacted topic as it was saved, whatever the dynamic settings of t
     const resources = ['', '1'].map((resourceName) => ({ resourceType: 4, resourceName, configs }));
     const { responses } = await client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: false });
     expect(responses.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
-    await expect.poll(() => client.call(describeBackup, 0, {}), { timeout: 60_000 }).toMatchObject({ problem: null });
+    await expect.poll(() => client.call(describeBackup, 0, {})).toMatchObject({ problem: null });
   }
   await using target = await startBroker();
   const { stdout } = await runCommand(['restore', '--from', backupLocation, '--bootstrap', target.bootstrap, '--json']);

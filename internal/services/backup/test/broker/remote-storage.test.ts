@@ -15,6 +15,7 @@ import {
   produceValues,
   recordsIn,
   runCommand,
+  startWithClient,
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -26,7 +27,7 @@ const remote = {
   'local.retention.bytes': '4000',
 };
 
-async function startWithRemoteStorage(folder: string, changes: Parameters<typeof startBroker>[0] = {}) {
+function startWithRemoteStorage(folder: string, changes: Parameters<typeof startBroker>[0] = {}) {
   const config = {
     backupLocation: `file:${join(folder, 'bucket')}`,
     backupMaxDelayMs: 1000,
@@ -35,16 +36,7 @@ async function startWithRemoteStorage(folder: string, changes: Parameters<typeof
     logRetentionCheckIntervalMs: 100,
     ...changes.config,
   };
-  const broker = await startBroker({ storage: { dir: join(folder, 'data') }, ...changes, config });
-  const client = await connectClient(broker.bootstrap);
-  return {
-    client,
-    bootstrap: broker.bootstrap,
-    async close() {
-      await client[Symbol.asyncDispose]();
-      await broker.close();
-    },
-  };
+  return startWithClient({ storage: { dir: join(folder, 'data') }, ...changes, config });
 }
 
 const offsetTypes = { earliest: -2, maxTimestamp: -3, earliestLocal: -4, latestTiered: -5, pendingUpload: -6 } as const;
@@ -63,7 +55,7 @@ async function fill(client: ProtocolClient, topic: string, prefix: string) {
   const values = named(prefix, 200).map((value) => value.padEnd(100, '.'));
   for (let at = 0; at < values.length; at += 5) await produceValues(client, topic, values.slice(at, at + 5));
   await expect
-    .poll(() => offsetOf(client, topic, 'earliestLocal'), { timeout: 60_000 })
+    .poll(() => offsetOf(client, topic, 'earliestLocal'))
     .toBeGreaterThan((await offsetOf(client, topic, 'earliest')) + 100);
   return values;
 }
@@ -258,9 +250,7 @@ async function startWithBucket(folder: string) {
 it('reports its location with the endpoint, since two services can have the same bucket', async () => {
   using folder = makeFolder();
   const { client, backupLocation } = await startWithBucket(folder.path);
-  await expect
-    .poll(() => client.call(describeBackup, 0, {}), { timeout: 60_000 })
-    .toMatchObject({ location: backupLocation });
+  await expect.poll(() => client.call(describeBackup, 0, {})).toMatchObject({ location: backupLocation });
 });
 
 it('applies the retention of other topics while the bucket does not respond', async () => {
@@ -277,12 +267,12 @@ it('applies the retention of other topics while the bucket does not respond', as
   };
   await createTopic(client, 'orders', 1, remote);
   await write('orders');
-  await expect.poll(() => offsetOf(client, 'orders', 'latestTiered'), { timeout: 60_000 }).toBeGreaterThan(0);
+  await expect.poll(() => offsetOf(client, 'orders', 'latestTiered')).toBeGreaterThan(0);
   // The leader lists the uploaded segments once more before it removes them from its disk.
   await vi.waitUntil(() => isWaiting, { timeout: 60_000 });
 
   await createTopic(client, 'clicks', 1, { 'segment.bytes': '2000', 'retention.bytes': '4000' });
   await write('clicks');
-  await expect.poll(() => offsetOf(client, 'clicks', 'earliest'), { timeout: 20_000 }).toBeGreaterThan(0);
+  await expect.poll(() => offsetOf(client, 'clicks', 'earliest')).toBeGreaterThan(0);
   expect(await offsetOf(client, 'orders', 'earliestLocal')).toBe(0);
 });

@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { describeBackup } from '@streambus/broker-api';
 import { apis, batchTimestampType, decodeTransactionMarker, encodeRecordBatch, errorName } from '@streambus/kafka';
 import {
-  connectClient,
   createTopic,
   makeFolder,
   type ProtocolClient,
   runCommand,
+  startWithClient,
   valuesFrom,
 } from '@streambus-testing/broker';
-import { type StartBrokerOptions, startBroker } from 'streambus';
+import type { StartBrokerOptions } from 'streambus';
 import { expect, it } from 'vitest';
 
 // Producers that outlive a cluster connect to the restored one at the same address, with the ids that they had.
@@ -21,17 +21,9 @@ interface Producer {
   readonly producerEpoch: number;
 }
 
-async function start(dir: string, config: StartBrokerOptions['config'] = {}) {
+function start(dir: string, config: StartBrokerOptions['config'] = {}) {
   const sizes = { offsetsTopicNumPartitions: 1, transactionStateLogNumPartitions: 1 };
-  const broker = await startBroker({ storage: { dir }, config: { ...sizes, ...config } });
-  const client = await connectClient(broker.bootstrap);
-  return {
-    client,
-    async [Symbol.asyncDispose]() {
-      await client[Symbol.asyncDispose]();
-      await broker.close();
-    },
-  };
+  return startWithClient({ storage: { dir }, config: { ...sizes, ...config } });
 }
 
 /** Starts brokers: one that is backed up, its successor that is not, and the one restored from the backup. */

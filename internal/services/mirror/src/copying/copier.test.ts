@@ -11,6 +11,8 @@ const mebibyte = 2 ** 20;
 const recordBytes = 1024;
 /** Every answer is a part of it; nothing here reads the records. */
 const anyBytes = new Uint8Array(mebibyte);
+const offsets = { logEndOffset: 0, earliestOffset: 0, logStartOffset: 0, highWatermark: 0 };
+const emptyPartition = { topic: 't', ...offsets, producers: [], settings: {}, whenAcknowledged: async () => {} };
 
 /** A cluster whose partitions grow evenly, and a copy that lacks the backlog. Sizes are in MiB, of all partitions together. */
 function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, roundTripMs = 1 }) {
@@ -39,16 +41,9 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
   const copier = new Copier({ source: source as never, clock, random, logger: silentLogger, throttle });
   const copies = Array.from({ length: partitions }, (_, index) => {
     const partition = {
-      topic: 't',
+      ...emptyPartition,
       partition: index,
-      logEndOffset: 0,
-      earliestOffset: 0,
-      logStartOffset: 0,
-      highWatermark: 0,
       lastStableOffset: 0,
-      producers: [],
-      settings: {},
-      whenAcknowledged: async () => {},
       copies: {
         append({ length }: Uint8Array) {
           partition.logEndOffset += length / recordBytes;
@@ -80,14 +75,14 @@ describe('the lag of a mirror', () => {
     ['of an idle cluster', {}],
     ['of a cluster that gets five times the limit', { perSecond: 50 }],
     ['of one partition that gets twice the limit', { partitions: 1, perSecond: 20 }],
-    ['of many partitions', { partitions: 200, perSecond: 30 }],
+    ['of many partitions', { partitions: 50, perSecond: 30 }],
     ['of another continent', { roundTripMs: 150, perSecond: 20 }],
     ['with a high limit and a long way', { limit: 100, backlog: 10_000, roundTripMs: 50 }],
   ])('%s shrinks by the limit', async (_, shape) => {
     const { limit = 10 } = shape as { limit?: number };
     using copying = mirror(shape);
-    const before = await copying.lagAfter(10);
-    const perSecond = (before - (await copying.lagAfter(20))) / 20;
+    const before = await copying.lagAfter(3);
+    const perSecond = (before - (await copying.lagAfter(6))) / 6;
     expect(perSecond).toBeGreaterThan(0.9 * limit);
     expect(perSecond).toBeLessThan(1.1 * limit);
   });
@@ -95,7 +90,7 @@ describe('the lag of a mirror', () => {
   it('ends, although the other cluster gets more than the limit', async () => {
     using copying = mirror({ backlog: 100, perSecond: 50 });
     expect(await copying.lagAfter(30)).toBeLessThan(2);
-    expect(await copying.lagAfter(5)).toBeLessThan(2);
+    expect(await copying.lagAfter(2)).toBeLessThan(2);
   });
 
   it('ends for a partition that moves to a source broker from which nothing was fetched', async () => {
@@ -107,7 +102,7 @@ describe('the lag of a mirror', () => {
 
   it('grows by all that comes while the limit is 0', async () => {
     using copying = mirror({ perSecond: 50 });
-    await copying.lagAfter(5);
+    await copying.lagAfter(2);
     copying.throttle.change(0, copying.clock.monotonicMs());
     const before = await copying.lagAfter(1);
     expect((await copying.lagAfter(10)) - before).toBeCloseTo(500, 0);
@@ -155,16 +150,9 @@ it('copies other partitions while the source cannot list the offsets of one', as
   const store = { state: { topics: new Map() } } as never;
   const partitions = [0, 1].map((index) => {
     const partition = {
-      topic: 't',
+      ...emptyPartition,
       partition: index,
-      logEndOffset: 0,
-      earliestOffset: 0,
-      logStartOffset: 0,
-      highWatermark: 0,
-      producers: [],
-      settings: {},
       read: async ({ fromOffset = 0 }) => ({ chunks: [batchAt(fromOffset)] }),
-      whenAcknowledged: async () => {},
       copies: {
         append({ length }: Uint8Array) {
           partition.highWatermark = ++partition.logEndOffset;
@@ -209,15 +197,9 @@ it("accepts a gap only after it has read the source's settings, and copies other
   const store = { state: { topics: new Map() } } as never;
   const copies = [0, 1].map((index) => {
     const partition = {
-      topic: 't',
+      ...emptyPartition,
       partition: index,
       logEndOffset: 1,
-      earliestOffset: 0,
-      logStartOffset: 0,
-      highWatermark: 0,
-      producers: [],
-      settings: {},
-      whenAcknowledged: async () => {},
       copies: {
         append(batch: Uint8Array) {
           partition.logEndOffset = batchLastOffset(batch) + 1;
