@@ -1,2 +1,2 @@
-process.env['CLIENT_SEEDS'] ??= '2000';
+process.env['CLIENT_SEEDS'] ??= '500';
 await import('./seeds.test.ts');

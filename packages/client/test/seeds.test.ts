@@ -1,11 +1,7 @@
 import { it } from 'vitest';
 import { runSeed } from './support/run-seed.ts';
 
-const seeds = Number(process.env['CLIENT_SEEDS'] ?? 10);
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['CLIENT_SEEDS'] ?? 10) }, (_, index) => firstSeed + index);
 
-it('loses, repeats and reorders nothing, whatever happens to the brokers', async () => {
-  for (let seed = 1; seed <= seeds; seed++)
-    await runSeed(seed).catch((thrown) => {
-      throw new Error(`seed ${seed}`, { cause: thrown });
-    });
-});
+it.each(seeds)('loses, repeats and reorders nothing, whatever happens to the brokers (TEST_SEED=%i)', runSeed);

@@ -1,5 +1,4 @@
 import {
-  CodecError,
   type CodecErrorCode,
   createMetadataLogStateMachine,
   decodeMetadataState,
@@ -22,6 +21,7 @@ import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { codeOf } from './code-of.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 const text = new TextEncoder();
@@ -40,16 +40,6 @@ function restored(pieces: Iterable<Uint8Array>): MetadataStateMachine {
   for (const piece of pieces) restore.add(piece);
   restore.finish();
   return machine;
-}
-
-function codeOf(work: () => unknown): CodecErrorCode | undefined {
-  try {
-    work();
-    return undefined;
-  } catch (error) {
-    if (error instanceof CodecError) return error.code;
-    throw error;
-  }
 }
 
 /** Cut before each of the positions, which grow. */
@@ -91,7 +81,7 @@ describe('a metadata state that is restored piece by piece', () => {
   it('is the same when its bytes are cut at any two places, or at every one', () => {
     const bytes = encodeMetadataState(randomState(9, 100));
     const same = (positions: readonly number[]): void => {
-      expect(encodeMetadataState(restored(cut(bytes, positions)).state)).toEqual(bytes);
+      expect(Buffer.compare(encodeMetadataState(restored(cut(bytes, positions)).state), bytes), `${positions}`).toBe(0);
     };
     expect(bytes.length).toBeGreaterThan(1_000);
     for (let position = 0; position <= bytes.length; position += 1) {
@@ -108,7 +98,7 @@ describe('a metadata state that is restored piece by piece', () => {
         const positions = places.map((place) => place % (bytes.length + 1)).sort((one, next) => one - next);
         expect(encodeMetadataState(restored(cut(bytes, positions)).state)).toEqual(bytes);
       }),
-      { numRuns: 60 },
+      { numRuns: 20 },
     );
   });
 

@@ -1,6 +1,4 @@
 import {
-  CodecError,
-  type CodecErrorCode,
   decodeMetadataAnswer,
   decodeMetadataCommand,
   decodeMetadataState,
@@ -28,6 +26,9 @@ import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { codeOf } from './code-of.ts';
+
+const runs = Number(process.env['METADATA_CODEC_RUNS'] ?? 5);
 
 interface Step {
   readonly command: MetadataCommand;
@@ -50,16 +51,6 @@ function randomSteps(seed: number, count: number): Step[] {
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 
-function codeOf(work: () => unknown): CodecErrorCode | undefined {
-  try {
-    work();
-    return undefined;
-  } catch (error) {
-    if (error instanceof CodecError) return error.code;
-    throw error;
-  }
-}
-
 describe('metadata commands and answers', () => {
   it('of every kind are read as they were written', () => {
     const kinds = new Set<string>();
@@ -71,7 +62,7 @@ describe('metadata commands and answers', () => {
           expect(decodeMetadataAnswer(encodeMetadataAnswer(answer))).toEqual(answer);
         }
       }),
-      { numRuns: 40 },
+      { numRuns: 2 * runs },
     );
     expect(kinds.size).toBe(29);
   });
@@ -141,7 +132,7 @@ describe('a metadata state', () => {
         expect(read.clusterConfigs).toEqual(state.clusterConfigs);
         expect(read.featureLevels).toEqual(state.featureLevels);
       }),
-      { numRuns: 40 },
+      { numRuns: 2 * runs },
     );
   });
 
@@ -157,7 +148,7 @@ describe('a metadata state', () => {
         expect(encodeMetadataState(replay(emptyState(), log))).toEqual(bytes);
         expect(encodeMetadataState(replay(decodeMetadataState(snapshot), log.slice(middle + 1)))).toEqual(bytes);
       }),
-      { numRuns: 20 },
+      { numRuns: runs },
     );
   });
 
@@ -175,7 +166,7 @@ describe('a metadata state', () => {
         }
         expect(new Set(hashes.values()).size).toBe(hashes.size);
       }),
-      { numRuns: 10 },
+      { numRuns: runs },
     );
   });
 
@@ -263,7 +254,7 @@ describe('bytes that were changed', () => {
           }
         }
       }),
-      { numRuns: 60 },
+      { numRuns: 3 * runs },
     );
     expect([...outcomes.keys()].sort()).toEqual(
       expect.arrayContaining(['CODEC_MALFORMED', 'CODEC_VALUE_INVALID', 'read']),

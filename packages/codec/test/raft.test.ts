@@ -1,7 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import {
-  CodecError,
-  type CodecErrorCode,
   decodeConfChange,
   decodeConfChangeV2,
   decodeConfState,
@@ -41,6 +39,7 @@ import {
 import fc from 'fast-check';
 import protobuf from 'protobufjs/minimal.js';
 import { describe, expect, it } from 'vitest';
+import { codeOf } from './code-of.ts';
 
 function hex(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('hex');
@@ -48,16 +47,6 @@ function hex(bytes: Uint8Array): string {
 
 function unhex(text: string): Uint8Array {
   return new Uint8Array(Buffer.from(text.replaceAll(' ', ''), 'hex'));
-}
-
-function codeOf(work: () => unknown): CodecErrorCode | undefined {
-  try {
-    work();
-    return undefined;
-  } catch (error) {
-    if (error instanceof CodecError) return error.code;
-    throw error;
-  }
 }
 
 const text = (value: string): Uint8Array => new TextEncoder().encode(value);

@@ -93,7 +93,7 @@ describe('whatever is sent', () => {
       fc.boolean(),
       (frame, changes, fixLength) => survives(() => receive(mutate(frame, changes, fixLength))),
     );
-    fc.assert(property, { numRuns: 6000, seed: 1 });
+    fc.assert(property, { numRuns: 6000 });
   });
 
   it('noise as a body of every API and version, either direction', () => {
@@ -105,7 +105,7 @@ describe('whatever is sent', () => {
       survives(() => decodeRequest(api, version, bytes, 0));
       survives(() => decodeResponse(api, version, bytes, 0));
     });
-    fc.assert(property, { numRuns: 6000, seed: 1 });
+    fc.assert(property, { numRuns: 6000 });
   });
 
   it('costs memory in proportion to its own bytes', () => {
@@ -141,6 +141,6 @@ describe('whatever is sent', () => {
         survives(() => [...decodeRecords(batch, 0, { ...options, maxDecompressedBytes: 100_000 })]);
       },
     );
-    fc.assert(property, { numRuns: 2000, seed: 1 });
+    fc.assert(property, { numRuns: 2000 });
   });
 });

@@ -44,7 +44,7 @@ describe('rewriting headers', () => {
         expect(whole(rewritten).equals(whole(request(after, newId)))).toBe(true);
         expect(whole(rewriteRequestHeader(frame, {})).equals(whole(request(before, oldId)))).toBe(true);
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 
@@ -59,7 +59,7 @@ describe('rewriting headers', () => {
         const expected = encodeResponse(api, version, after, body as never);
         expect(whole(rewriteResponseHeader(frame, after)).equals(whole(expected))).toBe(true);
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 

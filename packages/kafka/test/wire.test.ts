@@ -19,21 +19,12 @@ import {
   firstPrivateApiKey,
   isClientSoftwareText,
   isServed,
-  KafkaError,
   requestHeaderVersion,
   responseHeaderVersion,
   versionsOf,
 } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
-
-function refusal(run: () => unknown): string {
-  try {
-    run();
-    return 'nothing thrown';
-  } catch (error) {
-    return error instanceof KafkaError ? error.code : String(error);
-  }
-}
+import { codeOf } from './code-of.ts';
 
 describe('headers', () => {
   it('of requests are flexible with the version, and for versions above all known', () => {
@@ -56,7 +47,7 @@ describe('headers', () => {
       clientId: 'me',
       bodyStart: 13,
     });
-    expect(refusal(() => decodeRequest(apis.apiVersions, 99, frame, 13))).toBe('KAFKA_UNSUPPORTED_VERSION');
+    expect(codeOf(() => decodeRequest(apis.apiVersions, 99, frame, 13))).toBe('KAFKA_UNSUPPORTED_VERSION');
   });
 
   it('with a null client id and with tagged fields are read', () => {
@@ -86,12 +77,12 @@ describe('headers', () => {
   it('are refused where they are cut off, or of an API that nobody knows', () => {
     const frame = Buffer.from('000c0004' + '00000005' + '00026d65' + '01' + '07' + '02' + 'abcd', 'hex');
     for (let length = 0; length < frame.length; length++) {
-      expect(refusal(() => decodeRequestHeader(frame.subarray(0, length)))).toBe('KAFKA_TRUNCATED');
+      expect(codeOf(() => decodeRequestHeader(frame.subarray(0, length)))).toBe('KAFKA_TRUNCATED');
     }
-    expect(refusal(() => decodeRequestHeader(Buffer.from('03e70004' + '00000005' + 'ffff', 'hex')))).toBe(
+    expect(codeOf(() => decodeRequestHeader(Buffer.from('03e70004' + '00000005' + 'ffff', 'hex')))).toBe(
       'KAFKA_UNKNOWN_API',
     );
-    expect(refusal(() => decodeResponseHeader(apis.heartbeat, 4, Buffer.from('00000001', 'hex')))).toBe(
+    expect(codeOf(() => decodeResponseHeader(apis.heartbeat, 4, Buffer.from('00000001', 'hex')))).toBe(
       'KAFKA_TRUNCATED',
     );
   });
@@ -163,14 +154,14 @@ describe('messages that are refused', () => {
   const encoded = (hex: string) => Buffer.from(hex, 'hex');
 
   it('a null where there may be none, a negative length', () => {
-    expect(refusal(() => decodeRequest(apis.heartbeat, 0, encoded('ffff0000000100016d'), 0))).toBe('KAFKA_MALFORMED');
-    expect(refusal(() => decodeRequest(apis.metadata, 1, encoded('fffffffe'), 0))).toBe('KAFKA_MALFORMED');
+    expect(codeOf(() => decodeRequest(apis.heartbeat, 0, encoded('ffff0000000100016d'), 0))).toBe('KAFKA_MALFORMED');
+    expect(codeOf(() => decodeRequest(apis.metadata, 1, encoded('fffffffe'), 0))).toBe('KAFKA_MALFORMED');
   });
 
   it('a count of 2^31-1, at no cost', () => {
     const before = process.memoryUsage().heapUsed;
-    expect(refusal(() => decodeRequest(apis.metadata, 1, encoded('7fffffff'), 0))).toBe('KAFKA_TRUNCATED');
-    expect(refusal(() => decodeRequest(apis.metadata, 9, encoded('ffffffff07'), 0))).toBe('KAFKA_TRUNCATED');
+    expect(codeOf(() => decodeRequest(apis.metadata, 1, encoded('7fffffff'), 0))).toBe('KAFKA_TRUNCATED');
+    expect(codeOf(() => decodeRequest(apis.metadata, 9, encoded('ffffffff07'), 0))).toBe('KAFKA_TRUNCATED');
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(1_000_000);
   });
 
@@ -179,29 +170,29 @@ describe('messages that are refused', () => {
     const frame = Buffer.concat(encodeRequest(apis.metadata, 1, { correlationId: 1 }, { topics }));
     const { bodyStart } = decodeRequestHeader(frame, 4);
     expect(decodeRequest(apis.metadata, 1, frame, bodyStart, { maxElements: 11 }).topics).toHaveLength(11);
-    expect(refusal(() => decodeRequest(apis.metadata, 1, frame, bodyStart, { maxElements: 10 }))).toBe(
+    expect(codeOf(() => decodeRequest(apis.metadata, 1, frame, bodyStart, { maxElements: 10 }))).toBe(
       'KAFKA_TOO_MANY_ELEMENTS',
     );
   });
 
   it('a version outside of the schema, reading or writing', () => {
-    expect(refusal(() => decodeRequest(apis.metadata, 14, encoded(''), 0))).toBe('KAFKA_UNSUPPORTED_VERSION');
-    expect(refusal(() => decodeRequest(apis.metadata, 1.5, encoded(''), 0))).toBe('KAFKA_UNSUPPORTED_VERSION');
-    expect(refusal(() => encodeResponse(apis.heartbeat, -1, 1, { errorCode: 0 }))).toBe('KAFKA_UNSUPPORTED_VERSION');
+    expect(codeOf(() => decodeRequest(apis.metadata, 14, encoded(''), 0))).toBe('KAFKA_UNSUPPORTED_VERSION');
+    expect(codeOf(() => decodeRequest(apis.metadata, 1.5, encoded(''), 0))).toBe('KAFKA_UNSUPPORTED_VERSION');
+    expect(codeOf(() => encodeResponse(apis.heartbeat, -1, 1, { errorCode: 0 }))).toBe('KAFKA_UNSUPPORTED_VERSION');
   });
 
   it('a string of more than 32,767 bytes', () => {
     const write = (memberId: string) => () =>
       encodeRequest(apis.heartbeat, 0, { correlationId: 1 }, { groupId: 'g', generationId: 1, memberId });
-    expect(refusal(write('m'.repeat(32_767)))).toBe('nothing thrown');
-    expect(refusal(write('m'.repeat(32_768)))).toBe('KAFKA_INVALID_VALUE');
-    expect(refusal(write('ü'.repeat(20_000)))).toBe('KAFKA_INVALID_VALUE');
+    expect(codeOf(write('m'.repeat(32_767)))).toBe('nothing thrown');
+    expect(codeOf(write('m'.repeat(32_768)))).toBe('KAFKA_INVALID_VALUE');
+    expect(codeOf(write('ü'.repeat(20_000)))).toBe('KAFKA_INVALID_VALUE');
   });
 
   it('and the next one is written as if nothing had been', () => {
     const good = () => Buffer.concat(encodeResponse(apis.heartbeat, 4, 7, { errorCode: 0 })).toString('hex');
     const before = good();
-    expect(refusal(() => encodeResponse(apis.heartbeat, 4, 7, { errorCode: 99_999 }))).toBe('KAFKA_INVALID_VALUE');
+    expect(codeOf(() => encodeResponse(apis.heartbeat, 4, 7, { errorCode: 99_999 }))).toBe('KAFKA_INVALID_VALUE');
     expect(good()).toBe(before);
   });
 });
@@ -245,8 +236,8 @@ describe('known tagged fields', () => {
     const read = (tagged: string) => () =>
       decodeResponse(apis.apiVersions, 3, Buffer.from(throttleAndErrors + tagged, 'hex'), 4);
     expect(read('01' + '08' + '0000000000000005')()).toMatchObject({ finalizedFeaturesEpoch: 5 });
-    expect(refusal(read('01' + '09' + '0000000000000005' + '00'))).toBe('KAFKA_MALFORMED');
-    expect(refusal(read('01' + '07' + '00000000000005'))).toBe('KAFKA_TRUNCATED');
+    expect(codeOf(read('01' + '09' + '0000000000000005' + '00'))).toBe('KAFKA_MALFORMED');
+    expect(codeOf(read('01' + '07' + '00000000000005'))).toBe('KAFKA_TRUNCATED');
   });
 });
 
@@ -257,7 +248,7 @@ describe('messages of the consumer protocol', () => {
       '0001' + '00000002' + '000161' + '000162' + 'ffffffff' + '00000000',
     );
     const later = Buffer.concat([bytes, Buffer.from('more')]);
-    expect(refusal(() => decodeMessage(consumerProtocolSubscription, 1, later, 2))).toBe('KAFKA_TRAILING_BYTES');
+    expect(codeOf(() => decodeMessage(consumerProtocolSubscription, 1, later, 2))).toBe('KAFKA_TRAILING_BYTES');
     expect(decodeMessage(consumerProtocolSubscription, 1, later, 2, false)).toMatchObject({
       topics: ['a', 'b'],
       userData: null,

@@ -87,22 +87,13 @@ it('syncs the name of a directory in which a killed process has left only its lo
   expect((await open()).log.endOffset).toBe(1);
 });
 
-it('works in an empty directory whose parent it may not read', async () => {
+it.each([
+  ['it may not read', new DiskError('DISK_DENIED', '/data')],
+  ['cannot be synced', new DiskError('DISK_IO', '/data', { cause: Object.assign(new Error(), { code: 'EINVAL' }) })],
+])('works in an empty directory whose parent %s', async (_, error) => {
   const { disk, clock, open } = createBench(1, { directories: [folder] });
   const syncDirectory = disk.syncDirectory.bind(disk);
-  disk.syncDirectory = (path) =>
-    path === '/data' ? Promise.reject(new DiskError('DISK_DENIED', path)) : syncDirectory(path);
-  const { log } = await open({ lock: true });
-  await clock.until(log.whenDurable(appendFrames(log, 1)));
-  expect(log.durableEndOffset).toBe(1);
-});
-
-it('works in an empty mount point whose parent is on a file system that cannot sync directories', async () => {
-  const { disk, clock, open } = createBench(1, { directories: [folder] });
-  const syncDirectory = disk.syncDirectory.bind(disk);
-  const cause = Object.assign(new Error('invalid argument'), { code: 'EINVAL' });
-  disk.syncDirectory = (path) =>
-    path === '/data' ? Promise.reject(new DiskError('DISK_IO', path, { cause })) : syncDirectory(path);
+  disk.syncDirectory = (path) => (path === '/data' ? Promise.reject(error) : syncDirectory(path));
   const { log } = await open({ lock: true });
   await clock.until(log.whenDurable(appendFrames(log, 1)));
   expect(log.durableEndOffset).toBe(1);

@@ -474,17 +474,17 @@ const truncatedToItsCheckpoint: [number, string[]] = [
   ],
 ];
 
+const numRuns = Number(process.env['LOG_MODEL_RUNS'] ?? 50);
+
 describe('the log against an array', () => {
   it('holds through any row of operations, crashes and losses of power', async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(), fc.array(fc.constantFrom(...names), { minLength: 5, maxLength: 60 }), play),
-      { numRuns: Number(process.env['LOG_MODEL_RUNS'] ?? 150), examples: [truncatedToItsCheckpoint] },
+      { numRuns, examples: [truncatedToItsCheckpoint] },
     );
   });
 
   it('holds through a loss of power after processes were killed', async () => {
-    await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), {
-      numRuns: Number(process.env['LOG_MODEL_RUNS'] ?? 150),
-    });
+    await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), { numRuns });
   });
 });

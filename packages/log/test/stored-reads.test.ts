@@ -12,6 +12,9 @@ import { describe, expect, it } from 'vitest';
 import { flipBit, namesIn, segmentPath } from './support/files.ts';
 import { appendFrames, bytesOf, createBench, folder, frame, readAll } from './support/test-log.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: 2 }, (_, index) => firstSeed + index);
+
 /** Windows sends no files. */
 const sendingDisk = { fileSystem: 'posix' } as const;
 
@@ -167,7 +170,7 @@ describe('frames that are being sent', () => {
   });
 });
 
-it.each([1, 4])('readers get the frames of their time, whatever happens to the log: seed %i', async (seed) => {
+it.each(seeds)('readers get the frames of their time, whatever happens to the log (TEST_SEED=%i)', async (seed) => {
   const { open, clock, disk } = createBench(seed, sendingDisk);
   const random = createSeededRandom(seed);
   const resources = createLogResources({ disk });

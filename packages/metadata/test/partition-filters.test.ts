@@ -19,6 +19,8 @@ import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+
 function cluster(brokerIds: readonly number[], topics: number, partitionCount: number): MetadataState {
   const endpoints = [{ listener: 'kafka', host: 'h', port: 1 }];
   const commands: MetadataCommand[] = [
@@ -57,9 +59,9 @@ function expectSame(found: unknown, wanted: unknown, after: MetadataCommand): vo
 }
 
 describe('the filters of partitions', () => {
-  it('change no result of a command or of a search', () => {
+  it(`change no result of a command or of a search (TEST_SEED=${firstSeed})`, () => {
     const seen = { leaderless: 0, reassigned: 0, continued: 0 };
-    for (let seed = 0; seed < 30; seed += 1) {
+    for (let seed = firstSeed; seed < firstSeed + 30; seed += 1) {
       const random = createSeededRandom(seed);
       let state = cluster([1, 2, 3, 4, 211, 2 ** 31 - 1], 4, 12);
       for (let step = 0; step < 150; step += 1) {

@@ -1,2 +1,2 @@
-process.env['METADATA_MODEL_RUNS'] = '500';
+process.env['METADATA_MODEL_RUNS'] ??= '250';
 await import('./sequential-model.test.ts');

@@ -19,8 +19,7 @@ import { describe, expect, it } from 'vitest';
 import { plainAnswer, plainState, SequentialModel } from './model/sequential-model.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
-/** How many times the property runs that is the slowest; the long tests run it more often. */
-const modelRuns = Number(process.env['METADATA_MODEL_RUNS'] ?? 25);
+const modelRuns = Number(process.env['METADATA_MODEL_RUNS'] ?? 10);
 
 /** Commands that fit the state that those before them leave behind. */
 function randomCommands(seed: number, count: number): MetadataCommand[] {
@@ -100,7 +99,7 @@ describe('a replica', () => {
         expect(plainState(machine.state)).toEqual(plainState(whole));
         expect([...machine.state.brokerLoads]).toEqual([...whole.brokerLoads]);
       }),
-      { numRuns: 40 },
+      { numRuns: modelRuns },
     );
   });
 
@@ -130,7 +129,7 @@ describe('a replica', () => {
         );
         expect(new Map([...partitions].sort())).toEqual(new Map(told.sort()));
       }),
-      { numRuns: 40 },
+      { numRuns: modelRuns },
     );
   });
 });
@@ -172,7 +171,7 @@ describe('a batch', () => {
         });
         expect(withoutVersions(state)).toEqual(withoutVersions(one));
       }),
-      { numRuns: 300 },
+      { numRuns: 5 * modelRuns },
     );
   });
 });

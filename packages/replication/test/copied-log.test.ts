@@ -9,21 +9,10 @@ import { silentLogger } from '@streambus/runtime';
 import { nodeClock as clock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { openPartition, type Partition, type PartitionSettings, soleReplica } from '../src/index.ts';
+import { openPartition, type Partition, soleReplica } from '../src/index.ts';
+import { testSettings } from './settings.ts';
 
-const settings: PartitionSettings = {
-  log: {},
-  maxMessageBytes: 1024 * 1024,
-  timestampType: 'CreateTime',
-  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-  timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
-  minInsyncReplicas: 1,
-  compacted: false,
-  deleted: true,
-  retentionMs: undefined,
-  retentionBytes: undefined,
-  producerExpirationMs: 86_400_000,
-};
+const settings = testSettings({ log: {}, timestampAfterMaxMs: Number.MAX_SAFE_INTEGER });
 const producer = { producerId: 7, producerEpoch: 3 };
 
 /** Opens the same partition again and again, each time as its leader. */

@@ -115,6 +115,15 @@ async function readAll(partition: Partition): Promise<readonly number[]> {
 
 const upTo = (count: number, from = 0) => Array.from({ length: count - from }, (_, index) => from + index);
 
+/** A partition with 40 records, of which the older ones are only in the remote storage. */
+async function openOffloaded(remote: FakeRemote): Promise<Partition> {
+  const partition = await open(remote);
+  await write(partition, 40);
+  await remote.copy(partition);
+  await partition.maintain();
+  return partition;
+}
+
 describe('a partition with remote storage', () => {
   it('removes records from the disk only when they are in the remote storage, and clients read all of them', async () => {
     const remote = new FakeRemote();
@@ -222,10 +231,7 @@ describe('a partition with remote storage', () => {
 
   it('gives followers only what it has on the disk', async () => {
     const remote = new FakeRemote();
-    await using partition = await open(remote);
-    await write(partition, 40);
-    await remote.copy(partition);
-    await partition.maintain();
+    await using partition = await openOffloaded(remote);
     partition.becomeLeader({ ...soleReplica(1, 0), partitionEpoch: 1, replicas: [1, 2] });
     const follower: FetchReader = { kind: 'follower', brokerId: 2, brokerEpoch: 1, logStartOffset: 0 };
     const { logStartOffset } = partition;
@@ -236,10 +242,7 @@ describe('a partition with remote storage', () => {
 
   it('begins where records were deleted, on the disk or before', async () => {
     const remote = new FakeRemote();
-    await using partition = await open(remote);
-    await write(partition, 40);
-    await remote.copy(partition);
-    await partition.maintain();
+    await using partition = await openOffloaded(remote);
     expect(await partition.deleteRecordsBefore(5)).toBe(5);
     expect(await readAll(partition)).toEqual(upTo(40, 5));
     expect(await fetch(partition, 4)).toMatchObject({ kind: 'refused', error: 'OFFSET_OUT_OF_RANGE' });
@@ -273,10 +276,7 @@ describe('a partition with remote storage', () => {
 
   it('begins where retention ends', async () => {
     const remote = new FakeRemote();
-    await using partition = await open(remote);
-    await write(partition, 40);
-    await remote.copy(partition);
-    await partition.maintain();
+    await using partition = await openOffloaded(remote);
     remote.firstKept = 7;
     await partition.maintain();
     expect(await readAll(partition)).toEqual(upTo(40, 7));
@@ -284,10 +284,7 @@ describe('a partition with remote storage', () => {
 
   it('keeps expired remote records that are still needed', async () => {
     const remote = new FakeRemote();
-    await using partition = await open(remote);
-    await write(partition, 40);
-    await remote.copy(partition);
-    await partition.maintain();
+    await using partition = await openOffloaded(remote);
     remote.firstKept = 7;
     await partition.maintain(3);
     expect(await readAll(partition)).toEqual(upTo(40, 3));
@@ -305,10 +302,7 @@ describe('a partition with remote storage', () => {
 
   it('keeps remote records if the retention is raised while it looks for expired ones', async () => {
     const remote = new FakeRemote();
-    await using partition = await open(remote);
-    await write(partition, 40);
-    await remote.copy(partition);
-    await partition.maintain();
+    await using partition = await openOffloaded(remote);
     remote.firstKept = 7;
     remote.duringListing = () => partition.configure({ ...partition.settings, retentionMs: undefined });
     await partition.maintain();
@@ -341,10 +335,7 @@ describe('a partition with remote storage', () => {
 
   it('begins on the disk when the remote storage is turned off for the topic', async () => {
     const remote = new FakeRemote();
-    await using partition = await open(remote);
-    await write(partition, 40);
-    await remote.copy(partition);
-    await partition.maintain();
+    await using partition = await openOffloaded(remote);
     partition.configure(testSettings());
     expect(partition.earliestOffset).toBe(partition.logStartOffset);
     expect(await readAll(partition)).toEqual(upTo(40, partition.logStartOffset));

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const hide = 'mount -t tmpfs none /proc/sys';
 const canHide = spawnSync('unshare', ['--mount', 'sh', '-c', hide]).status === 0;
 
-it.skipIf(!canHide)('where /proc/sys is hidden, as in some containers, the machine has no boot id', () => {
+it.skipIf(!canHide)('has no boot id where a container hides /proc/sys (needs unshare and root)', () => {
   const adapter = fileURLToPath(new URL('../src/node/index.ts', import.meta.url));
   const script = `
     import { createNodeDisk } from ${JSON.stringify(adapter)};

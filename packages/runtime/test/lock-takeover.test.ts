@@ -75,7 +75,7 @@ describe('the lock of createNodeDisk between processes', () => {
     await lock.release();
   });
 
-  it.skipIf(!hasNamespaces)('holds between separate process namespaces, as containers on one volume have', async () => {
+  it.skipIf(!hasNamespaces)('holds between containers on one volume (needs unshare and PID namespaces)', async () => {
     const first = lockElsewhere({ prefix: newPidNamespace });
     expect(await outputOf(first)).toBe('locked');
     const second = lockElsewhere({ prefix: newPidNamespace });

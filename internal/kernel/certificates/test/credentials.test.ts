@@ -59,7 +59,7 @@ describe('a key store in PEM form', () => {
     await expect(readKeyStore(pkcs1 + issued.certificate)).rejects.toMatchObject({ code: 'CREDENTIALS_MISMATCH' });
   });
 
-  it.skipIf(!hasOpenSsl)('may not have a short key', async () => {
+  it.skipIf(!hasOpenSsl)('may not have a short key (needs openssl)', async () => {
     const request = ['req', '-x509', '-newkey', 'rsa:1024', '-nodes', '-keyout', '-', '-subj', '/CN=a'];
     const { stdout } = spawnSync('openssl', request, { encoding: 'utf8' });
     await expect(readKeyStore(stdout)).rejects.toThrow('has an RSA key of 1024 bits; allowed: 2048 and more');
@@ -99,7 +99,7 @@ describe('a trust store', () => {
   });
 });
 
-describe.skipIf(!hasOpenSsl)('a key store in PKCS#12', () => {
+describe.skipIf(!hasOpenSsl)('a key store in PKCS#12 (needs openssl)', () => {
   it.each([
     [[]],
     [['-keypbe', 'PBE-SHA1-3DES', '-certpbe', 'PBE-SHA1-3DES']],

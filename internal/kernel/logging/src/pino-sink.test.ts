@@ -104,7 +104,7 @@ describe('a reader that has stopped reading', () => {
   });
 });
 
-it.skipIf(!existsSync('/dev/full'))('reports once that a file cannot be written', async () => {
+it.skipIf(!existsSync('/dev/full'))('reports once that a file cannot be written (needs /dev/full)', async () => {
   const errors: Error[] = [];
   const sink = await openPinoSink({
     format: 'json',

@@ -90,7 +90,7 @@ async function checkCommits(): Promise<void> {
 }
 
 it.each(Array.from({ length: moments }, (_, index) => index + 1))(
-  'exits and commits only what it processed at moment %i',
+  `exits and commits only what it processed at moment %i (TEST_SEED=${seed})`,
   async () => {
     const records = partitions.flatMap((partition) =>
       Array.from({ length: recordsPerMoment }, (_, index) => ({

@@ -6,6 +6,9 @@ import { NonRetryableError } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
 import { numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['SEEK_SEEDS'] ?? 1) }, (_, index) => firstSeed + index);
+
 const real = useRealCluster();
 
 type Target = number | 'beginning' | 'end' | Date;
@@ -242,7 +245,7 @@ it.each(['handler', 'onError'])('counts the attempts of a record if %s seeks bac
   await expect.poll(() => real.values(deadLetterTopic)).toEqual(['invalid']);
 });
 
-it.each([1, 2, 3])('writes each finished record under random seeks and failures, seed %i', async (seed) => {
+it.each(seeds)('writes each finished record under random seeks and failures (TEST_SEED=%i)', async (seed) => {
   const [random, count] = [createSeededRandom(seed), 30];
   const below = (limit: number): number => random.below(limit);
   const finished = new Set<number>();

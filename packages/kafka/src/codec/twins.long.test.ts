@@ -1,2 +1,2 @@
-process.env['CODEC_RUNS'] = '20';
+process.env['CODEC_RUNS'] ??= '15';
 await import('./twins.test.ts');

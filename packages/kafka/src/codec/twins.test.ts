@@ -20,7 +20,7 @@ import type { Encode } from './compile-encode.ts';
 import { requestLayout, responseLayout } from './messages.ts';
 
 /** Messages of each version and direction; the long tests try more. */
-const runs = Number(process.env['CODEC_RUNS'] ?? 2);
+const runs = Number(process.env['CODEC_RUNS'] ?? 1);
 
 const writer = new ChunkWriter();
 

@@ -2,7 +2,7 @@ import { zstdCompressSync } from 'node:zlib';
 import fc from 'fast-check';
 import { compressSync } from 'snappy';
 import { describe, expect, it } from 'vitest';
-import { KafkaError } from '../errors/kafka-error.ts';
+import { codeOf } from '../../test/code-of.ts';
 import { createCompression } from './compression.ts';
 import { compressionTypes } from './compression-type.ts';
 import { lz4DecompressedBytes } from './lz4-size.ts';
@@ -10,15 +10,6 @@ import { lz4DecompressedBytes } from './lz4-size.ts';
 const compression = createCompression();
 const real = compressionTypes.filter((type) => type !== 'none');
 const zeros = new Uint8Array(300_000);
-
-function refusal(run: () => unknown): string {
-  try {
-    run();
-    return 'nothing thrown';
-  } catch (error) {
-    return error instanceof KafkaError ? error.code : String(error);
-  }
-}
 
 describe('compression', () => {
   it('is not loaded before it is asked for, and once only', async () => {
@@ -41,7 +32,7 @@ describe('compression', () => {
   it.each(real)('%s refuses to give more than it may, and gives exactly as much', async (type) => {
     const codec = await compression.load(type);
     const bomb = codec.compress(zeros);
-    expect(refusal(() => codec.decompress(bomb, zeros.length - 1))).toBe('KAFKA_BATCH_TOO_LARGE');
+    expect(codeOf(() => codec.decompress(bomb, zeros.length - 1))).toBe('KAFKA_BATCH_TOO_LARGE');
     expect(codec.decompress(bomb, zeros.length).length).toBe(zeros.length);
   });
 
@@ -49,14 +40,14 @@ describe('compression', () => {
     const codec = await compression.load(type);
     const whole = codec.compress(Buffer.from('some text, some text, some text, some text'));
     const property = fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(whole.length - 1), (noise, length) => {
-      expect(refusal(() => codec.decompress(noise, 1000))).toMatch(/^(KAFKA_|nothing)/);
-      expect(refusal(() => codec.decompress(whole.subarray(0, length), 1000))).toMatch(/^(KAFKA_|nothing)/);
-      expect(refusal(() => codec.decompress(Buffer.concat([whole.subarray(0, length), noise]), 1000))).toMatch(
+      expect(codeOf(() => codec.decompress(noise, 1000))).toMatch(/^(KAFKA_|nothing)/);
+      expect(codeOf(() => codec.decompress(whole.subarray(0, length), 1000))).toMatch(/^(KAFKA_|nothing)/);
+      expect(codeOf(() => codec.decompress(Buffer.concat([whole.subarray(0, length), noise]), 1000))).toMatch(
         /^(KAFKA_|nothing)/,
       );
     });
     fc.assert(property, { numRuns: 60 });
-    expect(refusal(() => codec.decompress(Buffer.from('this is no compressed text'), 1000))).toBe(
+    expect(codeOf(() => codec.decompress(Buffer.from('this is no compressed text'), 1000))).toBe(
       'KAFKA_COMPRESSION_FAILED',
     );
   });

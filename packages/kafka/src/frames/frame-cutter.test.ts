@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { KafkaError } from '../errors/kafka-error.ts';
+import { codeOf } from '../../test/code-of.ts';
 import { createFrameCutter } from './frame-cutter.ts';
 
 function framed(...contents: Uint8Array[]): Buffer {
@@ -11,15 +11,6 @@ function framed(...contents: Uint8Array[]): Buffer {
       return [length, content];
     }),
   );
-}
-
-function codeOf(run: () => unknown): string {
-  try {
-    run();
-    return 'nothing thrown';
-  } catch (error) {
-    return error instanceof KafkaError ? error.code : String(error);
-  }
 }
 
 describe('frame cutter', () => {

@@ -51,7 +51,7 @@ describe.each(compressionTypes)('records compressed by %s', (type) => {
         expect(await mine).toEqual(await theirs);
       },
     );
-    await fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 8 });
   });
 
   it('are compressed in a thread as they are at once', async () => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { codeOf } from '../../test/code-of.ts';
 import { writeInt32 } from '../bytes/integers.ts';
 import { createCompression } from '../compression/compression.ts';
 import { type CompressionType, compressionTypes } from '../compression/compression-type.ts';
@@ -53,15 +54,6 @@ function plain(record: KafkaRecord): KafkaRecord {
 
 async function codecOptions(type: CompressionType): Promise<Pick<RecordBatchOptions, 'codec'>> {
   return type === 'none' ? {} : { codec: await compression.load(type) };
-}
-
-function refusal(run: () => unknown): string {
-  try {
-    run();
-    return 'nothing thrown';
-  } catch (error) {
-    return error instanceof KafkaError ? error.code : String(error);
-  }
 }
 
 /** A valid batch with bytes changed and the CRC made right again, so that what comes after the CRC is reached. */
@@ -212,14 +204,14 @@ describe('a batch is refused', () => {
     const property = fc.property(fc.integer({ min: attributes * 8, max: valid.length * 8 - 1 }), (bit) => {
       const copy = Buffer.from(valid);
       copy[bit >> 3] = (copy[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      expect(refusal(() => validateBatch(copy, 0, limits))).toBe('KAFKA_CORRUPT_BATCH');
+      expect(codeOf(() => validateBatch(copy, 0, limits))).toBe('KAFKA_CORRUPT_BATCH');
     });
     fc.assert(property, { numRuns: 200 });
   });
 
   it('when it is cut off at any byte', () => {
     for (let length = 0; length < valid.length; length++) {
-      expect(refusal(() => validateBatch(valid.subarray(0, length), 0, limits))).toBe('KAFKA_CORRUPT_BATCH');
+      expect(codeOf(() => validateBatch(valid.subarray(0, length), 0, limits))).toBe('KAFKA_CORRUPT_BATCH');
     }
   });
 
@@ -259,13 +251,13 @@ describe('a batch is refused', () => {
   ];
 
   it.each(cases)('%s: %s', (_, code, batch) => {
-    expect(refusal(() => validateBatch(batch, 0, limits))).toBe(code);
+    expect(codeOf(() => validateBatch(batch, 0, limits))).toBe(code);
   });
 
   it('over the size limit, or outside of the topic’s timestamps', () => {
-    expect(refusal(() => validateBatch(valid, 0, { maxBatchBytes: valid.length - 1 }))).toBe('KAFKA_BATCH_TOO_LARGE');
-    expect(refusal(() => validateBatch(valid, 0, { ...limits, maxTimestamp: 1000 }))).toBe('KAFKA_INVALID_TIMESTAMP');
-    expect(refusal(() => validateBatch(valid, 0, { ...limits, minTimestamp: 1001 }))).toBe('KAFKA_INVALID_TIMESTAMP');
+    expect(codeOf(() => validateBatch(valid, 0, { maxBatchBytes: valid.length - 1 }))).toBe('KAFKA_BATCH_TOO_LARGE');
+    expect(codeOf(() => validateBatch(valid, 0, { ...limits, maxTimestamp: 1000 }))).toBe('KAFKA_INVALID_TIMESTAMP');
+    expect(codeOf(() => validateBatch(valid, 0, { ...limits, minTimestamp: 1001 }))).toBe('KAFKA_INVALID_TIMESTAMP');
     expect(validateBatch(valid, 0, { ...limits, minTimestamp: 1000, maxTimestamp: 1001 })).toBe(valid.length);
   });
 
@@ -299,8 +291,8 @@ describe('records are checked', () => {
   const section = recordSection(batch);
 
   it('for keys, where a compacted topic needs them', () => {
-    expect(refusal(() => checkRecords(section, 2))).toBe('nothing thrown');
-    expect(refusal(() => checkRecords(section, 2, { requireKeys: true }))).toBe('KAFKA_INVALID_RECORD');
+    expect(codeOf(() => checkRecords(section, 2))).toBe('nothing thrown');
+    expect(codeOf(() => checkRecords(section, 2, { requireKeys: true }))).toBe('KAFKA_INVALID_RECORD');
   });
 
   it('for what their header should say: the latest timestamp, wherever it is', () => {
@@ -329,7 +321,7 @@ describe('records are checked', () => {
   });
 
   it('for their number', () => {
-    expect(refusal(() => checkRecords(section, 3))).toBe('KAFKA_CORRUPT_BATCH');
+    expect(codeOf(() => checkRecords(section, 3))).toBe('KAFKA_CORRUPT_BATCH');
   });
 
   it('for offsets that rise by one', () => {
@@ -337,12 +329,12 @@ describe('records are checked', () => {
     const cursor = createRecordCursor(copy);
     cursor.next();
     copy[cursor.start + 3] = 4;
-    expect(refusal(() => checkRecords(copy, 2))).toBe('KAFKA_INVALID_RECORD');
+    expect(codeOf(() => checkRecords(copy, 2))).toBe('KAFKA_INVALID_RECORD');
   });
 
   it('and whatever is in their place throws nothing but a KafkaError', () => {
     const property = fc.property(fc.uint8Array({ maxLength: 60 }), (noise) => {
-      expect(refusal(() => checkRecords(noise, 5))).toMatch(/^KAFKA_/);
+      expect(codeOf(() => checkRecords(noise, 5))).toMatch(/^KAFKA_/);
     });
     fc.assert(property, { numRuns: 2000 });
   });
@@ -352,7 +344,7 @@ describe('records are checked', () => {
     const cursor = createRecordCursor(copy);
     cursor.next();
     copy[cursor.end - 1] = 2;
-    expect(refusal(() => createRecordCursor(copy).next())).toBe('KAFKA_CORRUPT_BATCH');
+    expect(codeOf(() => createRecordCursor(copy).next())).toBe('KAFKA_CORRUPT_BATCH');
   });
 
   it('at positions, without an object for each', () => {

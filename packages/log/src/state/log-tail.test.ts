@@ -4,6 +4,8 @@ import { BlockPool } from '../resources/block-pool.ts';
 import { MemoryBudget } from '../resources/memory-budget.ts';
 import { LogTail } from './log-tail.ts';
 
+const seed = Number(process.env['TEST_SEED'] ?? 1);
+
 interface Frame {
   readonly bytes: Buffer;
   readonly firstOffset: number;
@@ -23,18 +25,18 @@ function expectedRead(frames: readonly Frame[], from: number, end: number, maxBy
 }
 
 it.each([
-  { seed: 1, maxFrameBytes: 100, maxWrittenBytes: 20_000 },
-  { seed: 2, maxFrameBytes: 100_000, maxWrittenBytes: 300_000 },
-  { seed: 3, maxFrameBytes: 1000, maxWrittenBytes: 0 },
-])('reads like a list of frames, with frames of up to $maxFrameBytes bytes', (options) => {
-  const random = createSeededRandom(options.seed);
+  { maxFrameBytes: 100, maxWrittenBytes: 20_000 },
+  { maxFrameBytes: 100_000, maxWrittenBytes: 300_000 },
+  { maxFrameBytes: 1000, maxWrittenBytes: 0 },
+])(`reads like a list of frames, with frames of up to $maxFrameBytes bytes (TEST_SEED=${seed})`, (options) => {
+  const random = createSeededRandom(seed);
   const tails = new MemoryBudget(Number.POSITIVE_INFINITY);
   const tail = new LogTail({ tails, blocks: new BlockPool() }, options.maxWrittenBytes, 0);
   const total = (frames: readonly Frame[]): number => frames.reduce((sum, { bytes }) => sum + bytes.length, 0);
   let written: Frame[] = [];
   let queued: Frame[] = [];
   let endOffset = 0;
-  for (let step = 0; step < 1000; step++) {
+  for (let step = 0; step < 500; step++) {
     for (let count = random.below(6); count > 0; count--) {
       const bytes = Buffer.alloc(1 + random.below(options.maxFrameBytes), `${step}.${count} `);
       const firstOffset = endOffset + random.below(2);

@@ -2,8 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { BlockPool, sharedBlockBytes } from '../resources/block-pool.ts';
 import { TailMemory } from './tail-memory.ts';
 
-const bytes = (length: number, seed: number): Uint8Array =>
-  Uint8Array.from({ length }, (_, index) => (index + seed) % 251);
+const bytes = (length: number, first: number): Uint8Array =>
+  Buffer.alloc(
+    length,
+    Uint8Array.from({ length: 251 }, (_, index) => (index + first) % 251),
+  );
 
 const joined = (chunks: readonly Uint8Array[]): Buffer => Buffer.concat(chunks);
 

@@ -10,6 +10,8 @@ import { randomCommand } from '../testing/random-command.ts';
 import { applyCommand } from './apply-command.ts';
 import { checkState } from './check-state.ts';
 
+const runs = Number(process.env['METADATA_COMMAND_RUNS'] ?? 5);
+
 interface Step {
   readonly command: MetadataCommand;
   readonly before: MetadataState;
@@ -72,7 +74,7 @@ describe('any sequence of commands', () => {
           }
         });
       }),
-      { numRuns: 60 },
+      { numRuns: 3 * runs },
     );
   });
 
@@ -85,7 +87,7 @@ describe('any sequence of commands', () => {
         expect(textOf(replayed)).toBe(textOf(last));
         expect(textOf(stateFromContent(contentOf(last)))).toBe(textOf(last));
       }),
-      { numRuns: 30 },
+      { numRuns: 2 * runs },
     );
   });
 
@@ -111,7 +113,7 @@ describe('any sequence of commands', () => {
           }
         });
       }),
-      { numRuns: 15 },
+      { numRuns: runs },
     );
   });
 
@@ -122,7 +124,7 @@ describe('any sequence of commands', () => {
           if (delta !== undefined) expect(delta).toEqual(diffStates(before, state));
         });
       }),
-      { numRuns: 20 },
+      { numRuns: runs },
     );
   });
 

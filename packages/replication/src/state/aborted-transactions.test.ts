@@ -33,7 +33,7 @@ it('finds the transactions that a filter over all of them finds', () => {
       expect(restored.between(fromOffset, toOffset)).toEqual(found);
     }
   });
-  fc.assert(property, { numRuns: 15, seed: 17 });
+  fc.assert(property, { numRuns: 15 });
 });
 
 it('encodes every transaction, and finds damage', () => {
@@ -47,7 +47,7 @@ it('encodes every transaction, and finds damage', () => {
     file[position] = (file[position] ?? 0) ^ 4;
     expect(readAbortedBlock(file, 3)).toBeUndefined();
   });
-  fc.assert(property, { numRuns: 30, seed: 17 });
+  fc.assert(property, { numRuns: 30 });
 });
 
 it('takes few bytes for a transaction', () => {

@@ -246,7 +246,6 @@ describe('the transactions of a partition', () => {
     const step = fc.tuple(fc.nat(weighted.length - 1), fc.nat(1000));
     const histories = fc.array(step, { maxLength: 80, size: 'max' });
     const numRuns = Number(process.env['TRANSACTION_MODEL_RUNS'] ?? 40);
-    const seed = Number(process.env['TRANSACTION_MODEL_SEED'] ?? 17);
-    await fc.assert(fc.asyncProperty(histories, play), { numRuns, seed });
+    await fc.assert(fc.asyncProperty(histories, play), { numRuns });
   });
 });

@@ -61,7 +61,7 @@ function bytesOf(piece: SendablePiece): Uint8Array {
 }
 
 describe.each([
-  { how: 'sent by the system', wrap: (file: DiskFile) => file, isSkipped: !canSendFiles },
+  { how: 'sent by the system (needs Linux and koffi)', wrap: (file: DiskFile) => file, isSkipped: !canSendFiles },
   { how: 'read and written', wrap: (file: DiskFile) => new ReadFile(file), isSkipped: false },
 ])('parts of files, $how', ({ wrap, isSkipped }) => {
   it.skipIf(isSkipped)('arrive whole and in order between other bytes, also at a reader that pauses', async () => {
@@ -150,7 +150,7 @@ describe.each([
   });
 });
 
-it.skipIf(!canSendFiles)('a file is sendable where it is in the page cache', async () => {
+it.skipIf(!canSendFiles)('a file is sendable where it is in the page cache (needs Linux and koffi)', async () => {
   const file = await createNodeDisk().open(path, 'read');
   expect(file.isSendable?.(4097, 1_000_000)).toBe(true);
   expect(file.isSendable?.(content.length - 10, 1_000_000)).toBe(false);

@@ -31,7 +31,7 @@ function answerAt(port: number): Promise<string> {
 }
 
 it.skipIf(process.platform === 'win32')(
-  'gives the connections that a killed process had not taken to another one',
+  'gives the connections that a killed process had not taken to another one (needs POSIX)',
   async () => {
     const listener = await listenForProcesses({ host: '127.0.0.1', port: 0 });
     const [hanging, healthy] = await Promise.all([startProcess(), startProcess()]);

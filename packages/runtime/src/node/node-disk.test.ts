@@ -22,7 +22,7 @@ function openFlagsOf(path: string): number[] {
 
 describe('a file opened as durable', () => {
   it.skipIf(process.platform !== 'linux')(
-    'has the system sync each write, on Linux (elsewhere a sync follows it)',
+    'has the system sync each write (needs Linux; elsewhere a sync follows it)',
     async () => {
       const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
       const path = join(folder, 'file');
@@ -41,19 +41,22 @@ describe('a file opened as durable', () => {
   );
 });
 
-it.skipIf(process.platform !== 'linux')('opens files so that reading a cached part writes no access time', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
-  const path = join(folder, 'file');
-  try {
-    for (const mode of ['write', 'read'] as const) {
-      const file = await createNodeDisk().open(path, mode);
-      expect(openFlagsOf(path).map((flags) => (flags & constants.O_NOATIME) !== 0)).toEqual([true]);
-      await file.close();
+it.skipIf(process.platform !== 'linux')(
+  'opens files so that reading a cached part writes no access time (needs Linux)',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
+    const path = join(folder, 'file');
+    try {
+      for (const mode of ['write', 'read'] as const) {
+        const file = await createNodeDisk().open(path, mode);
+        expect(openFlagsOf(path).map((flags) => (flags & constants.O_NOATIME) !== 0)).toEqual([true]);
+        await file.close();
+      }
+    } finally {
+      rmSync(folder, { recursive: true });
     }
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-});
+  },
+);
 
 it('writes in the event loop only where the caller may be blocked, as a disk can hang', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
@@ -111,9 +114,12 @@ describe('a file opened past the cache of the system', () => {
 });
 
 describe('a folder', () => {
-  it.skipIf(process.platform !== 'linux')('is refused where the file system takes no new name', async () => {
-    const disk = createNodeDisk();
-    for (const path of ['/proc/streambus', '/proc/streambus/data'])
-      await expect(disk.makeDirectory(path)).rejects.toMatchObject({ code: 'DISK_NOT_FOUND' });
-  });
+  it.skipIf(process.platform !== 'linux')(
+    'is refused where the file system takes no new name (needs Linux)',
+    async () => {
+      const disk = createNodeDisk();
+      for (const path of ['/proc/streambus', '/proc/streambus/data'])
+        await expect(disk.makeDirectory(path)).rejects.toMatchObject({ code: 'DISK_NOT_FOUND' });
+    },
+  );
 });

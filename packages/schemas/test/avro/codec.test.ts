@@ -1,19 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { AvroSchema, SchemaError } from '../../src/index.ts';
+import { AvroSchema } from '../../src/index.ts';
+import { problemOf } from '../problem-of.ts';
 
 const record = (fields: unknown, more: object = {}): AvroSchema =>
   new AvroSchema(JSON.stringify({ type: 'record', name: 'Order', fields, ...more }));
 const field = (type: unknown): AvroSchema => record([{ name: 'value', type }]);
-
-function problemOf(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof SchemaError) return `${error.code}: ${error.message}`;
-    throw error;
-  }
-  return 'none';
-}
 
 describe('values of Avro records', () => {
   it.each([

@@ -6,7 +6,7 @@ import { AvroSchema, formatRecord, parseRecord, SchemaError } from '../../src/in
 import { samplesOf, schemaPairs, type Written } from './random-schemas.ts';
 
 /** More in the long test beside this one. */
-const runs = Number(process.env['SCHEMA_PAIRS'] ?? 100);
+const runs = Number(process.env['AVRO_SCHEMA_PAIRS'] ?? 100);
 
 const parse = (written: Written): AvroSchema => new AvroSchema(JSON.stringify(written));
 /** avsc writes the records, so that both directions are checked by another library. */

@@ -1,3 +1,3 @@
-process.env['SCHEMA_PAIRS'] ??= '4000';
+process.env['JSON_SCHEMA_PAIRS'] ??= '4000';
 
 await import('./properties.test.ts');

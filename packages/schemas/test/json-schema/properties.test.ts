@@ -5,7 +5,7 @@ import { JsonSchema, SchemaError } from '../../src/index.ts';
 import { schemaPairs, values, type Written } from './random-schemas.ts';
 
 /** More in the long test beside this one. */
-const runs = Number(process.env['SCHEMA_PAIRS'] ?? 60);
+const runs = Number(process.env['JSON_SCHEMA_PAIRS'] ?? 60);
 
 const ajv = new Ajv({ strict: false, allErrors: false });
 const parse = (written: Written): JsonSchema => new JsonSchema(JSON.stringify(written));

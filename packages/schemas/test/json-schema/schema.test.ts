@@ -1,18 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { JsonSchema, SchemaError, type SchemaReference } from '../../src/index.ts';
+import { JsonSchema, type SchemaReference } from '../../src/index.ts';
+import { problemOf } from '../problem-of.ts';
 
 const parse = (json: unknown, references: readonly SchemaReference[] = []): JsonSchema =>
   new JsonSchema(JSON.stringify(json), references);
-
-function problemOf(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof SchemaError) return `${error.code}: ${error.message}`;
-    throw error;
-  }
-  return 'none';
-}
 
 const problemWith = (schema: unknown, text: string): string => problemOf(() => parse(schema).decode(Buffer.from(text)));
 

@@ -1,3 +1,3 @@
-process.env['SCHEMA_PAIRS'] ??= '6000';
+process.env['PROTOBUF_SCHEMA_PAIRS'] ??= '6000';
 
 await import('./properties.test.ts');

@@ -101,7 +101,7 @@ describe('validation', () => {
           if (problem === undefined) accepted++;
         },
       ),
-      { numRuns: 2000, seed: 1 },
+      { numRuns: 2000 },
     );
     expect(accepted).toBeGreaterThan(100);
   });

@@ -1,16 +1,7 @@
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
-import { ProtobufSchema, SchemaError } from '../../src/index.ts';
-
-function problemOf(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof SchemaError) return `${error.code}: ${error.message}`;
-    throw error;
-  }
-  return 'none';
-}
+import { ProtobufSchema } from '../../src/index.ts';
+import { problemOf } from '../problem-of.ts';
 
 const everyType = `
   syntax = "proto3";

@@ -7,6 +7,9 @@ import { createManualClock, createMemoryDisk, createSeededRandom, type ManualClo
 import { expect, it } from 'vitest';
 import { createOffsetsLog } from './offsets-log.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['OFFSETS_LOG_SEEDS'] ?? 1) }, (_, index) => firstSeed + index);
+
 const settings: PartitionSettings = {
   log: {},
   maxMessageBytes: 1024 * 1024,
@@ -171,7 +174,7 @@ it('refuses a marker that arrives late and would end the next transaction', asyn
   await clock.until(partition.close());
 });
 
-it.each([1, 2, 3])('gives the same offsets after each compaction (seed %i)', async (seed) => {
+it.each(seeds)('gives the same offsets after each compaction (TEST_SEED=%i)', async (seed) => {
   const clock = createManualClock();
   const random = createSeededRandom(seed);
   const partition = await openOffsetsPartition(clock, smallSettings);

@@ -10,13 +10,14 @@ import {
   type ProduceRequest,
 } from '@streambus/kafka';
 import { latestMetadataLevel, metadataFeature } from '@streambus/metadata';
-import { openPartition, type Partition, type PartitionSettings, soleReplica } from '@streambus/replication';
+import { openPartition, type Partition, soleReplica } from '@streambus/replication';
 import { type Deferred, defer, silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { openAuthorizer } from '@streambus/security';
 import type { RequestContext } from '@streambus/server';
 import { describe, expect, it } from 'vitest';
+import { testSettings } from '../../test/settings.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { createTopicMeters } from '../services/topic-meters.ts';
 import { fetchHandler } from './fetch.ts';
@@ -35,19 +36,7 @@ interface Asked extends TransactionCheck {
 async function createBroker(metadataLevel = latestMetadataLevel) {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const log = { segmentBytes: 1_000_000, indexIntervalBytes: 4096 };
-  const settings = {
-    log,
-    maxMessageBytes: 1_000_000,
-    timestampType: 'CreateTime' as const,
-    timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-    timestampAfterMaxMs: 3_600_000,
-    minInsyncReplicas: 1,
-    compacted: false,
-    deleted: true,
-    retentionMs: undefined,
-    retentionBytes: undefined,
-    producerExpirationMs: 86_400_000,
-  } satisfies PartitionSettings;
+  const settings = testSettings({ log, maxMessageBytes: 1_000_000, timestampAfterMaxMs: 3_600_000 });
   const partitions = await Promise.all(
     [0, 1].map(async (index) => {
       const place = { topic, partition: index, brokerId: 1, folder: `/data/${index}`, settings };

@@ -1,23 +1,12 @@
 import { createCompression, encodeRecordBatch } from '@streambus/kafka';
-import { openPartition, type PartitionSettings } from '@streambus/replication';
+import { openPartition } from '@streambus/replication';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { testSettings } from '../../test/settings.ts';
 import { startScrubber } from './scrubber.ts';
 
-const settings: PartitionSettings = {
-  log: { tailCacheBytes: 0, segmentBytes: 500 },
-  maxMessageBytes: 1000,
-  timestampType: 'CreateTime',
-  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-  timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
-  minInsyncReplicas: 1,
-  compacted: false,
-  deleted: true,
-  retentionMs: undefined,
-  retentionBytes: undefined,
-  producerExpirationMs: 86_400_000,
-};
+const settings = testSettings({ log: { tailCacheBytes: 0, segmentBytes: 500 }, maxMessageBytes: 1000 });
 
 it('finds damage in records that no client reads, and can be stopped', async () => {
   const clock = createManualClock();

@@ -8,7 +8,6 @@ import {
   type MetadataStateMachine,
   metadataFeature,
 } from '@streambus/metadata';
-import type { PartitionSettings } from '@streambus/replication';
 import { Closers, type Disk } from '@streambus/runtime';
 import {
   createManualClock,
@@ -20,26 +19,21 @@ import {
   type SeededRandom,
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { testSettings } from '../../test/settings.ts';
 import { HighWatermarks } from '../disk/high-watermarks.ts';
 import { reconcileTopicFolders } from '../disk/orphaned-files.ts';
 import { openPartitionJournal } from '../disk/partition-journal.ts';
 import { ReadAheadDisk } from '../disk/read-ahead.ts';
 import { PartitionManager } from './partition-manager.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from(
+  { length: Number(process.env['PARTITION_CRASH_SEEDS'] ?? 3) },
+  (_, index) => firstSeed + index,
+);
+
 const topicsFolder = '/data/topics';
-const settings: PartitionSettings = {
-  log: {},
-  maxMessageBytes: 1024 * 1024,
-  timestampType: 'CreateTime' as const,
-  minInsyncReplicas: 1,
-  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-  timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
-  compacted: false,
-  deleted: true,
-  retentionMs: undefined,
-  retentionBytes: undefined,
-  producerExpirationMs: 86_400_000,
-};
+const settings = testSettings();
 
 const brief = { limitMs: 5000 };
 
@@ -418,8 +412,8 @@ class KillSequence {
   }
 }
 
-it.each(Array.from({ length: 10 }, (_, seed) => seed))(
-  'a broker neither loses records nor reports a loss after kills that power failures follow (seed %i)',
+it.each(seeds)(
+  'a broker neither loses records nor reports a loss after kills that power failures follow (TEST_SEED=%i)',
   async (seed) => {
     const sequence = new KillSequence(seed);
     for (let count = 0; count < 30; count++) await sequence.runProcess();

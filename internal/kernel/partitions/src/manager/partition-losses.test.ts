@@ -16,6 +16,7 @@ import {
   type MemoryDisk,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { testSettings } from '../../test/settings.ts';
 import { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { LostReplica } from '../failures/replica-loss.ts';
 import { PartitionManager } from './partition-manager.ts';
@@ -47,19 +48,11 @@ async function open(disk: MemoryDisk, machine: MetadataStateMachine) {
   const lost: LostReplica[] = [];
   const followed = new Set<FollowedPartition>();
   const memory = await HighWatermarks.open('/data/high-watermarks', true, { disk, clock, logger });
-  const settingsOf = (): PartitionSettings => ({
-    log: { segmentBytes: 100 },
-    maxMessageBytes: 1024 * 1024,
-    timestampType: 'CreateTime',
-    timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-    timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
-    minInsyncReplicas: 1,
-    compacted: machine.state.topics.get('orders')?.configs.get('cleanup.policy') === 'compact',
-    deleted: true,
-    retentionMs: undefined,
-    retentionBytes: undefined,
-    producerExpirationMs: 86_400_000,
-  });
+  const settingsOf = (): PartitionSettings =>
+    testSettings({
+      log: { segmentBytes: 100 },
+      compacted: machine.state.topics.get('orders')?.configs.get('cleanup.policy') === 'compact',
+    });
   const partitions = new PartitionManager(
     { nodeId: 1, folder: '/data/topics', lagTimeMaxMs: 30_000, settingsOf },
     {

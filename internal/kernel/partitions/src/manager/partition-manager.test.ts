@@ -1,29 +1,17 @@
 import { createCompression, encodeRecordBatch } from '@streambus/kafka';
 import { createLogResources } from '@streambus/log';
 import { createMetadataStateMachine, type MetadataStateMachine } from '@streambus/metadata';
-import type { PartitionSettings } from '@streambus/replication';
 import { DiskError, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, type ManualClock, type MemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it, vi } from 'vitest';
+import { testSettings } from '../../test/settings.ts';
 import { flushAndClose } from './flush-and-close.ts';
 import { PartitionManager } from './partition-manager.ts';
 
 const folder = '/data/topics';
 const incarnation = 'first';
 
-const settings: PartitionSettings = {
-  log: {},
-  maxMessageBytes: 1024 * 1024,
-  timestampType: 'CreateTime',
-  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
-  timestampAfterMaxMs: Number.MAX_SAFE_INTEGER,
-  minInsyncReplicas: 1,
-  compacted: false,
-  deleted: true,
-  retentionMs: undefined,
-  retentionBytes: undefined,
-  producerExpirationMs: 86_400_000,
-};
+const settings = testSettings();
 
 interface Bench {
   readonly disk: MemoryDisk;

@@ -5,6 +5,8 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { PartitionHealth, type PartitionHealthCounts } from './partition-health.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+
 /** The same, by looking at every partition. */
 function lookedAt(state: MetadataState): PartitionHealthCounts {
   const all = [...state.topics.values()].flatMap((topic) =>
@@ -27,14 +29,14 @@ function lookedAt(state: MetadataState): PartitionHealthCounts {
 describe('the health of all partitions', () => {
   it('counted incrementally equals a count of all partitions', () => {
     const seen = new Set<string>();
-    for (let seed = 0; seed < 5; seed += 1) {
+    for (let seed = firstSeed; seed < firstSeed + 5; seed += 1) {
       const random = createSeededRandom(seed);
       const machine = createMetadataStateMachine();
       const health = new PartitionHealth();
       machine.onDelta((delta, state) => void [...health.follow(delta, state)]);
       for (let step = 0; step < 300; step += 1) {
         machine.apply(randomCommand(random, machine.state));
-        assert.deepEqual(health.counts, lookedAt(machine.state), `seed ${seed}, step ${step}`);
+        assert.deepEqual(health.counts, lookedAt(machine.state), `TEST_SEED=${seed}, step ${step}`);
         for (const [problem, count] of Object.entries(health.counts)) if (count > 0) seen.add(problem);
       }
     }

@@ -5,6 +5,9 @@ import { ClientError } from '../../errors/client-error.ts';
 import type { Batch } from './batch.ts';
 import { type BatchResult, type ProduceAction, ProducerCore } from './producer-core.ts';
 
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: 20 }, (_, index) => firstSeed + index);
+
 const limits = { maxBatchBytes: 500, maxBufferedBytes: 1_000_000, timeoutMs: 5000 };
 const lost = new ClientError('CLIENT_UNREACHABLE', 'lost', { outcome: 'unknown', retriable: true });
 const codes = [
@@ -12,8 +15,9 @@ const codes = [
   ...[errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER, errorCodes.INVALID_PRODUCER_EPOCH, errorCodes.INVALID_RECORD],
 ];
 
-it('settles each record once and in order, and frees its memory, whatever brokers answer', () => {
-  for (let seed = 1; seed <= 20; seed++) {
+it.each(seeds)(
+  'settles each record once and in order, and frees its memory, whatever brokers answer (TEST_SEED=%i)',
+  (seed) => {
     const random = createSeededRandom(seed);
     const leaders = { leaderOf: () => ({ id: random.below(3), epoch: random.below(5) }) };
     const core = new ProducerCore<number>(limits, leaders, random);
@@ -47,10 +51,10 @@ it('settles each record once and in order, and frees its memory, whatever broker
       return draw === 0 ? { lost } : { kafkaCode: codes[random.below(codes.length)] ?? 0, message: null };
     }
     const expected = Array.from({ length: next }, (_, at) => at);
-    expect(settled, `seed ${seed}`).toEqual([expected.filter((n) => n % 2 === 0), expected.filter((n) => n % 2 === 1)]);
+    expect(settled).toEqual([expected.filter((n) => n % 2 === 0), expected.filter((n) => n % 2 === 1)]);
     expect(core.bufferedBytes).toBe(0);
-  }
-});
+  },
+);
 
 it('spreads large batches over the request slots of a broker, and puts the rest into the last one', () => {
   const large = { maxBatchBytes: 1_000_000, maxBufferedBytes: 100_000_000, timeoutMs: 5000 };

@@ -1,29 +1,22 @@
 import { dispatchToPeerHandlers, type PeerHandler } from '@streambus/broker-api';
 import { createCompression, decodeRecords, encodeRecordBatch } from '@streambus/kafka';
-import { openPartition, type PartitionSettings, soleReplica } from '@streambus/replication';
+import { openPartition, soleReplica } from '@streambus/replication';
 import { silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { testSettings } from '../../../test/settings.ts';
 import type { BrokerServices } from '../../services/services.ts';
 import { appendBatch, produceForBroker } from './append-batch.ts';
 
 const topic = 'dlq.jobs';
 const signal = new AbortController().signal;
 
-const settings: PartitionSettings = {
+const settings = testSettings({
   log: { segmentBytes: 1_000_000, indexIntervalBytes: 4096 },
   maxMessageBytes: 1000,
-  minInsyncReplicas: 1,
-  compacted: false,
-  deleted: true,
-  timestampType: 'CreateTime',
-  timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
   timestampAfterMaxMs: 3_600_000,
-  retentionMs: undefined,
-  retentionBytes: undefined,
-  producerExpirationMs: 86_400_000,
-};
+});
 
 it('writes to a dead-letter queue that another broker leads, and learns of its refusals', async () => {
   const disk = createMemoryDisk({ directories: ['/data'] });

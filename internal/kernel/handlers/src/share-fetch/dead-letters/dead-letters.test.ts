@@ -9,6 +9,7 @@ import {
   createSeededRandom,
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { testSettings } from '../../../test/settings.ts';
 import type { BrokerServices } from '../../services/services.ts';
 import { DeadLetters } from './dead-letters.ts';
 
@@ -76,20 +77,13 @@ class Fixture {
         partition: 0,
         brokerId: 1,
         folder: `/data/${topic}`,
-        settings: {
+        settings: testSettings({
           log: { segmentBytes: 10_000_000, indexIntervalBytes: 4096 },
           maxMessageBytes: 1_000_000,
-          minInsyncReplicas: 1,
-          compacted: false,
-          deleted: true,
-          timestampType: 'CreateTime',
           timestampBeforeMaxMs: 1000,
           timestampAfterMaxMs: 1000,
-          retentionMs: undefined,
-          retentionBytes: undefined,
-          producerExpirationMs: 86_400_000,
           ...settings,
-        },
+        }),
       },
       { disk: this.#disk, clock: this.clock, logger: silentLogger, compression: createCompression() },
     );

@@ -1,0 +1,2 @@
+process.env['OFFSETS_LOG_SEEDS'] ??= '10';
+await import('./offsets-log.test.ts');

@@ -1,0 +1,2 @@
+process.env['PARTITION_CRASH_SEEDS'] ??= '40';
+await import('./partition-crashes.test.ts');

@@ -1,0 +1,2 @@
+process.env['SEEK_SEEDS'] ??= '20';
+await import('./transactional-seeks.test.ts');

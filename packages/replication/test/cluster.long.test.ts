@@ -1,0 +1,2 @@
+process.env['REPLICA_SEEDS'] ??= '40';
+await import('./cluster.test.ts');
