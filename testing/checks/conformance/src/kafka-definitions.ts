@@ -1,18 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-
-/** A line of Kafka whose definitions are compared. */
-export type KafkaLine = '3.9' | '4.4';
-
-/** Where the protocol's published definitions lie: beside the repository, not in it. */
-const shared = join(import.meta.dirname, '../../../../../shared');
-const folders: Readonly<Record<KafkaLine, string>> = {
-  '3.9': join(shared, 'kafka-messages'),
-  '4.4': join(shared, 'kafka-messages-4.4'),
-};
-
-/** Whether the definitions are on this machine. */
-export const haveKafkaDefinitions: boolean = Object.values(folders).every((folder) => existsSync(folder));
+import { cached, runOrThrow } from '@streambus-testing/harness';
 
 /** A field, as published. */
 export interface PublishedField {
@@ -41,9 +30,31 @@ const laterNames: ReadonlyMap<string, string> = new Map([
   ['TxnOffsetCommitRequest.GenerationId', 'GenerationIdOrMemberEpoch'],
 ]);
 
-/** Reads one definition: JSON with comments, which may stand at a line's end but in no string. Undefined where the line lacks it. */
-export function findDefinition(line: KafkaLine, name: string): PublishedMessage | undefined {
-  const file = join(folders[line], `${name}.json`);
+/** The definitions of one release of Kafka, by name; undefined where it lacks the message. */
+export type Definitions = (name: string) => PublishedMessage | undefined;
+
+/** Maven needs a project, or it writes into the working directory. */
+const pom =
+  '<project><modelVersion>4.0.0</modelVersion><groupId>conformance</groupId><artifactId>definitions</artifactId><version>1</version></project>';
+
+/**
+ * The definitions belong to Apache Kafka, so they are not in this repository. They are in the jar of its Java client.
+ *
+ * @throws MissingError without Maven
+ */
+export async function fetchDefinitions(version: string): Promise<Definitions> {
+  const directory = await cached('kafka-definitions', [version], async (target) => {
+    await writeFile(join(target, 'pom.xml'), pom);
+    const artifact = `-Dartifact=org.apache.kafka:kafka-clients:${version}`;
+    const files = ['-Dmdep.unpack.includes=common/message/*.json', `-DoutputDirectory=${target}`];
+    await runOrThrow('mvn', '--batch-mode', '--quiet', '--file', target, 'dependency:unpack', artifact, ...files);
+  });
+  return (name) => readDefinition(join(directory, 'common/message'), name);
+}
+
+/** Reads one definition: JSON with comments, which may stand at a line's end but in no string. */
+function readDefinition(directory: string, name: string): PublishedMessage | undefined {
+  const file = join(directory, `${name}.json`);
   if (!existsSync(file)) return undefined;
   const text = readFileSync(file, 'utf8');
   const json = text.replace(/("(?:[^"\\]|\\.)*")|\/\/.*$/gm, (_, string: string | undefined) => string ?? '');

@@ -5,20 +5,25 @@ import {
   consumerProtocolSubscription,
   versionsOf,
 } from '@streambus/kafka';
-import { describe, expect, it } from 'vitest';
+import { skipMissing } from '@streambus-testing/harness';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { compareMessage } from '../src/compare-schema.ts';
-import { findDefinition, haveKafkaDefinitions, type KafkaLine } from '../src/kafka-definitions.ts';
+import { type Definitions, fetchDefinitions } from '../src/kafka-definitions.ts';
 
-// They belong to Apache Kafka and are not copied into this repository.
-const reason = haveKafkaDefinitions ? '' : ' (skipped: ../shared/kafka-messages is not there)';
-
-describe.skipIf(!haveKafkaDefinitions)(`Kafka's message definitions${reason}`, () => {
+describe("Kafka's message definitions", () => {
   const named = apiList.map((api): [string, Api] => [api.name, api]);
-  const lines: readonly KafkaLine[] = ['3.9', '4.4'];
+  let latest: Definitions;
+  let releases: readonly Definitions[];
+
+  beforeEach(async (context) => {
+    latest = await fetchDefinitions('4.4.0').catch((thrown: unknown) => skipMissing(context, thrown));
+    // Kafka 4 has dropped old versions of messages, which older clients still send.
+    releases = [await fetchDefinitions('3.9.2'), latest];
+  });
 
   it.each(named)('%s: key and versions', (name, api) => {
     for (const side of ['Request', 'Response']) {
-      const published = lines.flatMap((line) => findDefinition(line, name + side) ?? []);
+      const published = releases.flatMap((find) => find(name + side) ?? []);
       const versions = published.flatMap(({ validVersions }) => validVersions.split('-').map(Number));
       const { minVersion, maxVersion } = versionsOf(api);
       expect([minVersion, maxVersion]).toEqual([Math.min(...versions), Math.max(...versions)]);
@@ -31,9 +36,9 @@ describe.skipIf(!haveKafkaDefinitions)(`Kafka's message definitions${reason}`, (
       [`${name}Request`, api.request],
       [`${name}Response`, api.response],
     ] as const;
-    const differences = lines.flatMap((line) =>
+    const differences = releases.flatMap((find) =>
       sides.flatMap(([message, fields]) => {
-        const published = findDefinition(line, message);
+        const published = find(message);
         return published === undefined ? [] : compareMessage(message, fields, api.flexible, published);
       }),
     );
@@ -41,13 +46,13 @@ describe.skipIf(!haveKafkaDefinitions)(`Kafka's message definitions${reason}`, (
   });
 
   it.each([consumerProtocolSubscription, consumerProtocolAssignment])('$name: every field', (schema) => {
-    const published = findDefinition('4.4', schema.name);
+    const published = latest(schema.name);
     expect(published?.validVersions).toBe(schema.versions);
     expect(published && compareMessage(schema.name, schema.fields, schema.flexible, published)).toEqual([]);
   });
 
   it('a planted difference of each kind is found', () => {
-    const published = findDefinition('4.4', 'HeartbeatResponse') ?? expect.fail('no definition');
+    const published = latest('HeartbeatResponse') ?? expect.fail('no definition');
     const [throttle, error] = published.fields;
     const planted = {
       ...published,
