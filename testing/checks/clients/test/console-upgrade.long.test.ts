@@ -1,39 +1,32 @@
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { buildRelease, makeTemporaryFolder, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { hasSetting, openPreviousBuild, previousBuild } from './support/previous-build.ts';
 
-const reason = previousBuild === undefined ? ' (TEST_PREVIOUS_BUILD does not name a build of an earlier version)' : '';
-
-it.skipIf(previousBuild === undefined)(
-  `during an upgrade the console says which brokers do not answer it, and their logs stay short${reason}`,
-  async ({ skip }) => {
-    await using previous = await openPreviousBuild(previousBuild ?? '');
-    skip(await hasSetting(previous, 'admin.console'), 'that version already has a console');
-    await using folder = await makeTemporaryFolder();
-    const complaints = new Map<number, number>();
-    await using cluster = await startBrokerProcesses({
-      dataDir: folder.path,
-      readyTimeoutMs: 120_000,
-      binary: (id) => (id === 1 ? undefined : previous.binary),
-      onStderr: (id, text) =>
-        complaints.set(
-          id,
-          (complaints.get(id) ?? 0) + text.split(/cannot (?:answer|handle) a request of another broker/).length - 1,
-        ),
+it('during an upgrade the console says which brokers do not answer it, and their logs stay short', async (context) => {
+  // The last release without a console.
+  const previous = await buildRelease('4ebdeab2').catch((thrown: unknown) => skipMissing(context, thrown));
+  await using folder = await makeTemporaryFolder();
+  const complaints = new Map<number, number>();
+  await using cluster = await startBrokerProcesses({
+    dataDir: folder.path,
+    readyTimeoutMs: 120_000,
+    binary: (id) => (id === 1 ? undefined : previous),
+    onStderr: (id, text) =>
+      complaints.set(
+        id,
+        (complaints.get(id) ?? 0) + text.split(/cannot (?:answer|handle) a request of another broker/).length - 1,
+      ),
+  });
+  const get = async (path: string): Promise<Record<string, unknown>> =>
+    (await fetch(`${cluster.of(1).adminUrl}/api/v1${path}`)).json() as Promise<Record<string, unknown>>;
+  for (let time = 0; time < 20; time++) {
+    expect(await get('/groups')).toMatchObject({ groups: [], total: 0, next: null, unavailable: [2, 3] });
+    expect(await get('/topic-figures')).toEqual({ topics: [], total: 0, next: null });
+    expect(await get('/cluster')).toMatchObject({
+      brokers: [{ id: 1 }, { id: 2, disk: null }, { id: 3, disk: null }],
     });
-    const get = async (path: string): Promise<Record<string, unknown>> =>
-      (await fetch(`${cluster.of(1).adminUrl}/api/v1${path}`)).json() as Promise<Record<string, unknown>>;
-    for (let time = 0; time < 20; time++) {
-      expect(await get('/groups')).toMatchObject({ groups: [], total: 0, next: null, unavailable: [2, 3] });
-      expect(await get('/topic-figures')).toEqual({ topics: [], total: 0, next: null });
-      expect(await get('/cluster')).toMatchObject({
-        brokers: [{ id: 1 }, { id: 2, disk: null }, { id: 3, disk: null }],
-      });
-    }
-    expect(await get('/brokers/2/settings')).toMatchObject({
-      error: { message: expect.stringMatching(/^broker 2 .*earlier version/) },
-    });
-    expect([complaints.get(2) ?? 0, complaints.get(3) ?? 0].every((count) => count <= 3)).toBe(true);
-  },
-  300_000,
-);
+  }
+  expect(await get('/brokers/2/settings')).toMatchObject({
+    error: { message: expect.stringMatching(/^broker 2 .*earlier version/) },
+  });
+  expect([complaints.get(2) ?? 0, complaints.get(3) ?? 0].every((count) => count <= 3)).toBe(true);
+}, 300_000);
