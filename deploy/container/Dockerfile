@@ -10,6 +10,9 @@ RUN cd /package \
   && npm cache clean --force \
   && install --directory --owner node --group node --mode 0750 /var/lib/streambus
 
+# The home directory may be read-only, and no other user shares /tmp.
+ENV NODE_COMPILE_CACHE=/tmp/node-compile-cache
+
 USER node
 WORKDIR /var/lib/streambus
 VOLUME /var/lib/streambus

@@ -12,11 +12,7 @@ if (problem === undefined) {
 function start() {
   // Read when the first thread is needed. Syncs of many partitions wait for the disk together. Two threads stay free, so that a disk that hangs does not stop the log output.
   process.env.UV_THREADPOOL_SIZE = process.env.UV_THREADPOOL_SIZE || '34';
-  // For threads and libraries, which Node loads.
-  // Deno has no compile cache.
-  var modules = require('node:module');
-  if (modules.enableCompileCache) modules.enableCompileCache();
   var bundle = require('../dist/bundle/load-bundle.cjs');
   process.once('exit', bundle.saveCompiledCodeNow);
-  bundle.loadBundle('main.cjs', /^(start|dev)$/.test(process.argv[2]) ? 'broker' : 'command');
+  bundle.runBundle('main.cjs', /^(start|dev)$/.test(process.argv[2]) ? 'broker' : 'command');
 }

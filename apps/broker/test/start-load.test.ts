@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
@@ -21,7 +21,11 @@ const laterBuiltins = ['NativeModule internal/deps/undici/undici', 'NativeModule
 
 const storedIn = (folder: string): readonly string[] => {
   const own = readdirSync(folder).find((name) => name.startsWith('streambus-'));
-  return own === undefined ? [] : readdirSync(join(folder, own)).map((name) => join(folder, own, name));
+  return own === undefined
+    ? []
+    : readdirSync(join(folder, own))
+        .filter((name) => name.includes('.cjs-'))
+        .map((name) => join(folder, own, name));
 };
 
 /** Starts a broker, stops it, and returns the files with its compiled code. */
@@ -57,18 +61,25 @@ it('keeps the functions that the first three starts have compiled', async () => 
   expect(writtenAt(files)).toEqual(before);
 });
 
-it('compiles again what is damaged, or could be from another user', async () => {
+it('compiles again what is damaged', async () => {
   using folder = makeFolder();
   await startOnce(folder.path);
   await startOnce(folder.path);
-  const [first = '', second = '', ...others] = await startOnce(folder.path);
-  truncateSync(first, statSync(first).size - 1);
-  chmodSync(second, 0o666);
-  const before = writtenAt([first, second]);
+  const [damaged = '', ...others] = await startOnce(folder.path);
+  truncateSync(damaged, statSync(damaged).size - 1);
+  const before = writtenAt([damaged]);
   const beforeOthers = writtenAt(others);
   await startOnce(folder.path);
-  expect(writtenAt([first, second]).filter((time, index) => time === before[index])).toEqual([]);
+  expect(writtenAt([damaged])).not.toEqual(before);
   expect(writtenAt(others)).toEqual(beforeOthers);
+});
+
+it('caches in the home directory, and leaves the temporary directory alone', async () => {
+  using home = makeFolder();
+  using temporary = makeFolder();
+  const environment = { NODE_COMPILE_CACHE: '', XDG_CACHE_HOME: '', HOME: home.path, TMPDIR: temporary.path };
+  expect((await startOnce(join(home.path, '.cache'), environment)).length).toBeGreaterThan(10);
+  expect(readdirSync(temporary.path)).toEqual([]);
 });
 
 it('keeps nothing when Node may not either', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { constants, runInThisContext, Script } from 'node:vm';
 import { withInitialV8Flags } from '@streambus/runtime/node';
 import { CacheDirectory } from './cache-directory.ts';
+import { prepareCacheLocation } from './cache-location.ts';
 
 interface Compiled {
   readonly name: string;
@@ -47,11 +48,24 @@ export function canLoadBundle(): boolean {
  * @returns the exports of the file
  */
 export function loadBundle(name: string, program: string): unknown {
-  cacheDirectory ??= new CacheDirectory(program, process.env);
-  return load(name, cacheDirectory);
+  cacheDirectory ??= openCache(program);
+  return load(name);
 }
 
-function load(name: string, from: CacheDirectory): unknown {
+/** Like {@link loadBundle}, for a process of our own: it also enables Node's compile cache, for the libraries that Node loads. */
+export function runBundle(name: string, program: string): void {
+  cacheDirectory = openCache(program);
+  // Deno has no compile cache.
+  if (cacheDirectory !== undefined) process.getBuiltinModule('node:module').enableCompileCache?.(cacheDirectory.path);
+  load(name);
+}
+
+function openCache(program: string): CacheDirectory | undefined {
+  const path = prepareCacheLocation(process.env);
+  return path === undefined ? undefined : new CacheDirectory(path, program);
+}
+
+function load(name: string): unknown {
   const known = loaded.get(name);
   if (known !== undefined) return known.exports;
   const path = join(directory, name);
@@ -61,8 +75,8 @@ function load(name: string, from: CacheDirectory): unknown {
   const module = { exports: {}, id: path, filename: path };
   loaded.set(name, module);
   try {
-    const run = compile(name, path, from);
-    run.call(module.exports, module.exports, requireFor(from), module, path, directory);
+    const run = compile(name, path);
+    run.call(module.exports, module.exports, requireInBundle, module, path, directory);
   } catch (thrown) {
     loaded.delete(name);
     throw thrown;
@@ -78,9 +92,9 @@ type ModuleFunction = (
   dirname: string,
 ) => void;
 
-function compile(name: string, path: string, from: CacheDirectory): ModuleFunction {
+function compile(name: string, path: string): ModuleFunction {
   const { text, source } = readScript(path);
-  const stored = from.read(name, source);
+  const stored = cacheDirectory?.read(name, source);
   const script = withInitialV8Flags(
     () =>
       new Script(text, {
@@ -90,7 +104,8 @@ function compile(name: string, path: string, from: CacheDirectory): ModuleFuncti
       }),
   );
   const processes = stored === undefined || script.cachedDataRejected === true ? 0 : stored.processes;
-  if (processes < maxProcesses) unsaved.push({ name, source, script, processes: processes + 1 });
+  if (cacheDirectory !== undefined && processes < maxProcesses)
+    unsaved.push({ name, source, script, processes: processes + 1 });
   return script.runInThisContext();
 }
 
@@ -122,11 +137,10 @@ function readScript(path: string): { readonly text: string; readonly source: Buf
 }
 
 /** Like Node's `require`, for a file of the bundle. */
-function requireFor(from: CacheDirectory): NodeJS.Require {
-  const requireFile = (id: string): unknown =>
-    id.startsWith('./') && id.endsWith('.cjs') ? load(id.slice('./'.length), from) : nodeRequire(id);
-  return Object.assign(requireFile, nodeRequire);
-}
+const requireInBundle: NodeJS.Require = Object.assign(
+  (id: string): unknown => (id.startsWith('./') && id.endsWith('.cjs') ? load(id.slice('./'.length)) : nodeRequire(id)),
+  nodeRequire,
+);
 
 /** Caches the compiled code of the next file. @returns false if no file was left */
 function saveNext(): boolean {

@@ -1,7 +1,7 @@
+import { mkdtempSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { randomUuid } from '@streambus/runtime';
-import { createNodeDisk, nodeRandom } from '@streambus/runtime/node';
+import { createNodeDisk } from '@streambus/runtime/node';
 import { type Reaper, startReaper } from './reaper.ts';
 
 /** A directory that is removed on request, and at the latest when this process exits. */
@@ -16,9 +16,10 @@ export interface TemporaryDirectory {
 /** Creates an empty temporary directory that only this user can enter: it will hold records and password hashes. */
 export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const disk = createNodeDisk();
-  const path = `${tmpdir()}/streambus-${randomUuid(nodeRandom)}`;
+  await mkdir(tmpdir(), { mode: 0o700, recursive: true });
+  // The directory must exist first: every user can read its name in the arguments of the reaper.
+  const path = mkdtempSync(`${tmpdir()}/streambus-`);
   const reaper = startReaper(path);
-  await mkdir(path, { mode: 0o700, recursive: true });
   return {
     path,
     reaper,
