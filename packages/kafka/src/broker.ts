@@ -24,6 +24,7 @@ export { batchDeleteHorizon, stampAppendTime, stampMaxTimestamp } from './record
 export {
   checkRecords,
   inspectRecords,
+  maxRejectedRecords,
   type RecordChecks,
   type RecordLimits,
   type RecordSummary,

@@ -15,6 +15,7 @@ export { withdrawReplicasHandler } from './cluster/withdraw-replicas.ts';
 export { createControllerHandlers, createHandlers, type HandlerExtensions } from './create-handlers.ts';
 export { type ReadPosition, readPositions } from './groups/read-positions.ts';
 export type { ProduceHooks, Replacement } from './records/produce-hooks.ts';
+export { maxRecordErrors } from './records/request-budget.ts';
 export { clusterErrorName } from './responses/cluster-errors.ts';
 export { type DelegationTokens, TokenSecrets } from './services/delegation-tokens.ts';
 export { followLostBrokers } from './services/present-brokers.ts';

@@ -1,4 +1,5 @@
-import { createRecordCursor, headersOf, jobHeaders, queueSettings } from '@streambus/kafka';
+import { maxRecordErrors } from '@streambus/handlers';
+import { createRecordCursor, headersOf, jobHeaders, maxRejectedRecords, queueSettings } from '@streambus/kafka';
 import type { Partition, RecordError, RefusedBatch } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
@@ -30,7 +31,8 @@ export async function checkJobs(
   const turns = createTurns(clock, undefined, recordsPerClockRead);
   const recordErrors: RecordError[] = [];
   let hasIds = false;
-  for (let index = 0, cursor = createRecordCursor(section); cursor.next(); index++) {
+  const cursor = createRecordCursor(section);
+  for (let index = 0; recordErrors.length < maxRejectedRecords && cursor.next(); index++) {
     const sizeBytes = cursor.end - cursor.start;
     if (sizeBytes > maxJobBytes) {
       const message = `the job has ${sizeBytes} bytes without compression; the limit is ${maxJobBytes}, unless max.message.bytes is raised`;
@@ -67,8 +69,9 @@ export function hasRoom(table: JobTable, jobs: number, bytes: number, { maxJobs,
 }
 
 /**
- * Names the records that do not fit, so that the producer can send the others again. A duplicate needs no room, and a
- * replacement only the difference in size.
+ * Names the records that do not fit, so that the producer can send the others again. It names as many as a response
+ * can hold, because each further list costs a round trip. A duplicate needs no room, and a replacement only the
+ * difference in size.
  */
 export async function checkRoom(
   name: string,
@@ -81,7 +84,8 @@ export async function checkRoom(
   const added = { jobs: 0, bytes: 0 };
   const recordErrors: RecordError[] = [];
   let message: string | undefined;
-  for (let index = 0, cursor = createRecordCursor(section); cursor.next(); index++) {
+  const cursor = createRecordCursor(section);
+  for (let index = 0; recordErrors.length < maxRecordErrors && cursor.next(); index++) {
     if (turns.isOver()) await turns.next();
     const sizeBytes = cursor.end - cursor.start;
     if (sizeBytes > limits.maxBytes && limits.maxBytes > 0) return neverFits(name, index, sizeBytes, limits);

@@ -78,6 +78,12 @@ export class QueueService {
       // A producer that repeats a batch must learn that its jobs are stored.
       if (refusal !== undefined && !partition.isRepeated(batch)) return refusal;
     }
+    const duplicatesAt = (firstOffset: number): number[] => {
+      const duplicates: number[] = [];
+      for (let index = 0; index < batch.recordCount; index++)
+        if (log.state.isDuplicate(firstOffset + index)) duplicates.push(index);
+      return duplicates;
+    };
     return {
       kind: 'replaced',
       batch,
@@ -88,12 +94,7 @@ export class QueueService {
         if (checked.hasIds) await log.recallDuplicates(endOffset);
         return undefined;
       },
-      duplicatesAt(firstOffset) {
-        const duplicates: number[] = [];
-        for (let index = 0; checked.hasIds && index < batch.recordCount; index++)
-          if (log.state.isDuplicate(firstOffset + index)) duplicates.push(index);
-        return duplicates;
-      },
+      ...(checked.hasIds && { duplicatesAt }),
     };
   }
 

@@ -278,6 +278,22 @@ describe('a queue on a broker, used through the client', () => {
     expect((await listed(queue, 'waiting')).map(({ data }) => data)).toEqual([0, 1, 2, 3, 4]);
   });
 
+  it('reports each job correctly when more are refused than a response names', async () => {
+    const queue = cluster.queue(fresh('small'), { config: { 'streambus.queue.max.jobs': 2 } });
+    await queue.add(0, { id: 'first' });
+    const adding = [...Array.from({ length: 10_500 }, () => queue.add(1)), queue.add(2, { id: 'first' })];
+    const results = await Promise.all(
+      adding.map((job) =>
+        job.then(
+          ({ added }) => (added ? 'added' : 'duplicate'),
+          ({ kafkaError }) => kafkaError,
+        ),
+      ),
+    );
+    expect(results).toEqual(['added', ...Array(10_499).fill('POLICY_VIOLATION'), 'duplicate']);
+    expect(await queue.counts()).toEqual({ ...none, waiting: 2 });
+  });
+
   it('refuses jobs while it is full', async () => {
     const queue = cluster.queue(fresh('full'), { config: { 'streambus.queue.max.jobs': 2 } });
     for (const id of ['a', 'b']) await queue.add(id, { id });

@@ -6,6 +6,7 @@ import { type Clock, nextTurn } from '@streambus/runtime';
 import type { RequestContext } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
 import type { ProduceHooks, Replacement } from './produce-hooks.ts';
+import { RequestBudget } from './request-budget.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'store' | 'partitions'> & {
   readonly hooks: ProduceHooks;
@@ -38,6 +39,7 @@ export function inspectBatches(
   { topicData }: ProduceRequest,
   context: RequestContext,
 ): readonly Inspection[] | Promise<readonly Inspection[]> {
+  const budget = new RequestBudget();
   const first = topicData[0];
   const only = first?.partitionData[0];
   if (first !== undefined && only !== undefined && topicData.length === 1 && first.partitionData.length === 1) {
@@ -47,6 +49,7 @@ export function inspectBatches(
       services,
       { topic: first.name, isAllowed, index: only.index, records: only.records },
       context,
+      budget,
     );
     return found instanceof Promise ? Promise.all([found]) : [found];
   }
@@ -61,8 +64,8 @@ export function inspectBatches(
   let isWaiting = false;
   for (const part of parts) {
     // Synchronous where possible: nearly all requests have few batches, and a promise for each would cost more.
-    if (turn.isOver) return inspectInTurns(services, parts, context, inspections);
-    const inspection = inspect(services, part, context);
+    if (turn.isOver) return inspectInTurns(services, parts, context, budget, inspections);
+    const inspection = inspect(services, part, context, budget);
     isWaiting ||= inspection instanceof Promise;
     inspections.push(inspection);
     turn.add(part.records?.length ?? 0);
@@ -75,6 +78,7 @@ async function inspectInTurns(
   services: Services,
   parts: readonly Part[],
   context: RequestContext,
+  budget: RequestBudget,
   inspections: readonly (Inspection | Promise<Inspection>)[],
 ): Promise<readonly Inspection[]> {
   const { clock } = services;
@@ -85,13 +89,18 @@ async function inspectInTurns(
       await nextTurn(clock);
       turn = new InspectionTurn(clock);
     }
-    all.push(inspect(services, part, context));
+    all.push(inspect(services, part, context, budget));
     turn.add(part.records?.length ?? 0);
   }
   return Promise.all(all);
 }
 
-function inspect(services: Services, part: Part, context: RequestContext): Inspection | Promise<Inspection> {
+function inspect(
+  services: Services,
+  part: Part,
+  context: RequestContext,
+  budget: RequestBudget,
+): Inspection | Promise<Inspection> {
   const { topic, index, records } = part;
   if (!part.isAllowed) return failed(part, 'TOPIC_AUTHORIZATION_FAILED', null);
   if (!mayCarry(context.apiVersion, records)) {
@@ -102,11 +111,17 @@ function inspect(services: Services, part: Part, context: RequestContext): Inspe
   if (lookup.kind !== 'leading') return failed(part, lookupError(services, lookup, topic, index), null);
   if (records === null || records.length === 0) return failed(part, 'INVALID_RECORD', 'there are no records');
   const { partition } = lookup;
-  const ready = (batch: InspectedBatch): Inspection => ({ topic, index, kind: 'ready', partition, batch });
+  const ready = (batch: InspectedBatch): Inspection => ({
+    topic,
+    index,
+    kind: 'ready',
+    partition,
+    batch: budget.limitErrors(batch),
+  });
   const batch = partition.inspect(records);
   const configs = services.store.state.topics.get(topic)?.configs;
   if (configs !== undefined && services.hooks.appliesTo(configs))
-    return intercept(services, ready, batch, partition, context);
+    return intercept(services, ready, batch, partition, context, budget);
   return batch instanceof Promise ? batch.then(ready) : ready(batch);
 }
 
@@ -120,12 +135,17 @@ async function intercept(
   inspected: InspectedBatch | Promise<InspectedBatch>,
   partition: Partition,
   { principal, remoteAddress, clientId }: RequestContext,
+  budget: RequestBudget,
 ): Promise<Inspection> {
   const client = `${principal.name} ${remoteAddress.host} ${clientId}`;
   const batch = await inspected;
-  const result = batch.kind === 'checked' ? await hooks.intercept(partition, batch, client) : undefined;
-  if (result?.kind !== 'replaced') return ready(result ?? batch);
-  return { ...ready(result.batch), replacement: result } as Inspection;
+  if (batch.kind !== 'checked') return ready(batch);
+  return budget.schedule(async () => {
+    const result = await hooks.intercept(partition, batch, client);
+    if (result?.kind !== 'replaced') return ready(result ?? batch);
+    const refusal = budget.reserveDuplicates(result);
+    return refusal === undefined ? ({ ...ready(result.batch), replacement: result } as Inspection) : ready(refusal);
+  });
 }
 
 /** Whether a version of Produce may carry the batch's compression type: consumers of old versions cannot read zstd (KIP-110). */

@@ -1,4 +1,4 @@
-import { createRecordCursor, headersOf, type RecordCursor } from '@streambus/kafka';
+import { createRecordCursor, headersOf, maxRejectedRecords, type RecordCursor } from '@streambus/kafka';
 import type { RecordError } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import { deduplicateHeader, deduplicationOf } from './deduplication.ts';
@@ -13,12 +13,6 @@ const recordsPerClockRead = 256;
 
 /** The bytes that delivery can add to a record: its own batch header, and the header with its due time. */
 const deliveryBytes = 128;
-
-/** A record that is due later, by its position in the batch. */
-export interface DelayedRecord {
-  readonly index: number;
-  readonly dueMs: number;
-}
 
 /** The limits of a topic for delayed records. */
 export interface DelayRules {
@@ -50,14 +44,16 @@ export const noRules: Omit<DelayRules, 'clock'> = {
  *
  * @param section - the records of the batch without compression
  * @param receivedMs - the start of relative delays
+ * @param onDelayed - receives the position in the batch and the due time of each such record
+ * @returns the first records for which the batch must be refused
  * @throws KafkaError
  */
 export async function findDelayed(
   section: Uint8Array,
   receivedMs: number,
   rules: DelayRules,
-): Promise<{ readonly delayed: readonly DelayedRecord[]; readonly recordErrors: readonly DelayProblem[] }> {
-  const delayed: DelayedRecord[] = [];
+  onDelayed: (index: number, dueMs: number) => void,
+): Promise<readonly DelayProblem[]> {
   const recordErrors: DelayProblem[] = [];
   const turns = createTurns(rules.clock, maxTurnMs, recordsPerClockRead);
   const cursor = createRecordCursor(section);
@@ -65,10 +61,11 @@ export async function findDelayed(
     if (turns.isOver()) await turns.next();
     const found = cursor.headerCount === 0 ? undefined : dueTimeIn(section, cursor, receivedMs, rules);
     if (found === undefined) continue;
-    if ('problem' in found) recordErrors.push({ index, message: found.problem, isTooLarge: found.isTooLarge === true });
-    else delayed.push({ index, dueMs: found.dueMs });
+    if ('dueMs' in found) onDelayed(index, found.dueMs);
+    else if (recordErrors.length < maxRejectedRecords)
+      recordErrors.push({ index, message: found.problem, isTooLarge: found.isTooLarge === true });
   }
-  return { delayed, recordErrors };
+  return recordErrors;
 }
 
 function dueTimeIn(

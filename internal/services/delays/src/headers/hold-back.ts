@@ -3,7 +3,7 @@ import type { AppendOptions, CheckedBatch, RecordError } from '@streambus/replic
 import { assert } from '@streambus/runtime';
 import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../records/held-back.ts';
 import { headerPrefix } from './due-time.ts';
-import { type DelayedRecord, type DelayRules, findDelayed } from './find-delayed.ts';
+import { type DelayRules, findDelayed } from './find-delayed.ts';
 
 /** The batches to append instead of a batch with delayed records. */
 export interface HeldBatches {
@@ -45,15 +45,21 @@ export async function holdBack(batch: CheckedBatch, options: HoldBackOptions): P
   const section = await processor.decompress(batch.bytes);
   if (Buffer.from(section.buffer, section.byteOffset, section.length).indexOf(prefix) < 0) return undefined;
   const nowMs = clock.wallTimeMs();
-  const { delayed, recordErrors } = await findDelayed(section, nowMs, options);
+  // One byte for each record, because a batch can have millions.
+  const isDelayed = new Uint8Array(batch.recordCount);
+  let othersCount = batch.recordCount;
+  const recordErrors = await findDelayed(section, nowMs, options, (index) => {
+    isDelayed[index] = 1;
+    othersCount--;
+  });
   const [first] = recordErrors;
   if (first !== undefined) {
     const code = first.isTooLarge ? 'MESSAGE_TOO_LARGE' : 'INVALID_RECORD';
     return { kind: 'refused', code, message: first.message, recordErrors };
   }
-  if (delayed.length === 0) return undefined;
-  const content = { topicId, othersCount: batch.recordCount - delayed.length, receivedMs: nowMs, batch: batch.bytes };
-  if (content.othersCount > 0) return separate(batch, section, delayed, content, processor);
+  if (othersCount === batch.recordCount) return undefined;
+  const content = { topicId, othersCount, receivedMs: nowMs, batch: batch.bytes };
+  if (othersCount > 0) return separate(batch, section, isDelayed, content, processor);
   const bytes = encodeHeldBack(content, { count: batch.recordCount, producer: batch });
   return { kind: 'held', batch: { ...batch, bytes, maxTimestampMs: nowMs }, around: {} };
 }
@@ -62,12 +68,11 @@ export async function holdBack(batch: CheckedBatch, options: HoldBackOptions): P
 async function separate(
   batch: CheckedBatch,
   section: Uint8Array,
-  delayed: readonly DelayedRecord[],
+  isDelayed: Uint8Array,
   content: HeldBackRecords,
   processor: RecordProcessor,
 ): Promise<HeldBack> {
-  const later = new Set(delayed.map(({ index }) => index));
-  const steps = retainRecordsInSteps(batch.bytes, section, ({ offsetDelta }) => !later.has(offsetDelta));
+  const steps = retainRecordsInSteps(batch.bytes, section, ({ offsetDelta }) => isDelayed[offsetDelta] !== 1);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   const { value } = step;
@@ -82,7 +87,7 @@ async function separate(
     around: {
       before: control(encodeHeldBack(content, { count: 1 })),
       // Some clients resume after the last record that they have seen, and would refetch the end of this batch forever.
-      ...(later.has(batch.recordCount - 1) && { after: control(encodePlaceholder(receivedMs)) }),
+      ...(isDelayed.at(-1) === 1 && { after: control(encodePlaceholder(receivedMs)) }),
     },
   };
 }

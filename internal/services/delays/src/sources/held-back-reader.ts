@@ -124,8 +124,8 @@ export async function recordsOf(
   { processor, clock }: Pick<ReaderDependencies, 'clock' | 'processor'>,
 ): Promise<readonly WaitingRecord[]> {
   const section = Buffer.from(await processor.decompress(batch));
-  const { delayed } = await findDelayed(section, receivedMs, { ...noRules, clock });
-  const dueTimes = new Map(delayed.map(({ index, dueMs }) => [index, dueMs]));
+  const dueTimes = new Map<number, number>();
+  await findDelayed(section, receivedMs, { ...noRules, clock }, (index, dueMs) => dueTimes.set(index, dueMs));
   const found: WaitingRecord[] = [];
   const cursor = createRecordCursor(section);
   const turns = createTurns(clock);
