@@ -194,9 +194,12 @@ export class GroupConsumer implements Subscriber, Closable {
     return this.#member?.contactError;
   }
 
-  /** The offset of the next record by partition, for a consumer of one topic. Undefined before the first assignment. */
+  /**
+   * The offset of the next record by partition, for a consumer of one topic. Undefined before the first assignment, and
+   * while the reader is interrupted, when it may hold a batch that its partition no longer knows.
+   */
   get positions(): ReadonlyMap<number, number | undefined> | undefined {
-    if (!this.#hasAssignment) return undefined;
+    if (!this.#hasAssignment || this.isInterrupted) return undefined;
     return new Map(Array.from(this.partitions, ({ partition, nextOffset }) => [partition, nextOffset]));
   }
 
