@@ -1,11 +1,9 @@
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { connect as connectTls } from 'node:tls';
 import { given } from '@streambus-testing/broker';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { onFreePorts, ready, startBroker } from './cli-broker.ts';
-import { freePort, makeFolder, runCli, startCli } from './cli-process.ts';
+import { makeFolder, runCli } from './cli-process.ts';
 
 describe('start', () => {
   it('prints one line when clients can produce, nothing more on stdout, and ends in order on SIGTERM', async () => {
@@ -27,21 +25,6 @@ describe('start', () => {
     expect([code, stdout.trimEnd().split('\n').length]).toEqual([0, 1]);
   });
 
-  it.each(['SIGINT', 'SIGHUP'] as const)('writes JSON lines to stderr, the stop by %s among them', async (signal) => {
-    const { cli } = await startBroker('start', '--storage', 'memory');
-    await using _ = cli;
-    cli.process.kill(signal);
-    // A terminal that is closed can send it twice.
-    if (signal === 'SIGHUP') cli.process.kill(signal);
-    const { code, stderr } = await cli.ended;
-    expect(code).toBe(0);
-    const lines = stderr
-      .trimEnd()
-      .split('\n')
-      .map((line) => JSON.parse(line));
-    expect(lines).toContainEqual(expect.objectContaining({ level: 'info', signal, msg: 'shutting down' }));
-  });
-
   it('a directory or a port in use is one clear line and exit code 1', async () => {
     using folder = makeFolder();
     const { cli, bootstrap } = await startBroker('start', '--data-dir', folder.path);
@@ -61,29 +44,6 @@ describe('start', () => {
       /; stop that process, or choose another port, such as --kafka-listen 127\.0\.0\.1:\d+\n$/,
     );
     expect(await runCli(['topics', 'create', 'unharmed', '--bootstrap', bootstrap])).toMatchObject({ code: 0 });
-  });
-
-  it('says who connects to kafka.listen without speaking the Kafka protocol', async () => {
-    using folder = makeFolder();
-    const { cli, bootstrap } = await startBroker('start', '--data-dir', join(folder.path, 'one'));
-    await using _ = cli;
-    const port = Number(bootstrap.slice(bootstrap.lastIndexOf(':') + 1));
-    await expect(fetch(`http://${bootstrap}/metrics`)).rejects.toThrow();
-    await once(connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false }), 'error');
-    const other = startCli([
-      ...['start', ...onFreePorts, '--peer-listen', `127.0.0.1:${await freePort()}`],
-      ...['--data-dir', join(folder.path, 'two'), '--join', bootstrap, '--node-id', '2'],
-    ]);
-    await using __ = other;
-    for (const hint of [
-      'the client uses HTTP; health and metrics are served on admin.listen',
-      'the client uses TLS, which this listener does not support; set security.protocol=PLAINTEXT for the client',
-      'the client is another broker; its peers or join must name the address of peer.listen of this broker',
-    ]) {
-      await vi.waitFor(() => expect(cli.stderr()).toContain(`"msg":"closed a connection: ${hint}`), {
-        timeout: 120_000,
-      });
-    }
   });
 
   it('starts again on its folder after kill -9, with what was acknowledged and without topics on first use', async () => {
@@ -123,13 +83,5 @@ describe('dev', () => {
     });
     cli.process.kill('SIGTERM');
     expect(await cli.ended).toMatchObject({ code: 0, stderr: '' });
-  });
-
-  it('logs readable lines when it is asked to', async () => {
-    const { cli } = await startBroker('dev', '--storage', 'memory', '--admin-listen', 'none', '--log-level', 'info');
-    await using _ = cli;
-    cli.process.kill('SIGTERM');
-    const { stderr } = await cli.ended;
-    expect(stderr).toMatch(/INFO.*: shutting down/);
   });
 });

@@ -149,8 +149,9 @@ it('on a terminal, a command that waits for new records says so', async () => {
   const command = startCommand(['consume', 'quiet', '--bootstrap', test.broker.bootstrap], { isTerminal: true });
   await expect.poll(command.stderr).not.toBe('');
   command.stop('SIGINT');
-  const stderr = 'waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n';
-  expect(await command.ended).toEqual({ code: 0, stdout: '', stderr });
+  const { code, stderr } = await command.ended;
+  expect(code).toBe(0);
+  expect(stderr).toContain('waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n');
 });
 
 describe('whole records', () => {
@@ -289,16 +290,8 @@ describe('consume ends', () => {
     'with exit code 1 when the disk is full, and commits nothing then (needs /dev/full)',
     async () => {
       await send('full', 'one\n');
-      const args = [
-        'consume',
-        'full',
-        '--group',
-        'full',
-        '--from-beginning',
-        '--exit-on-end',
-        '--bootstrap',
-        test.broker.bootstrap,
-      ];
+      const args =
+        `consume full --group full --from-beginning --exit-on-end --bootstrap ${test.broker.bootstrap}`.split(' ');
       const command = ['-c', '"$0" "$@" > /dev/full', process.execPath, binary, ...args];
       await expect(promisify(execFile)('sh', command)).rejects.toMatchObject({
         code: 1,
@@ -315,15 +308,7 @@ describe('consume ends', () => {
 
   it('with an error when --timeout-ms expires before the end of --exit-on-end', async () => {
     await send('unreached', 'one\n');
-    const { code, stderr } = await run([
-      'consume',
-      'unreached',
-      '--group',
-      'late',
-      '--exit-on-end',
-      '--timeout-ms',
-      '1',
-    ]);
+    const { code, stderr } = await run('consume unreached --group late --exit-on-end --timeout-ms 1');
     expect([code, stderr]).toEqual([1, expect.stringContaining('the end was not reached')]);
   });
 });

@@ -1,7 +1,8 @@
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { expect, it, vi } from 'vitest';
 import { makeFolder } from './cli-process.ts';
 import { patience } from './patience.ts';
@@ -37,4 +38,15 @@ it.each<[string, (pid: number) => unknown]>([
   const folders = (): readonly string[] => readdirSync(temporary.path).filter((name) => name.startsWith('streambus-'));
   end(child.pid ?? 0);
   await vi.waitFor(() => expect([pids.filter(isRunning), folders()]).toEqual([[], []]), patience);
+});
+
+it('a closed broker leaves no socket, timer or file, so that the process ends', async () => {
+  using folder = makeFolder();
+  const probe = fileURLToPath(new URL('life-probe.ts', import.meta.url));
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    '--conditions=@streambus/source',
+    probe,
+    folder.path,
+  ]);
+  expect(JSON.parse(stdout)).toEqual({ resources: [], files: [] });
 });

@@ -1,9 +1,6 @@
-import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { apis } from '@streambus/kafka';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import {
@@ -21,20 +18,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 const root = mkdtempSync(join(tmpdir(), 'streambus-life-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-/** Runs the probe in a process of its own, which has to end by itself; resolves with what it says. */
-async function probe(...args: string[]): Promise<Record<string, unknown>> {
-  const script = fileURLToPath(new URL('life-probe.ts', import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, ['--conditions=@streambus/source', script, ...args], {
-    timeout: 300_000,
-  });
-  return JSON.parse(stdout) as Record<string, unknown>;
-}
-
 describe('closing', () => {
-  it('leaves no socket, timer or file, so that the process ends', async () => {
-    expect(await probe(join(root, 'left'))).toEqual({ resources: [], files: [] });
-  });
-
   it('answers what was begun', async () => {
     const broker = await startBroker({ storage: 'temp' });
     const folder = broker.dataDir ?? '';

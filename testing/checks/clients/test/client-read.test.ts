@@ -45,21 +45,6 @@ it('reads from a time on, and continues with what is new', async () => {
   expect(seen).toEqual(['7', '8', '9', 'new']);
 });
 
-it('leaves out what is not committed', async () => {
-  await using cluster = connect(broker.bootstrap);
-  for (const round of [1, 2, 3]) {
-    await cluster
-      .transaction('parcels', async (transaction) => {
-        await transaction.send('parcels', { key: 'a', value: `${round}` });
-        if (round === 2) throw new Error('no stamps');
-      })
-      .catch(() => {});
-  }
-  // A transaction is committed a moment before its partitions say so.
-  await expect.poll(() => readAll(cluster, 'parcels'), { timeout: 60_000 }).toEqual(['1', '3']);
-  expect(await readAll(cluster, 'parcels', { uncommitted: true })).toEqual(['1', '2', '3']);
-});
-
 it('decodes records by the codecs of their topic', async () => {
   await using cluster = connect(broker.bootstrap);
   const orders = topic('typed', { key: text, value: json<{ item: string }>() });

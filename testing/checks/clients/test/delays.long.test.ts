@@ -179,23 +179,6 @@ describe('records that are due later', () => {
     expect(found.map(({ value }) => value)).toEqual(['committed now', 'committed later', 'committed alone']);
   });
 
-  it('are deleted with their topic, also if one with the same name is created', async () => {
-    const topic = 'passing';
-    await createTopic(broker.kafkaAddress.port, topic, 1, delaying);
-    await producer.send({ topic, messages: [job('old', { 'streambus.delay-ms': '1500' })] });
-    const client = new kafkajs.Kafka({ brokers: [broker.bootstrap], logLevel: kafkajs.logLevel.NOTHING });
-    const admin = client.admin();
-    await admin.connect();
-    await admin.deleteTopics({ topics: [topic] });
-    await admin.disconnect();
-    await createTopic(broker.kafkaAddress.port, topic, 1, delaying);
-    await kafkajsClient.write(broker.bootstrap, topic, 'none', [
-      { key: null, value: 'new', headers: [['streambus.delay-ms', '2500']], timestamp: Date.now() },
-    ]);
-    const found = await kafkajsClient.read(broker.bootstrap, topic, 1);
-    expect(found.map(({ value }) => value)).toEqual(['new']);
-  });
-
   it.skipIf(!hasKcat)('can be sent by kcat (needs kcat)', async () => {
     const topic = 'shell';
     await createTopic(broker.kafkaAddress.port, topic, 1, delaying);

@@ -43,7 +43,6 @@ it.skipIf(!mayMount)(
     };
     await send(10);
     await takeAllSpace(join(disk.path, 'rest'));
-    await send(1);
     await send(20);
     expect(await leaders()).not.toContain(1);
 

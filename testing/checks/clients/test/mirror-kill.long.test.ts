@@ -32,18 +32,10 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
     while (source.isRunning) await sendAll();
   })().catch(() => {});
 
-  const created = await streambusOutput(
-    target.bootstrap,
-    'mirror',
-    'create',
-    'old',
-    '--from',
-    source.bootstrap,
-    '--topics',
-    '*',
-  );
+  const mirror = (...args: readonly string[]) => streambusOutput(target.bootstrap, 'mirror', ...args);
+  const created = await mirror('create', 'old', '--from', source.bootstrap, '--topics', '*');
   expect(created).toContain('created mirror old');
-  const status = () => streambusOutput(target.bootstrap, 'mirror', 'status');
+  const status = () => mirror('status');
   await expect.poll(status, patience).toMatch(/others +994 +complete/);
   for (const id of target.ids) {
     await target.of(id).kill();
@@ -55,7 +47,7 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
   await source.kill();
   await producing;
   const startedMs = Date.now();
-  const stopped = await streambusOutput(target.bootstrap, 'mirror', 'stop', 'old', '--accept-loss');
+  const stopped = await mirror('stop', 'old', '--accept-loss');
   console.info(`stopped 1000 partitions in ${Date.now() - startedMs} ms`);
   expect(stopped).toContain('stopped 1000 of 1000 partitions of mirror old\nnot copied to the end');
   expect(await status()).toBe('there are no mirrors\n');
