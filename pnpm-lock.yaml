@@ -225,6 +225,10 @@ importers:
       fastify:
         specifier: ^5.12.8
         version: 5.12.8
+    devDependencies:
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../testing/libraries/processes
 
   internal/kernel/admin-listener:
     dependencies:
@@ -1191,6 +1195,9 @@ importers:
       '@streambus-testing/namespaces':
         specifier: workspace:*
         version: link:../../testing/libraries/namespaces
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../testing/libraries/processes
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../runtime
@@ -1267,6 +1274,12 @@ importers:
       '@streambus-testing/certificates':
         specifier: workspace:*
         version: link:../../testing/libraries/certificates
+      '@streambus-testing/namespaces':
+        specifier: workspace:*
+        version: link:../../testing/libraries/namespaces
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../testing/libraries/processes
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../runtime
@@ -1676,6 +1689,9 @@ importers:
 
   testing/libraries/harness:
     dependencies:
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../processes
       '@streambus/kafka':
         specifier: workspace:^
         version: link:../../../packages/kafka
@@ -1689,6 +1705,8 @@ importers:
   testing/libraries/histories: {}
 
   testing/libraries/namespaces: {}
+
+  testing/libraries/processes: {}
 
 packages:
 

@@ -1,4 +1,4 @@
-import { runProgram } from './program.ts';
+import { runProgram } from '@streambus-testing/processes';
 
 /** Something that a test needs is not on this machine, and cannot be fetched. */
 export class MissingError extends Error {

@@ -1,5 +1,20 @@
 /** Real processes for tests and benchmarks. */
 export { freePort } from '@streambus/runtime/node';
+export {
+  type Api,
+  answerCalls,
+  hasProgram,
+  type LineProcess,
+  makeTemporaryFolder,
+  type ProgramOptions,
+  type ProgramResult,
+  type Remote,
+  type RemoteOptions,
+  runProgram,
+  startLineProcess,
+  startRemote,
+  type TemporaryFolder,
+} from '@streambus-testing/processes';
 export { type BrokerProcess, type BrokerProcessOptions, startBrokerProcess } from './broker-process.ts';
 export {
   type BrokerProcesses,
@@ -11,12 +26,9 @@ export { cached } from './cache.ts';
 export { fetchBy, MissingError, runOrThrow, skipMissing } from './fetch.ts';
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { ignoreKafkajsTimerWarning } from './kafkajs-warning.ts';
-export { type LineProcess, startLineProcess } from './line-process.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
 export { hasPostgres, type PostgresServer, startPostgres } from './postgres.ts';
-export { hasProgram, type ProgramOptions, type ProgramResult, runProgram } from './program.ts';
 export { buildRelease, lastRelease, type Release, releases } from './releases.ts';
-export { type Api, answerCalls, type Remote, type RemoteOptions, startRemote } from './remote-process.ts';
 export {
   type BrokerReady,
   ownBinary,
@@ -25,4 +37,3 @@ export {
   spawnBroker,
 } from './spawn-broker.ts';
 export { runStreambus, streambusOutput } from './streambus-command.ts';
-export { makeTemporaryFolder, type TemporaryFolder } from './temporary-folder.ts';

@@ -5,7 +5,7 @@ import { chown, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { freePort } from '@streambus/runtime/node';
-import { makeTemporaryFolder } from './temporary-folder.ts';
+import { makeTemporaryFolder } from '@streambus-testing/processes';
 
 /** A PostgreSQL server on a loopback port. Disposing of it stops it and removes its data. */
 export interface PostgresServer extends AsyncDisposable {

@@ -1,9 +1,9 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runProgram } from '@streambus-testing/processes';
 import { cached } from './cache.ts';
 import { MissingError, runOrThrow } from './fetch.ts';
-import { runProgram } from './program.ts';
 
 /** The commits of the releases from which a cluster can be upgraded, oldest first. RELEASING.md says when to add one. */
 export const releases = ['4ebdeab2', '8f72f70e', 'caf1b635', '6609b860'] as const;

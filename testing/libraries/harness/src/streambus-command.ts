@@ -1,4 +1,4 @@
-import { type ProgramOptions, runProgram } from './program.ts';
+import { type ProgramOptions, runProgram } from '@streambus-testing/processes';
 import { ownBinary } from './spawn-broker.ts';
 
 /** Runs the built `streambus` command, and returns its stdout. @throws Error with its output if it fails */

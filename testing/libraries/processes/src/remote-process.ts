@@ -1,14 +1,15 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-/** What a process can be asked: each function takes at most one argument, which like its result can be cloned. */
-export type Api<Functions> = { readonly [Name in keyof Functions]: (argument: never) => unknown };
+/** The functions that a process offers. Their arguments and results must be cloneable. */
+export type Api<Functions> = { readonly [Name in keyof Functions]: (...parameters: never[]) => unknown };
 
 interface Call {
   readonly id: number;
   readonly name: string;
-  readonly argument: unknown;
+  readonly parameters: readonly unknown[];
 }
 
 interface Answer {
@@ -21,15 +22,17 @@ interface Answer {
 export function answerCalls<Functions extends Api<Functions>>(functions: Functions): void {
   // With whoever asked gone there is nobody to hear that an answer cannot be sent.
   const send = (answer: Answer): void => void process.send?.(answer, () => {});
-  process.on('message', async ({ id, name, argument }: Call) => {
+  process.on('message', async ({ id, name, parameters }: Call) => {
     const asked = functions[name as keyof Functions];
     try {
-      send({ id, result: await asked(argument as never) });
+      send({ id, result: await asked(...(parameters as never[])) });
     } catch (error) {
       send({ id, problem: error instanceof Error ? (error.stack ?? error.message) : String(error) });
     }
   });
   process.on('disconnect', () => process.exit(0));
+  // A process that is killed would never save its compile cache.
+  flushCompileCache();
 }
 
 /** A process that runs a program of the tests' or benchmarks' own. */
@@ -41,7 +44,7 @@ export interface Remote<Functions extends Api<Functions>> extends AsyncDisposabl
   signal(signal: NodeJS.Signals): void;
   call<Name extends keyof Functions & string>(
     name: Name,
-    ...argument: Parameters<Functions[Name]>
+    ...parameters: Parameters<Functions[Name]>
   ): Promise<Awaited<ReturnType<Functions[Name]>>>;
 }
 
@@ -51,6 +54,10 @@ export interface RemoteOptions {
   readonly namespace?: string;
   /** Variables beside those of this process. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** Additional flags for Node. */
+  readonly flags?: readonly string[];
+  /** Receives what the process passes to `sendEvent`. */
+  readonly onEvent?: (event: unknown) => void;
 }
 
 /**
@@ -61,12 +68,12 @@ export interface RemoteOptions {
 export function startRemote<Functions extends Api<Functions>>(
   script: URL,
   name: string,
-  { namespace, environment }: RemoteOptions = {},
+  { namespace, environment, flags = [], onEvent }: RemoteOptions = {},
 ): Remote<Functions> {
   const folder = process.env['STREAMBUS_BENCH_PROFILES'];
   const profile =
     folder === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${folder}`, `--cpu-prof-name=${name}.cpuprofile`];
-  const command = ['--conditions=@streambus/source', ...profile];
+  const command = ['--conditions=@streambus/source', ...flags, ...profile];
   const child = fork(fileURLToPath(script), {
     serialization: 'advanced',
     env: { ...process.env, ...environment },
@@ -77,7 +84,9 @@ export function startRemote<Functions extends Api<Functions>>(
   const ended = once(child, 'exit').then(([code, signal]) => (signal ?? code) as number | NodeJS.Signals);
   const open = new Map<number, PromiseWithResolvers<unknown>>();
   let nextId = 0;
-  child.on('message', ({ id, result, problem }: Answer) => {
+  child.on('message', (message: Answer | { readonly event: unknown }) => {
+    if ('event' in message) return onEvent?.(message.event);
+    const { id, result, problem } = message;
     const call = open.get(id);
     open.delete(id);
     if (problem === undefined) call?.resolve(result);
@@ -90,11 +99,11 @@ export function startRemote<Functions extends Api<Functions>>(
     pid: child.pid ?? -1,
     ended,
     signal: (signal) => void child.kill(signal),
-    call(asked, argument?) {
+    call(asked, ...parameters) {
       const call = Promise.withResolvers<unknown>();
       const id = nextId++;
       open.set(id, call);
-      child.send({ id, name: asked, argument } satisfies Call, (error) => {
+      child.send({ id, name: asked, parameters } satisfies Call, (error) => {
         if (error !== null) call.reject(error);
       });
       return call.promise as Promise<never>;

@@ -1,0 +1,28 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** Far longer than any wait takes, even on a busy machine. */
+const deadlineMs = 120_000;
+const pollMs = 20;
+
+/** Waits for a promise, or rejects with a description at the deadline. */
+export async function within<Result>(promise: Promise<Result>, describe: () => string): Promise<Result> {
+  const { promise: late, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(() => reject(new Error(`after ${deadlineMs} ms: ${describe()}`)), deadlineMs);
+  try {
+    return await Promise.race([promise, late]);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** Polls until a value is accepted, and returns that value. */
+export async function eventually<Value>(
+  read: () => Value | Promise<Value>,
+  accepts: (value: Value) => boolean,
+): Promise<Value> {
+  for (const untilMs = performance.now() + deadlineMs; ; await sleep(pollMs)) {
+    const value = await read();
+    if (accepts(value)) return value;
+    if (performance.now() > untilMs) throw new Error(`after ${deadlineMs} ms it is still ${JSON.stringify(value)}`);
+  }
+}
