@@ -3,9 +3,11 @@ import { createRecordingLogger } from '@streambus/runtime/testing';
 import { ask, createTransport, defineChannel, jsonCodec, type TransportOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
+import { longTimeouts } from './support/long-timeouts.ts';
 import { authority, startTlsNode } from './tls/tls-node.ts';
 
 const notes = defineChannel<unknown>({ name: 'notes', codec: jsonCodec() });
+const timeoutMs = longTimeouts.handshakeTimeoutMs;
 const network = createNodeNetwork();
 const logger = createRecordingLogger();
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -14,7 +16,7 @@ const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 async function start(options: Partial<TransportOptions>) {
   const listen = { host: '127.0.0.1', port: 0 };
   const transport = createTransport(
-    { clusterId: 'test', nodeId: 1, listen, channels: [notes], ...options },
+    { clusterId: 'test', nodeId: 1, listen, channels: [notes], ...longTimeouts, ...options },
     { clock: nodeClock, random: nodeRandom, network, logger },
   );
   await transport.start();
@@ -22,13 +24,15 @@ async function start(options: Partial<TransportOptions>) {
   return {
     address,
     ask: async (question: string): Promise<string> =>
-      new TextDecoder().decode(await ask({ address, question: encode(question) }, { clock: nodeClock, network })),
+      new TextDecoder().decode(
+        await ask({ address, question: encode(question), timeoutMs }, { clock: nodeClock, network }),
+      ),
     [Symbol.asyncDispose]: () => transport.stop(),
   };
 }
 
-describe('questions of those who are no peers', () => {
-  it('are answered, over connections that end with the answer', async () => {
+describe('one-off requests from clients that are not peers', () => {
+  it('get a response, which closes the connection', async () => {
     await using node = await start({
       answer: async (question, { address, names }) =>
         encode(`${question.length} bytes from ${address.host} [${names}]`),
@@ -40,7 +44,7 @@ describe('questions of those who are no peers', () => {
     ]);
   });
 
-  it('have no answer from a node that does not give any', async () => {
+  it('are refused by a node without a handler', async () => {
     await using node = await start({});
     await expect(node.ask('who')).rejects.toMatchObject({
       code: 'TRANSPORT_UNANSWERED',
@@ -52,35 +56,38 @@ describe('questions of those who are no peers', () => {
   it.each([
     ['throws', () => Promise.reject(new Error('planted'))],
     ['says too much', async () => new Uint8Array(8193)],
-  ])('may have one later where what answers %s', async (_, answer) => {
+  ])('fail as retriable if the handler %s', async (_, answer) => {
     await using node = await start({ answer });
     await expect(node.ask('who')).rejects.toMatchObject({ code: 'TRANSPORT_UNANSWERED', retriable: true });
   });
 
-  it('are given up when the answer does not come in time, and when the signal says so', async () => {
-    await using node = await start({ answer: () => new Promise(() => {}), handshakeTimeoutMs: 2000 });
+  it('fail at the timeout, and when the signal aborts', async () => {
+    await using node = await start({ answer: () => new Promise(() => {}) });
     const question = encode('who');
     const { address } = node;
     const dependencies = { clock: nodeClock, network };
     await expect(ask({ address, question, timeoutMs: 20 }, dependencies)).rejects.toMatchObject({ retriable: true });
     const controller = new AbortController();
-    const asked = ask({ address, question, signal: controller.signal }, dependencies);
+    const asked = ask({ address, question, timeoutMs, signal: controller.signal }, dependencies);
     controller.abort(new Error('enough'));
     await expect(asked).rejects.toThrow('enough');
   });
 
-  it('are answered over TLS to those whose certificate is trusted, and sent to nobody else', async () => {
+  it('over TLS get a response only with a trusted certificate', async () => {
     await using node = await startTlsNode({ nodeId: 1, answer: async (_, { names }) => encode(`hello ${names}`) });
     const { address } = node.asPeer;
     const dependencies = { clock: nodeClock, network, tls: createNodeTls() };
     const askWith = (issuer: typeof authority): Promise<Uint8Array> =>
-      ask({ address, question: encode('who'), credentials: issuer.issue({ names: ['node-4'] }) }, dependencies);
+      ask(
+        { address, question: encode('who'), timeoutMs, credentials: issuer.issue({ names: ['node-4'] }) },
+        dependencies,
+      );
     expect(new TextDecoder().decode(await askWith(authority))).toBe('hello node-4');
     const foreign = createCertificateAuthority({ name: 'Foreign authority' });
     await expect(askWith(foreign)).rejects.toMatchObject({ code: 'TRANSPORT_UNANSWERED', retriable: false });
   });
 
-  it('are refused before they leave: one that is too long, and one without TLS to another machine', async () => {
+  it('fail if they are too long, would leave the machine without TLS, or reach no listener', async () => {
     const address = { host: '127.0.0.1', port: 1 };
     const dependencies = { clock: nodeClock, network };
     await expect(ask({ address, question: new Uint8Array(8193) }, dependencies)).rejects.toMatchObject({

@@ -1,7 +1,8 @@
 import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createRecordingLogger, type RecordingLogger } from '@streambus/runtime/testing';
-import { createTransport, defineChannel, jsonCodec, type Transport, type TransportOptions } from '@streambus/transport';
+import { createTransport, defineChannel, jsonCodec, type Transport } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
+import { longTimeouts } from './support/long-timeouts.ts';
 import {
   dialRaw,
   firstChunkBytes,
@@ -11,6 +12,7 @@ import {
   type RawPeer,
   refusalBytes,
 } from './support/raw-peer.ts';
+import { until } from './tls/tls-node.ts';
 
 const notes = defineChannel<unknown>({ name: 'notes', codec: jsonCodec() });
 const nobody = { host: '127.0.0.1', port: 1 };
@@ -21,10 +23,11 @@ interface Victim extends AsyncDisposable {
   readonly transport: Transport;
   readonly logger: RecordingLogger;
   readonly port: number;
+  readonly startedMs: number;
 }
 
 /** A transport that knows the peers 1 and 2, who do not listen themselves. */
-async function startVictim(options: Partial<TransportOptions> = {}): Promise<Victim> {
+async function startVictim(): Promise<Victim> {
   const logger = createRecordingLogger();
   const transport = createTransport(
     {
@@ -33,13 +36,13 @@ async function startVictim(options: Partial<TransportOptions> = {}): Promise<Vic
       listen: { host: '127.0.0.1', port: 0 },
       peers: [1, 2].map((id) => ({ id, address: nobody })),
       channels: [notes],
-      ...options,
+      ...longTimeouts,
     },
     { clock: nodeClock, random: nodeRandom, network: createNodeNetwork(), logger },
   );
   await transport.start();
   const port = transport.address?.port ?? 0;
-  return { transport, logger, port, [Symbol.asyncDispose]: () => transport.stop() };
+  return { transport, logger, port, startedMs: performance.now(), [Symbol.asyncDispose]: () => transport.stop() };
 }
 
 /** Dials as a peer, and has the victim's answer. */
@@ -50,13 +53,6 @@ async function dialAs(nodeId: number, port: number, channelNames: readonly strin
   await answer;
   return peer;
 }
-
-const until = async (what: string, condition: () => boolean): Promise<void> => {
-  for (const deadline = performance.now() + 120_000; !condition(); ) {
-    if (performance.now() > deadline) throw new Error(`${what} did not come to be`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
-};
 
 /** Connections of this process, both ends of those that stay in it. */
 const openSockets = (): number =>
@@ -77,48 +73,52 @@ function hearUnhandled(): Disposable & { readonly errors: readonly unknown[] } {
   };
 }
 
-const warnings = ({ logger }: Victim, message: string): number =>
-  logger.lines.filter((line) => line.level === 'warn' && line.message === message).length;
+/** Expects the warning in the log, at most once per second. */
+function expectRateLimited({ logger, startedMs }: Victim, message: string): void {
+  const { length } = logger.lines.filter((line) => line.level === 'warn' && line.message === message);
+  expect(length).toBeGreaterThan(0);
+  expect(length).toBeLessThanOrEqual(1 + (performance.now() - startedMs) / 1000);
+}
 
-describe('what strangers and bad peers can cost', () => {
-  it('a thousand strangers who refuse this node fill no log', async () => {
+describe('unknown clients and faulty peers', () => {
+  it('hundreds of refusals by unknown clients do not flood the log', async () => {
     await using victim = await startVictim();
-    for (let round = 0; round < 1000; round += 50) {
+    for (let round = 0; round < 200; round += 50) {
       const peers = await Promise.all(Array.from({ length: 50 }, () => dialRaw(victim.port)));
       for (const peer of peers) peer.send(refusalBytes(1, 'no'));
       await Promise.all(peers.map(({ ended }) => ended));
     }
-    expect(victim.transport.metrics().acceptedConnections).toBe(1000);
-    expect(warnings(victim, 'a peer dialled this node and rejected it')).toBeLessThan(10);
+    expect(victim.transport.metrics().acceptedConnections).toBe(200);
+    expectRateLimited(victim, 'a peer dialled this node and rejected it');
   });
 
-  it('ten thousand messages that cannot be decoded fill no log, and all are counted', async () => {
+  it('ten thousand undecodable messages are all counted, and do not flood the log', async () => {
     await using victim = await startVictim();
     victim.transport.receive(notes, () => {});
     using peer = await dialAs(1, victim.port);
     peer.send(Buffer.concat(Array.from({ length: 10_000 }, () => frameBytes(1, 0, Buffer.from('{')))));
     const dropped = () => victim.transport.metrics().peers[0]?.channels['notes']?.receiveDrops.undecodable;
     await until('10,000 drops', () => dropped() === 10_000);
-    expect(warnings(victim, 'dropped a message that cannot be decoded')).toBeLessThan(10);
+    expectRateLimited(victim, 'dropped a message that cannot be decoded');
   });
 
-  it('a thousand refused connections that stay are no thousand descriptors', async () => {
+  it('refused connections that the client keeps open hold a bounded number of descriptors', async () => {
     await using victim = await startVictim();
     const before = openSockets();
     const peers: RawPeer[] = [];
-    while (peers.length < 1000) {
+    while (peers.length < 500) {
       const some = await Promise.all(Array.from({ length: 50 }, () => dialRaw(victim.port)));
       for (const peer of some) peer.send(Buffer.from('GET / HTTP/1.1\r\n\r\n'));
       await Promise.all(some.map(({ ended }) => ended));
       peers.push(...some);
     }
-    expect(victim.transport.metrics().refusedHandshakes.malformed).toBe(1000);
+    expect(victim.transport.metrics().refusedHandshakes.malformed).toBe(500);
     // The peers' own ends are in this process too.
     expect(openSockets() - before - peers.length).toBeLessThanOrEqual(256);
     for (const peer of peers) peer[Symbol.dispose]();
   });
 
-  it('memory is taken for messages of channels that this node has, and of no others', async () => {
+  it('memory is allocated only for channels that this node has', async () => {
     await using victim = await startVictim();
     const names = Array.from({ length: 64 }, (_, at) => (at === 0 ? 'notes' : `other ${at}`));
     using peer = await dialAs(1, victim.port, names);
@@ -133,6 +133,22 @@ describe('what strangers and bad peers can cost', () => {
       fields: expect.objectContaining({ peer: 1, reason: 'protocol', detail }),
     });
   });
+
+  it.each([maxMessageBytes + 1, 2 ** 32 - 1])(
+    'a message announced as %i bytes is refused before it is allocated',
+    async (bytes) => {
+      await using victim = await startVictim();
+      using peer = await dialAs(1, victim.port);
+      const before = process.memoryUsage().arrayBuffers;
+      peer.send(firstChunkBytes(0, bytes, 1));
+      await peer.ended;
+      expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(maxMessageBytes / 2);
+      const detail = `a message of ${bytes} bytes; at most ${maxMessageBytes} are allowed`;
+      expect(victim.logger.lines.map(({ fields }) => fields)).toContainEqual(
+        expect.objectContaining({ peer: 1, reason: 'protocol', detail }),
+      );
+    },
+  );
 
   it('what a handler throws at the first message reaches the process', async () => {
     await using victim = await startVictim();

@@ -73,7 +73,7 @@ describe('the hub', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('after stop no timer is left, whatever was going on', async () => {
+  it('stop leaves no timer in any state', async () => {
     for (const fault of ['cut', 'disconnect', 'freeze', 'kill', 'none'] as const) {
       const { clock, hub, one, two } = await connected({ minDelayMs: 5, maxDelayMs: 50 });
       one.transport.send(2, text, 'under way');
@@ -99,7 +99,7 @@ describe('the hub', () => {
     expect(one.events).toEqual([]);
   });
 
-  it('logs who came, who went and who was refused', async () => {
+  it('logs connections, disconnections and refusals', async () => {
     const logger = createRecordingLogger();
     const { clock, hub, two } = await connected({ logger });
     hub.disconnect(1, 2);
@@ -115,7 +115,7 @@ describe('the hub', () => {
 });
 
 describe('cut', () => {
-  it('both hear silence after idleTimeoutMs, and nobody is gone', async () => {
+  it('both sides report silence after idleTimeoutMs, and neither reports gone', async () => {
     const { clock, hub, one, two } = await connected();
     hub.cut(1, 2);
     await clock.advance(idleTimeoutMs + 20_000);
@@ -147,7 +147,7 @@ describe('cut', () => {
     expect([...one.events, ...two.events]).toEqual([]);
   });
 
-  it('what was under way is lost with the connection; what waited arrives; the loss is told once', async () => {
+  it('messages in flight are lost, queued ones arrive, and the loss is reported once', async () => {
     const { clock, hub, one, two } = await connected();
     hub.cut(1, 2);
     const half = 'x'.repeat(40_000);
@@ -179,7 +179,7 @@ describe('cut', () => {
     expect(one.events).toEqual(['0 unreachable 2']);
   });
 
-  it('one way: who is heard by nobody hears the reset of who gave it up', async () => {
+  it('in one direction: the side that still receives gets a reset when the other times out', async () => {
     const { clock, hub, one, two } = await connected();
     hub.cutOneWay(1, 2);
     one.transport.send(2, text, 'lost');
@@ -207,7 +207,7 @@ describe('cut', () => {
 });
 
 describe('disconnect', () => {
-  it('both hear a reset and are connected again; nobody is gone', async () => {
+  it('both sides report a reset and reconnect, and neither reports gone', async () => {
     const { clock, hub, one, two } = await connected();
     hub.disconnect(1, 2);
     expect([one.events, two.events]).toEqual([['0 down 2 reset'], ['0 down 1 reset']]);
@@ -216,7 +216,7 @@ describe('disconnect', () => {
     expect([...one.events, ...two.events].filter((event) => event.includes('gone'))).toEqual([]);
   });
 
-  it('loses what is under way, either way', async () => {
+  it('loses the messages in flight in both directions', async () => {
     const { clock, hub, one, two } = await connected({ minDelayMs: 10, maxDelayMs: 10 });
     one.transport.send(2, text, 'lost');
     two.transport.send(1, text, 'lost');
@@ -232,7 +232,7 @@ describe('disconnect', () => {
 });
 
 describe('kill', () => {
-  it('the peer hears that it ended and is gone; the process itself hears nothing', async () => {
+  it('the peer reports ended and gone; the killed node reports nothing', async () => {
     const { clock, hub, one, two } = await connected();
     await clock.advance(2000);
     hub.kill(2);
@@ -243,7 +243,7 @@ describe('kill', () => {
     expect(one.transport.metrics().peers[0]?.breaker).toBe('closed');
   });
 
-  it('what was on its way still arrives; what waited is lost', async () => {
+  it('messages in flight still arrive, and queued ones are lost', async () => {
     const { clock, hub, one, two } = await connected({ minDelayMs: 10, maxDelayMs: 10 });
     two.transport.send(1, text, 'on its way');
     await clock.settle();
@@ -253,7 +253,7 @@ describe('kill', () => {
     expect(one.received).toEqual(['on its way']);
   });
 
-  it('behind a cut it is silent, and gone only when the cut is healed and it has been heard to end', async () => {
+  it('behind a partition is reported as silent, and as gone only after the partition heals', async () => {
     const { clock, hub, one } = await connected();
     hub.cut(1, 2);
     hub.kill(2);
@@ -277,7 +277,7 @@ describe('kill', () => {
 });
 
 describe('freeze', () => {
-  it('the peer hears silence; the frozen one hears it when it is thawed, and is back', async () => {
+  it('the peer reports silence; the frozen node does so after the thaw, and reconnects', async () => {
     const { clock, hub, one, two } = await connected();
     hub.freeze(2);
     one.transport.send(2, text, 'lost');
@@ -303,7 +303,7 @@ describe('freeze', () => {
     expect([...one.events, ...two.events]).toEqual([]);
   });
 
-  it('attempts at it run into the handshake time-out', async () => {
+  it('connection attempts to it end with the handshake timeout', async () => {
     const { clock, hub, one } = await connected();
     hub.freeze(2);
     await clock.advance(30_000);

@@ -115,7 +115,7 @@ async function run(steps: readonly Step[], seed: number): Promise<Trace> {
   return { lines, received, connectedAtTheEnd, timersAtTheEnd: clock.pendingTimers };
 }
 
-it('whatever happens: in order, nothing twice, all connected at the end, and no timer left', async () => {
+it('any schedule keeps order, delivers nothing twice, ends fully connected and leaves no timer', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60 }), fc.nat(), async (steps, seed) => {
       const { received, lines, connectedAtTheEnd, timersAtTheEnd } = await run(steps, seed);

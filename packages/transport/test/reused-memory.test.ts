@@ -3,6 +3,7 @@ import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryNetwork, createSeededRandom, overwriteReturnedMemory } from '@streambus/runtime/testing';
 import { bytesCodec, createTransport, defineChannel, type Transport } from '@streambus/transport';
 import { expect, it } from 'vitest';
+import { longTimeouts } from './support/long-timeouts.ts';
 
 const channel = defineChannel({ name: 'records', codec: bytesCodec, reusesMemory: true });
 /** It keeps what is written until the next turn, as a system with full buffers does. */
@@ -11,13 +12,13 @@ const messageCount = 200;
 
 async function start(nodeId: number): Promise<Transport> {
   const listen = { host: '127.0.0.1', port: 0 };
-  const options = { clusterId: 'test', nodeId, listen, channels: [channel] };
+  const options = { clusterId: 'test', nodeId, listen, channels: [channel], ...longTimeouts };
   const transport = createTransport(options, { clock: nodeClock, random: nodeRandom, network });
   await transport.start();
   return transport;
 }
 
-it('messages of a channel that reuses memory arrive whole, while both sides overwrite what is given back', async () => {
+it('messages of a channel that reuses memory arrive intact, while both sides overwrite returned buffers', async () => {
   overwriteReturnedMemory();
   const [sender, receiver] = await Promise.all([start(1), start(2)]);
   const arrived = Promise.withResolvers<void>();
@@ -25,7 +26,7 @@ it('messages of a channel that reuses memory arrive whole, while both sides over
   let count = 0;
   receiver.receive(channel, (_from, message) => {
     const expected = count++;
-    if (!message.every((byte) => byte === expected % 200)) damaged.push(expected);
+    if (!Buffer.alloc(message.length, expected % 200).equals(message)) damaged.push(expected);
     if (count === messageCount) arrived.resolve();
   });
   for (const [one, other, id] of [

@@ -31,8 +31,8 @@ afterEach(async () => {
   expect({ timers: world.clock.pendingTimers, ends: world.openEnds }).toEqual({ timers: 0, ends: 0 });
 });
 
-describe('whoever dials', () => {
-  it('is answered by a hello that is meant for it, and is connected when it has sent something', async () => {
+describe('an incoming connection', () => {
+  it('gets a hello addressed to it, and counts as connected after its first frame', async () => {
     await startNode({ incarnation: 9, features: 5, maxMessageBytes: 77 });
     const raw = await dial();
     raw.sayHello(helloOf(1, 2));
@@ -57,7 +57,7 @@ describe('whoever dials', () => {
     ['with a higher id', { nodeId: 3 }, 'other-direction', 'node 2 dials node 3'],
   ];
 
-  it.each(refused)('%s is told why it is refused, and so are the counters', async (_what, hello, reason, detail) => {
+  it.each(refused)('%s is refused with the reason, and counted', async (_what, hello, reason, detail) => {
     await startNode();
     const raw = await dial();
     raw.sayHello(helloOf(1, 2, hello));
@@ -84,7 +84,7 @@ describe('whoever dials', () => {
     expect([raw.closed, node.told]).toEqual([true, []]);
   });
 
-  it('and leaves, whenever, was refused nothing', async () => {
+  it('that closes at any point is not counted as refused', async () => {
     await startNode();
     const hello = encodeHello(helloOf(1, 2));
     for (const bytes of [0, 1, 20, hello.length]) {
@@ -98,7 +98,7 @@ describe('whoever dials', () => {
     expect(node.transport.metrics()).toMatchObject({ acceptedConnections: 4, handshakesInProgress: 0 });
   });
 
-  it('and says nothing, or too little, or no more after the answer, has its time', async () => {
+  it('that sends nothing, part of a hello or no first frame times out', async () => {
     await startNode();
     const hello = encodeHello(helloOf(1, 2));
     const raws: RawConnection[] = [];
@@ -114,7 +114,7 @@ describe('whoever dials', () => {
     expect(node.transport.metrics()).toMatchObject({ handshakesInProgress: 0, refusedHandshakes: { timeout: 3 } });
   });
 
-  it('byte by byte has the same time, not that for each byte', async () => {
+  it('that sends single bytes times out too', async () => {
     await startNode();
     const raw = await dial();
     const hello = encodeHello(helloOf(1, 2));
@@ -125,7 +125,7 @@ describe('whoever dials', () => {
     expect(world.clock.monotonicMs()).toBeLessThanOrEqual(handshakeTimeoutMs + 10);
   });
 
-  it('and refuses this node is noted, with its reason', async () => {
+  it('that refuses this node is logged and counted with its reason', async () => {
     await startNode();
     const raw = await dial();
     raw.sayHello(helloOf(1, 2));
@@ -139,8 +139,8 @@ describe('whoever dials', () => {
   });
 });
 
-describe('many at once', () => {
-  it('the oldest of an address makes room for a newer one', async () => {
+describe('concurrent handshakes', () => {
+  it('evict the oldest one of an address at maxHandshakesPerAddress', async () => {
     await startNode({ maxHandshakesPerAddress: 2, maxHandshakes: 10 });
     const raws = [await dial(), await dial(), await dial()];
     await world.clock.settle();
@@ -151,7 +151,7 @@ describe('many at once', () => {
     expect(raws.map(({ closed }) => closed)).toEqual([true, true, false]);
   });
 
-  it('of all, the oldest', async () => {
+  it('evict the oldest one at maxHandshakes', async () => {
     await startNode({ maxHandshakesPerAddress: 10, maxHandshakes: 2 });
     const raws = [await dial(), await dial(), await dial(), await dial()];
     await world.clock.settle();
@@ -161,7 +161,7 @@ describe('many at once', () => {
     expect(raws[3]?.handshake?.type).toBe('hello');
   });
 
-  it('a good one comes in between a thousand bad ones', async () => {
+  it('admit a valid peer among hundreds of invalid clients', async () => {
     await startNode();
     for (let count = 0; count < 500; count++) {
       const raw = await dial();
@@ -177,7 +177,7 @@ describe('many at once', () => {
     expect(node.transport.metrics().handshakesInProgress).toBeLessThanOrEqual(64);
   });
 
-  it('are one line in the log for each reason and minute, which says how many it left out', async () => {
+  it('log one refusal per reason and minute, with the number of suppressed lines', async () => {
     await startNode();
     const knock = async (times: number): Promise<void> => {
       for (let time = 0; time < times; time++) {
@@ -202,7 +202,7 @@ describe('many at once', () => {
   });
 });
 
-describe('whoever is dialled', () => {
+describe('an outgoing connection', () => {
   /** Node 2 dials node 3, which does this. */
   async function dialled(answer: (raw: RawConnection) => void): Promise<RawConnection> {
     const accepted: RawConnection[] = [];
@@ -218,13 +218,13 @@ describe('whoever is dialled', () => {
     return raw;
   }
 
-  it('and answers is connected', async () => {
+  it('is established when the peer responds', async () => {
     const raw = await dialled((peer) => peer.sayHello(helloOf(3, 2)));
     expect(raw.handshake).toMatchObject({ type: 'hello', hello: { nodeId: 2, meantNodeId: 3 } });
     expect(node.takeTold()).toEqual(['up 3 1']);
   });
 
-  it('and says nothing has its time', async () => {
+  it('times out when the peer sends nothing', async () => {
     const raw = await dialled(() => {});
     await world.clock.advance(handshakeTimeoutMs - 12);
     expect(raw.closed).toBe(false);
@@ -232,7 +232,7 @@ describe('whoever is dialled', () => {
     expect([raw.closed, node.peer(3).connectFailures.timeout]).toEqual([true, 1]);
   });
 
-  it('and refuses: its reason counts, here as there', async () => {
+  it('that is refused counts the reason of the peer', async () => {
     await dialled((peer) => peer.sayRefusal({ reason: 'wrong-cluster', detail: 'of its own' }));
     expect(node.peer(3).connectFailures['wrong-cluster']).toBe(1);
     expect(node.transport.metrics().refusedHandshakes['wrong-cluster']).toBe(0);
@@ -257,13 +257,13 @@ describe('whoever is dialled', () => {
     expect([raw.closed, node.told]).toEqual([true, []]);
   });
 
-  it('and is no node at all', async () => {
+  it('to a server of another protocol fails as malformed', async () => {
     await dialled((peer) => peer.say(new TextEncoder().encode('220 smtp.example.org')));
     expect(node.peer(3).connectFailures.malformed).toBe(1);
     await world.clock.advance(1000);
   });
 
-  it('and leaves', async () => {
+  it('that the peer closes fails as lost', async () => {
     await dialled((peer) => peer.connection.end());
     expect(node.peer(3).connectFailures.lost).toBe(1);
   });

@@ -61,8 +61,8 @@ function expectBackoff(waits: readonly number[]): void {
   }
 }
 
-describe('attempts to reach a peer that is not there', () => {
-  it.each([1, 2])('come later and later, and never end: node %i', async (id) => {
+describe('connection attempts to an absent peer', () => {
+  it.each([1, 2])('back off, and never stop: node %i', async (id) => {
     const node = await startNode(id);
     await world.clock.advance(60_000);
     const waits = gaps(node);
@@ -72,7 +72,7 @@ describe('attempts to reach a peer that is not there', () => {
     expect(node.peer(3 - id).connectFailures.refused).toBe(waits.length + 1);
   });
 
-  it('say so once, not each time', async () => {
+  it('log one warning, not one per attempt, and another when the cause changes', async () => {
     const node = await startNode(1);
     await world.clock.advance(10_000);
     const lines = node.logger.lines.filter(({ message }) => message.endsWith('connect to a peer'));
@@ -80,9 +80,13 @@ describe('attempts to reach a peer that is not there', () => {
       'cannot connect to a peer',
     ]);
     expect(lines.filter(({ level }) => level === 'debug').length).toBe(node.attempts.length - 1);
+    await startNode(2, { clusterId: 'other' });
+    await world.clock.advance(10_000);
+    const warnings = node.logger.lines.filter(({ level, fields }) => level === 'warn' && 'failure' in fields);
+    expect(warnings.map(({ fields }) => fields['failure'])).toEqual(['refused', 'wrong-cluster']);
   });
 
-  it('wait for who does not answer for as long as allowed', async () => {
+  it('wait for connectTimeoutMs when there is no response', async () => {
     world.stall(world.between(1, 2));
     const node = await startNode(1);
     await world.clock.advance(5000);
@@ -100,7 +104,7 @@ describe('attempts to reach a peer that is not there', () => {
   });
 });
 
-describe('the backoff begins anew', () => {
+describe('the backoff resets', () => {
   /** A peer that accepts, and ends each connection after so long; undefined: refuses to go on at once. */
   async function startFlapping(lifeMs: () => number): Promise<SimulatedNode> {
     const listener = await listenRaw(world.between(1, 2), 2, (raw) => void flap(raw, lifeMs()));
@@ -115,14 +119,14 @@ describe('the backoff begins anew', () => {
     world.clock.setTimer(lifeMs, () => raw.connection.destroy());
   }
 
-  it('not with connections that do not hold', async () => {
+  it('not after short-lived connections', async () => {
     const node = await startFlapping(() => 150);
     expect(node.peer(2).connects).toBe(node.attempts.length);
     expectBackoff(gaps(node).map((gap) => gap - 150));
     expect(node.attempts.length).toBeLessThan(20);
   });
 
-  it('with one that held, at once', async () => {
+  it('immediately after a long-lived connection', async () => {
     let connections = 0;
     const node = await startFlapping(() => (connections++ === 5 ? 250 : 0));
     const waits = gaps(node);
@@ -131,7 +135,7 @@ describe('the backoff begins anew', () => {
     expectBackoff(waits.slice(6));
   });
 
-  it('with a knock: a node that is back waits for nobody', async () => {
+  it('when a restarted peer asks to be dialed', async () => {
     const one = await startNode(1);
     await world.clock.advance(20_000);
     // Right after an attempt, so that the next is far away.
@@ -144,7 +148,7 @@ describe('the backoff begins anew', () => {
   });
 });
 
-it('a knock of a peer that cannot be dialled makes the waits short again, and no more', async () => {
+it('a dial request from a peer that cannot be reached only resets the backoff', async () => {
   const one = await startNode(1);
   await world.clock.advance(20_000);
   const before = one.attempts.length;
@@ -157,7 +161,7 @@ it('a knock of a peer that cannot be dialled makes the waits short again, and no
 });
 
 describe('the breaker', () => {
-  it('tells of what it drops', async () => {
+  it('reports what it drops', async () => {
     const node = await startNode(1);
     node.transport.send(2, channel, numbered(1));
     await world.clock.advance(quickOptions.breakerOpensAfterMs - 1);
@@ -212,7 +216,7 @@ describe('the breaker', () => {
   });
 });
 
-describe('what is told of a peer that is away', () => {
+describe('events about an absent peer', () => {
   it('killed: reset, then gone, once, however long it stays away', async () => {
     const [one, two] = await startBoth();
     two.kill();
@@ -225,14 +229,14 @@ describe('what is told of a peer that is away', () => {
     expect(one.takeTold()).toEqual(['up 2 101']);
   });
 
-  it('the higher id learns that the lower is gone, too: it knocks', async () => {
+  it('the higher id also learns that the lower one is gone, by its dial request', async () => {
     const [one, two] = await startBoth();
     one.kill();
     await world.clock.advance(10);
     expect(two.takeTold()).toEqual(['down 1 reset', 'gone 1']);
   });
 
-  it('silent, at the idle time-out, on both sides; and nobody is gone', async () => {
+  it('silent on both sides at the idle timeout, and not gone', async () => {
     const [one, two] = await startBoth();
     world.stall(world.between(1, 2));
     await world.clock.advance(quickOptions.idleTimeoutMs - quickOptions.pingIntervalMs - 1);
@@ -245,7 +249,7 @@ describe('what is told of a peer that is away', () => {
     expect([one.takeTold(), two.takeTold()]).toEqual([['up 2 100'], ['up 1 100']]);
   });
 
-  it('reset by something between: up again at once', async () => {
+  it('reset by the network: up again immediately', async () => {
     const [one, two] = await startBoth();
     world.between(1, 2).resetConnections();
     await world.clock.advance(1);
@@ -255,7 +259,7 @@ describe('what is told of a peer that is away', () => {
     ]);
   });
 
-  it('killed behind a cable that is out: silent, and not gone when it is plugged in again', async () => {
+  it('killed behind a partition: silent, and not gone after the partition heals', async () => {
     const [one, two] = await startBoth();
     world.stall(world.between(1, 2));
     two.kill();
@@ -267,7 +271,7 @@ describe('what is told of a peer that is away', () => {
   });
 });
 
-describe('a peer that has restarted before it was missed', () => {
+describe('a peer that restarts before its loss is detected', () => {
   /** Another process with the same id, while the cable is out; the old one is dead, or lives on. */
   async function succeed(id: number, incarnation: number, kill = true): Promise<SimulatedNode> {
     const network = world.between(1, 2);
@@ -292,7 +296,7 @@ describe('a peer that has restarted before it was missed', () => {
     ['an earlier', 99],
     ['the same', 100],
   ])(
-    'with %s incarnation it displaces nobody, and comes in when the old connection is dead',
+    'with %s incarnation it replaces nothing, and connects when the old connection is dead',
     async (_which, incarnation) => {
       const [, two] = await startBoth();
       const successor = await succeed(1, incarnation);
@@ -306,7 +310,7 @@ describe('a peer that has restarted before it was missed', () => {
 });
 
 describe('messages that are lost', () => {
-  it('are told of once, until the queues have been empty again with the peer connected', async () => {
+  it('are reported once, until the queues have drained with the peer connected', async () => {
     const one = await startNode(1);
     for (let number = 0; number < 100; number++) one.transport.send(2, channel, numbered(number));
     await world.clock.advance(10);
@@ -323,7 +327,7 @@ describe('messages that are lost', () => {
     expect(one.takeTold()).toEqual(['down 2 reset', 'gone 2', 'unreachable 2']);
   });
 
-  it('with a connection are told of after it is down', async () => {
+  it('with a connection are reported after the down event', async () => {
     const [one] = await startBoth();
     world.stall(world.between(1, 2));
     for (let number = 0; number < 40; number++) one.transport.send(2, dropping, numbered(number, 64 * 1024));
@@ -332,8 +336,8 @@ describe('messages that are lost', () => {
   });
 });
 
-describe('room', () => {
-  it('is told when half of the queue is free, and then there is', async () => {
+describe('onRoom', () => {
+  it('is called when half of the queue is free, and sends succeed then', async () => {
     const [one, two] = await startBoth();
     const received = collect(two.transport, channel);
     let [sent, rooms] = [0, 0];
@@ -353,7 +357,7 @@ describe('room', () => {
     expect(received.map(({ number }) => number)).toEqual([...new Array(sent).keys()]);
   });
 
-  it('comes with the connection for who filled a queue without one', async () => {
+  it('is called on connection if the queue filled up without one', async () => {
     const one = await startNode(1);
     for (let number = 0; number < 5; number++) one.transport.send(2, channel, numbered(number));
     await world.clock.advance(10);
@@ -364,7 +368,7 @@ describe('room', () => {
   });
 });
 
-describe('other peers', () => {
+describe('peers', () => {
   it('that are added are connected with, in both directions', async () => {
     const one = await startNode(1, { peers: [] });
     const two = await startNode(2);
@@ -376,7 +380,7 @@ describe('other peers', () => {
     expect([one.takeTold(), two.takeTold()]).toEqual([['up 2 100'], ['up 1 100']]);
   });
 
-  it('that replace others are added, whoever is removed', async () => {
+  it('that replace others are added, whichever peer is removed', async () => {
     const [one] = await startBoth();
     one.transport.setPeers([
       { id: 3, address: addressOf(3) },
@@ -385,7 +389,7 @@ describe('other peers', () => {
     expect(one.transport.metrics().peers.map(({ id }) => id)).toEqual([3, 7]);
   });
 
-  it('that are removed hear it, and are refused until they are peers again', async () => {
+  it('that are removed are notified, and refused until they are added again', async () => {
     const [one, two] = await startBoth();
     one.transport.setPeers([]);
     await world.clock.advance(2000);
@@ -396,7 +400,7 @@ describe('other peers', () => {
     expect([one.takeTold(), two.takeTold()]).toEqual([['up 2 100'], ['up 1 100']]);
   });
 
-  it('that are removed and added in one breath are connected with anew', async () => {
+  it('that are removed and added in one turn are reconnected', async () => {
     const [one, two] = await startBoth();
     one.transport.setPeers([]);
     one.transport.setPeers([{ id: 2, address: addressOf(2) }]);

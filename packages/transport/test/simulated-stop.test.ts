@@ -38,7 +38,7 @@ beforeEach(() => {
 afterEach(expectNothingLeft);
 
 describe('stop', () => {
-  it('of one that is connected: both sides know why, and nothing is left of it', async () => {
+  it('of a connected node reports the reason on both sides, and leaves nothing behind', async () => {
     const [one, two] = await start(1, 2);
     await world.clock.until(one?.transport.stop() ?? Promise.resolve());
     await world.clock.advance(100);
@@ -49,7 +49,7 @@ describe('stop', () => {
     await start(1, 2, 3);
   });
 
-  it('of one that dials nobody, somebody who does not answer, and somebody who is not there', async () => {
+  it('of a node without peers, with an unresponsive peer, and with an absent peer', async () => {
     const node = createNode(1);
     world.stall(world.between(1, 2));
     await node.transport.start();
@@ -65,7 +65,7 @@ describe('stop', () => {
     expect({ timers: world.clock.pendingTimers, ends: world.openEnds }).toEqual({ timers: 0, ends: 0 });
   });
 
-  it('says goodbye to a peer that does not answer for a second at most', async () => {
+  it('waits at most a second for an unresponsive peer', async () => {
     const [one] = await start(1, 2);
     world.stall(world.between(1, 2));
     await world.clock.until(one?.transport.stop() ?? Promise.resolve(), { limitMs: 1000 });
@@ -78,7 +78,7 @@ describe('stop', () => {
     await expect(node.transport.start()).rejects.toMatchObject({ code: 'TRANSPORT_STATE' });
   });
 
-  it('what is sent afterwards is dropped and counted, and nobody is told of it', async () => {
+  it('drops and counts later sends, without an event', async () => {
     const [one] = await start(1, 2);
     if (one === undefined) throw new Error('no node');
     one.transport.send(2, dropping, new Uint8Array(10));
@@ -118,7 +118,7 @@ describe('stop while it starts', () => {
   }
 });
 
-describe('stop from within what is told', () => {
+describe('stop inside a listener', () => {
   type Event = keyof TransportListener;
 
   /** What makes it happen that node 1 is told of it, of node 2. */
@@ -179,7 +179,7 @@ describe('stop from within what is told', () => {
     expect(stopped).toBeDefined();
   });
 
-  it('the same of a peer that knocks', async () => {
+  it('a restarted peer asks to be dialed', async () => {
     const [one] = await start(1, 2);
     let stopped: Promise<void> | undefined;
     one?.transport.subscribe({
@@ -219,8 +219,8 @@ describe('stop from within what is told', () => {
   });
 });
 
-describe('other peers set from within what is told', () => {
-  it('by whoever hears that a peer was removed: the last word holds', async () => {
+describe('changes inside a listener', () => {
+  it('setPeers in the event of a removal: the last call wins', async () => {
     const [one] = await start(1, 2, 3);
     const all = [2, 3].map((id) => ({ id, address: addressOf(id) }));
     let calls = 0;
@@ -233,7 +233,7 @@ describe('other peers set from within what is told', () => {
     expect(one?.transport.metrics().peers).toEqual([]);
   });
 
-  it('a listener that was ended by another hears nothing more, and one that listens twice hears twice', async () => {
+  it('a listener that another one unsubscribes gets no more events, and one that subscribes twice gets each twice', async () => {
     const [one] = await start(1, 2);
     const heard: string[] = [];
     const listener = { onPeerDown: () => heard.push('twice') };

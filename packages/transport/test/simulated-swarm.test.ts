@@ -1,47 +1,45 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { Swarm } from './support/swarm.ts';
 
-const seeds = 80;
-const seedsPerTest = 10;
+/** The long test runs more seeds, and fresh ones. So few must be fixed to cover every kind of event. */
+const firstSeed = Number(process.env['SWARM_FIRST_SEED'] ?? 1);
+const seeds = Number(process.env['SWARM_SEEDS'] ?? 10);
 const steps = 60;
-
-/** What was told to anybody in any run. */
-const seen = new Set<string>();
-let runs = 0;
 
 async function run(seed: number): Promise<readonly string[]> {
   const swarm = new Swarm(seed);
   try {
     await swarm.run(steps);
   } catch (cause) {
-    throw new Error(`seed ${seed}: ${(cause as Error).message}\n${swarm.trace.slice(-40).join('\n')}`, { cause });
+    const trace = swarm.trace.slice(-40).join('\n');
+    throw new Error(`TEST_SEED=${seed} repeats this in the long test: ${(cause as Error).message}\n${trace}`, {
+      cause,
+    });
   }
   return swarm.trace;
 }
 
-describe('three to five nodes, with cables pulled, connections reset, processes killed and peers removed', () => {
-  it.each(Array.from({ length: seeds / seedsPerTest }, (_, at) => at * seedsPerTest))(
-    'seeds from %i on',
-    async (first) => {
-      for (let seed = first; seed < first + seedsPerTest; seed++) {
-        runs++;
-        for (const line of await run(seed)) seen.add(line.replace(/^\S+ \S+ /, '').replace(/ \d+/g, ''));
-      }
-    },
-  );
+describe('three to five nodes, with partitions, resets, killed processes and removed peers', () => {
+  const seen = new Set<string>();
+  let runs = 0;
 
-  it('the same seed is the same run, and another seed another', async () => {
+  it.each(Array.from({ length: seeds }, (_, at) => firstSeed + at))('keep their invariants: seed %i', async (seed) => {
+    for (const line of await run(seed)) seen.add(line.replace(/^\S+ \S+ /, '').replace(/ \d+/g, ''));
+    runs++;
+  });
+
+  afterAll(() => {
+    // Only a complete set of runs has to cover every kind of event.
+    if (runs < seeds) return;
+    const events = ['up', 'gone', 'unreachable', 'room work', 'room snapshots'];
+    const downs = ['stopped', 'reset', 'silent', 'replaced', 'removed', 'local-stop'].map((reason) => `down ${reason}`);
+    expect([...seen], `TEST_SEED=${firstSeed}`).toEqual(expect.arrayContaining([...events, ...downs]));
+  });
+
+  it('a run depends only on its seed', async () => {
     const [one, again, other] = [await run(7), await run(7), await run(8)];
     expect(again).toEqual(one);
     expect(other).not.toEqual(one);
     expect(one.length).toBeGreaterThan(100);
-  });
-
-  afterAll(() => {
-    // Only some of the tests were asked for.
-    if (runs < seeds) return;
-    const told = ['up', 'gone', 'unreachable', 'room work', 'room snapshots'];
-    const downs = ['stopped', 'reset', 'silent', 'replaced', 'removed', 'local-stop'].map((reason) => `down ${reason}`);
-    expect([...seen]).toEqual(expect.arrayContaining([...told, ...downs]));
   });
 });

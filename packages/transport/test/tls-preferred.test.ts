@@ -2,6 +2,7 @@ import { createNodeNetwork, createNodeTls, nodeClock } from '@streambus/runtime/
 import { ask, type TransportTlsOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
+import { longTimeouts } from './support/long-timeouts.ts';
 import {
   authority,
   connected,
@@ -11,8 +12,6 @@ import {
   type TlsNodeOptions,
   until,
 } from './tls/tls-node.ts';
-
-const timeout = 300_000;
 
 type Use = 'none' | 'preferred' | 'required';
 
@@ -33,7 +32,7 @@ function encryptions(nodes: readonly TlsNode[]): readonly boolean[] {
   return nodes.flatMap(({ transport }) => transport.metrics().peers.map(({ encrypted }) => encrypted));
 }
 
-describe.concurrent('TLS that is preferred', { timeout }, () => {
+describe.concurrent('TLS that is preferred', () => {
   it.each([
     ['preferred', 'preferred', true],
     ['preferred', 'required', true],
@@ -58,7 +57,7 @@ describe.concurrent('TLS that is preferred', { timeout }, () => {
     expect(encryptions(nodes)).toEqual([false, false]);
   });
 
-  it('connects without it when a certificate is of no use, and logs why', async () => {
+  it('falls back to plaintext when a certificate is not trusted, and logs why', async () => {
     await using stack = new AsyncDisposableStack();
     const foreign = createCertificateAuthority({ name: 'Another authority' }).issue({ names: ['node-2'] });
     const tls = { credentials: { ...foreign, authorities: authority.certificate }, use: 'preferred' } as const;
@@ -71,31 +70,34 @@ describe.concurrent('TLS that is preferred', { timeout }, () => {
     });
   });
 
-  it('needs leave for connections without TLS beyond loopback', async () => {
+  it('needs the plaintext option beyond loopback', async () => {
     const listen = { host: '0.0.0.0', port: 0 };
     await expect(startTlsNode({ nodeId: 1, tls: tlsOf(1, 'preferred'), listen })).rejects.toMatchObject({
       code: 'TRANSPORT_PLAINTEXT_REFUSED',
     });
   });
 
-  it('answers questions with and without TLS', async () => {
+  it('serves one-off requests with and without TLS', async () => {
     await using stack = new AsyncDisposableStack();
     const answer = async (): Promise<Uint8Array> => Uint8Array.of(7);
     const plain = await start(stack, 1, 'none', { answer });
     const both = await start(stack, 2, 'preferred', { answer });
     const dependencies = { clock: nodeClock, network: createNodeNetwork(), tls: createNodeTls() };
     const credentials = authority.issue({ names: ['node-3'] });
+    const timeoutMs = longTimeouts.handshakeTimeoutMs;
     for (const { asPeer } of [plain, both]) {
       const { address } = asPeer;
       const question = Uint8Array.of(1);
-      expect(await ask({ address, question, credentials, use: 'preferred' }, dependencies)).toEqual(Uint8Array.of(7));
+      expect(await ask({ address, question, timeoutMs, credentials, use: 'preferred' }, dependencies)).toEqual(
+        Uint8Array.of(7),
+      );
     }
     const { address } = both.asPeer;
-    expect(await ask({ address, question: Uint8Array.of(1) }, dependencies)).toEqual(Uint8Array.of(7));
+    expect(await ask({ address, question: Uint8Array.of(1), timeoutMs }, dependencies)).toEqual(Uint8Array.of(7));
   });
 });
 
-describe('a certificate name among several', { timeout }, () => {
+describe('a certificate name among several', () => {
   it('is enough', async () => {
     await using stack = new AsyncDisposableStack();
     const certificateName = (id: number): readonly string[] => [`node-${id}`, 'any-node'];

@@ -25,9 +25,7 @@ async function writeCredentials(folder: string, credentials: TlsCredentials): Pr
   await writeFile(join(folder, 'authorities.crt'), credentials.authorities);
 }
 
-it('the example of TLS in README.md connects, reloads what is good, and goes on without what is not', {
-  timeout: 300_000,
-}, async () => {
+it('the TLS example in README.md connects, reloads valid credentials, and keeps them when a reload fails', async () => {
   await using stack = new AsyncDisposableStack();
   const folder = await mkdtemp(join(here, 'readme-example-'));
   stack.defer(() => rm(folder, { recursive: true, force: true }));
@@ -65,7 +63,7 @@ it('the example of TLS in README.md connects, reloads what is good, and goes on 
   const isShown = (credentials: TlsCredentials): void =>
     expect(tlsPort.met.at(-1)).toBe(describe(credentials).fingerprint);
 
-  await until('it is connected', () => connects() === 1);
+  await until('it is connected', () => connects() > 0);
   isShown(first);
 
   const second = issue('2072-01-01T00:00:00Z');

@@ -14,13 +14,9 @@ import {
   nowhere,
   startTlsNode,
   type TlsNode,
-  type TlsNodeOptions,
   until,
 } from './tls/tls-node.ts';
 import { dialTls, optionsOf } from './tls/tls-stranger.ts';
-
-/** Beyond what any wait in here may take. */
-const timeout = 300_000;
 
 const foreign = createCertificateAuthority({ name: 'Foreign authority' });
 const impostor = createCertificateAuthority({ name: 'Test authority' });
@@ -38,15 +34,15 @@ const badCertificates: readonly { what: string; issue(name: string): IssuedCerti
     issue: (name) => authority.issue({ names: [name], notBefore: new Date('2090-02-01T00:00:00Z') }),
     detail: 'the certificate is not valid before 2090-02-01T00:00:00.000Z',
   },
-  { what: 'of a foreign authority', issue: (name) => foreign.issue({ names: [name] }), detail: noTrust },
+  { what: 'of a foreign CA', issue: (name) => foreign.issue({ names: [name] }), detail: noTrust },
   {
-    what: 'of another authority of the same name',
+    what: 'of another CA of the same name',
     issue: (name) => impostor.issue({ names: [name] }),
     detail: noTrust,
   },
   { what: 'self-signed', issue: selfSigned, detail: noTrust },
   {
-    what: 'expired, and of an intermediate authority',
+    what: 'expired, and of an intermediate CA',
     issue: (name) =>
       authority
         .createIntermediate({ name: 'Below' })
@@ -85,9 +81,7 @@ async function expectRefusedAcceptor(good: TlsNode, bad: TlsNode, detail: string
   expect([...good.events, ...bad.events]).toEqual([]);
 }
 
-describe.concurrent('a certificate that is refused, with the reason in both logs and both counters', {
-  timeout,
-}, () => {
+describe.concurrent('a certificate that is refused, with the reason in both logs and both counters', () => {
   for (const { what, issue, detail } of badCertificates) {
     it(`${what}: the dialler's`, async () => {
       await using bad = await badNode(1, issue);
@@ -120,7 +114,7 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
     await expectRefusedAcceptor(good, bad, 'the certificate may not be used by a server');
   });
 
-  it("each other's: two nodes of different authorities", async () => {
+  it('on both sides, if the nodes have different CAs', async () => {
     await using one = await startTlsNode({ nodeId: 1 });
     await using two = await startTlsNode({ nodeId: 2, tls: { credentials: foreign.issue({ names: ['node-2'] }) } });
     for (const { transport } of [one, two]) transport.setPeers([one.asPeer, two.asPeer]);
@@ -131,7 +125,7 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
     expect([...one.events, ...two.events]).toEqual([]);
   });
 
-  it('none at all: a client of TLS is told so over TLS, whatever it says', async () => {
+  it('none at all: the client gets the refusal over TLS', async () => {
     await using node = await startTlsNode({ nodeId: 2 });
     node.transport.setPeers([{ id: 1, address: nowhere }]);
     using stranger = await dialTls(node.port);
@@ -144,7 +138,7 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
     expect(node.events).toEqual([]);
   });
 
-  it('a good one and no hello of this protocol: malformed, in either direction', async () => {
+  it('a valid certificate with another protocol: malformed, in either direction', async () => {
     await using node = await startTlsNode({ nodeId: 2 });
     const credentials = authority.issue({ names: ['node-3'] });
     using stranger = await dialTls(node.port, optionsOf(credentials));
@@ -162,7 +156,7 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
     await logged(node, 'cannot connect to a peer', { peer: 3, failure: 'malformed', detail });
   });
 
-  it('TLS 1.2 is not spoken', async () => {
+  it('TLS 1.2 is refused', async () => {
     await using node = await startTlsNode({ nodeId: 2 });
     const credentials = optionsOf(authority.issue({ names: ['node-1'] }));
     using stranger = await dialTls(node.port, { ...credentials, maxVersion: 'TLSv1.2' });
@@ -193,18 +187,14 @@ async function listening(
   };
 }
 
-describe.concurrent('a node with TLS and one without', { timeout }, () => {
-  // So long that nothing below is seen because time was up.
-  const patient = { handshakeTimeoutMs: 60_000, connectTimeoutMs: 60_000 };
-  const plain: Partial<TlsNodeOptions> = { ...patient, tls: 'none' };
-
+describe.concurrent('a node with TLS and one without', () => {
   for (const [role, secureId, plainId] of [
     ['lower', 1, 2],
     ['higher', 2, 1],
   ] as const) {
-    it(`the one with the ${role} id has it and dials: both logs say what is wrong, at once`, async () => {
-      await using secure = await startTlsNode({ ...patient, nodeId: secureId });
-      await using bare = await startTlsNode({ ...plain, nodeId: plainId });
+    it(`the one with the ${role} id has TLS and dials: both log the cause`, async () => {
+      await using secure = await startTlsNode({ nodeId: secureId });
+      await using bare = await startTlsNode({ nodeId: plainId, tls: 'none' });
       bare.transport.setPeers([{ id: secureId, address: nowhere }]);
       secure.transport.setPeers([bare.asPeer]);
       const detail = /wrong version number; this node uses TLS with every peer/;
@@ -215,9 +205,9 @@ describe.concurrent('a node with TLS and one without', { timeout }, () => {
       expect(bare.transport.metrics().refusedHandshakes.malformed).toBeGreaterThan(0);
     });
 
-    it(`the one with the ${role} id has it and is dialled: both logs say what is wrong, at once`, async () => {
-      await using secure = await startTlsNode({ ...patient, nodeId: secureId });
-      await using bare = await startTlsNode({ ...plain, nodeId: plainId });
+    it(`the one with the ${role} id has TLS and is dialed: both log the cause`, async () => {
+      await using secure = await startTlsNode({ nodeId: secureId });
+      await using bare = await startTlsNode({ nodeId: plainId, tls: 'none' });
       secure.transport.setPeers([{ id: plainId, address: nowhere }]);
       bare.transport.setPeers([secure.asPeer]);
       const detail = /wrong version number; this node uses TLS with every peer/;
@@ -230,45 +220,35 @@ describe.concurrent('a node with TLS and one without', { timeout }, () => {
   }
 });
 
-describe.concurrent('slow handshakes of TLS', { timeout }, () => {
-  it('cost maxHandshakes connections for handshakeTimeoutMs at most; the oldest makes room; a good peer gets in', async () => {
-    await using node = await startTlsNode({ nodeId: 2, maxHandshakes: 8, handshakeTimeoutMs: 3000 });
-    const silent = [];
-    for (let number = 0; number < 20; number++) silent.push(await dialRaw(node.port));
-    await until('all were accepted', () => node.transport.metrics().acceptedConnections === 20);
-    expect(node.transport.metrics().handshakesInProgress).toBeLessThanOrEqual(8);
-    await using good = await startTlsNode({ nodeId: 1, handshakeTimeoutMs: 60_000 });
+describe.concurrent('slow TLS handshakes', () => {
+  it('are limited to maxHandshakes: the oldest is evicted, and a real peer connects', async () => {
+    await using node = await startTlsNode({ nodeId: 2, maxHandshakes: 8 });
+    using sockets = new DisposableStack();
+    for (let number = 0; number < 20; number++) sockets.use(await dialRaw(node.port));
+    const metrics = () => node.transport.metrics();
+    await expect.poll(metrics).toMatchObject({ handshakesInProgress: 8, refusedHandshakes: { 'too-many': 12 } });
+    await using good = await startTlsNode({ nodeId: 1 });
     node.transport.setPeers([{ id: 1, address: nowhere }]);
     good.transport.setPeers([node.asPeer]);
     await connected(node, good);
-    await Promise.all(silent.map(({ ended }) => ended));
-    await until('their ends are counted', () => {
-      const { timeout: timeouts, 'too-many': tooMany } = node.transport.metrics().refusedHandshakes;
-      return timeouts > 0 && timeouts + tooMany >= 20;
-    });
-    const { refusedHandshakes, handshakesInProgress } = node.transport.metrics();
-    // On a busy machine some time out before the last are accepted, which then need no room.
-    expect(refusedHandshakes['too-many']).toBeGreaterThan(0);
-    expect(refusedHandshakes['too-many'] + refusedHandshakes.timeout).toBe(20);
-    expect([refusedHandshakes.malformed, handshakesInProgress]).toEqual([0, 0]);
-    await logged(node, 'refused a handshake', { reason: 'timeout', detail: 'the handshake was not complete in time' });
-    for (const socket of silent) socket[Symbol.dispose]();
+    await expect
+      .poll(metrics)
+      .toMatchObject({ handshakesInProgress: 7, refusedHandshakes: { 'too-many': 13, malformed: 0 } });
   });
 
-  it('a hello of TLS in single bytes does not live longer than one in none', async () => {
+  it('time out even if the client keeps sending single bytes', async () => {
     await using node = await startTlsNode({ nodeId: 2, handshakeTimeoutMs: 200 });
     using slow = await dialRaw(node.port);
-    // A record of 500 bytes, so slowly that it would take fifty times the allowed time.
+    // If each byte restarted the timeout, this record of 500 bytes would arrive, and be refused as malformed.
     let sent = 0;
     const timer = setInterval(() => slow.send(Buffer.of([0x16, 3, 1, 1, 0xf4, 1, 0, 1, 0xf0, 3, 3][sent++] ?? 0)), 20);
     await slow.ended;
     clearInterval(timer);
-    expect(sent).toBeGreaterThan(0);
-    expect(sent).toBeLessThan(500);
-    await logged(node, 'refused a handshake', { reason: 'timeout' });
+    await logged(node, 'refused a handshake', { reason: 'timeout', detail: 'the handshake was not complete in time' });
+    expect(node.transport.metrics().refusedHandshakes).toMatchObject({ timeout: 1, malformed: 0 });
   });
 
-  it('who has completed TLS and says no hello: timeout', async () => {
+  it('time out if no hello follows', async () => {
     await using node = await startTlsNode({ nodeId: 2, handshakeTimeoutMs: 200 });
     using silent = await dialTls(node.port, optionsOf(authority.issue({ names: ['node-1'] })));
     await silent.ended;
@@ -276,7 +256,7 @@ describe.concurrent('slow handshakes of TLS', { timeout }, () => {
     expect(node.transport.metrics().handshakesInProgress).toBe(0);
   });
 
-  it('of who was dialled, before and after TLS: timeout', async () => {
+  it('time out for the dialer, before and after TLS', async () => {
     const servers = [createServer(), createTlsServer(optionsOf(authority.issue({ names: ['node-2'] })))];
     for (const server of servers) {
       await using silent = await listening(server);
@@ -287,7 +267,7 @@ describe.concurrent('slow handshakes of TLS', { timeout }, () => {
     }
   });
 
-  it('who only looks whether somebody listens is not refused anything', async () => {
+  it('are not counted as refused if the client only probes the port', async () => {
     await using node = await startTlsNode({ nodeId: 2 });
     for (let look = 0; look < 3; look++) {
       using socket = await dialRaw(node.port);

@@ -1,4 +1,6 @@
 import type { TlsCredentials } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
+import { createManualClock, createMemoryNetwork, createMemoryTls } from '@streambus/runtime/testing';
 import type { Transport } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
@@ -16,9 +18,6 @@ import {
   until,
   watchingTls,
 } from './tls/tls-node.ts';
-
-/** Beyond what any wait in here may take. */
-const timeout = 300_000;
 
 const old = authority;
 const renewed = createCertificateAuthority({ name: 'Renewed authority' });
@@ -70,7 +69,7 @@ async function pump(from: TlsNode, to: number, count: number, onTurn: (sent: num
 const numbers = (from: number, count: number): string[] =>
   Array.from({ length: count }, (_, sent) => `${from}: ${sent}`);
 
-describe.concurrent('reloadCredentials', { timeout }, () => {
+describe.concurrent('reloadCredentials', () => {
   it('drops no connection: what flows both ways meanwhile arrives whole and in order', async () => {
     await using stack = new AsyncDisposableStack();
     const { one, two, proxy } = await startPair(stack);
@@ -90,7 +89,7 @@ describe.concurrent('reloadCredentials', { timeout }, () => {
     expect([one.events, two.events]).toEqual([['up 2'], ['up 1']]);
   });
 
-  it('rotates an authority, step by step, with a connection at every step; the next handshake shows what is new', async () => {
+  it('rotates a CA step by step, and each next handshake uses the new credentials', async () => {
     await using stack = new AsyncDisposableStack();
     const both = [old.certificate, renewed.certificate].join('');
     const before = [issue(1), issue(2)] as const;
@@ -127,7 +126,7 @@ describe.concurrent('reloadCredentials', { timeout }, () => {
     expect(one.events.filter((event) => event === 'up 2')).toHaveLength(5);
   });
 
-  it('to authorities that do not know the peer: the connection stays, and the next one is refused, until they do', async () => {
+  it('to CAs that do not trust the peer keeps the connection, and refuses the next one until they do', async () => {
     await using stack = new AsyncDisposableStack();
     const { one, two, proxy } = await startPair(stack);
     const credentials = issue(2);
@@ -144,7 +143,7 @@ describe.concurrent('reloadCredentials', { timeout }, () => {
     await connected(one, two);
   });
 
-  it('before the start, it is the first handshake that uses them', async () => {
+  it('before start applies to the first handshake', async () => {
     await using stack = new AsyncDisposableStack();
     const reloaded = issue(1);
     const beforeStart = (transport: Transport) => transport.reloadCredentials(reloaded);
@@ -162,23 +161,25 @@ describe.concurrent('reloadCredentials', { timeout }, () => {
   });
 });
 
-describe.concurrent('a certificate that expires while it is in use', { timeout }, () => {
+describe.concurrent('a certificate that expires while it is in use', () => {
   it('keeps the connection that it made; the next handshake is refused, and one after a reload is not', async () => {
-    await using stack = new AsyncDisposableStack();
-    // Far enough away for two nodes to start and connect, which others just did; to the second, as certificates have it.
-    const startedMs = performance.now();
-    await startPair(stack);
-    const neededSeconds = (performance.now() - startedMs) / 1000;
-    const notAfter = new Date(Math.ceil(Date.now() / 1000 + 1 + 5 * neededSeconds) * 1000);
-    const shortLived = authority.issue({ names: ['node-2'], notAfter });
-    const { one, two, proxy } = await startPair(stack, { 2: { tls: { credentials: shortLived } } });
-    expect(two.transport.metrics().certificateValidUntilMs).toBe(notAfter.getTime());
-    await until('it has expired', () => Date.now() > notAfter.getTime());
+    // Only TLS uses this clock, so the certificate expires exactly when the test says.
+    const notAfter = new Date('2077-01-01T00:00:00Z');
+    const clock = createManualClock({ wallTimeMs: notAfter.getTime() - 1000 });
+    const inMemory = { network: createMemoryNetwork({ clock: nodeClock }), tlsPort: createMemoryTls({ clock }) };
+    const credentials = authority.issue({ names: ['node-2'], notAfter });
+    await using one = await startTlsNode({ nodeId: 1, ...inMemory });
+    await using two = await startTlsNode({ nodeId: 2, tls: { credentials }, ...inMemory });
+    two.transport.setPeers([{ id: 1, address: nowhere }]);
+    one.transport.setPeers([two.asPeer]);
+    await connected(one, two);
+    await clock.advance(2000);
     one.transport.send(2, notes, { text: 'still here' });
     await until('it has arrived', () => two.received.includes('1: still here'));
     expect([one.events, two.events]).toEqual([['up 2'], ['up 1']]);
 
-    proxy.cut();
+    one.transport.setPeers([]);
+    one.transport.setPeers([two.asPeer]);
     const detail = `the certificate expired at ${notAfter.toISOString()}`;
     await logged(one, 'refused a handshake', { reason: 'certificate', detail });
     await logged(two, 'a peer dialled this node and rejected it', { peer: 1, reason: 'certificate', detail });
@@ -186,7 +187,7 @@ describe.concurrent('a certificate that expires while it is in use', { timeout }
     await connected(one, two);
   });
 
-  it('is told by the metrics: of the certificate in use, and nothing without TLS', async () => {
+  it('is shown in the metrics, which have no expiry without TLS', async () => {
     const notAfter = new Date('2077-01-01T00:00:00Z');
     const credentials = authority.issue({ names: ['node-1'], notAfter });
     await using node = await startTlsNode({ nodeId: 1, tls: { credentials } });

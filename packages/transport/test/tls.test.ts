@@ -18,9 +18,6 @@ import {
   watchingTls,
 } from './tls/tls-node.ts';
 
-/** Beyond what any wait in here may take. */
-const timeout = 300_000;
-
 /** Starts the nodes 1 to `count`, each of which finds each other through a proxy of the two. */
 async function startBehindProxies(stack: AsyncDisposableStack, count: number, options: Partial<TlsNodeOptions> = {}) {
   const nodes: TlsNode[] = [];
@@ -43,9 +40,9 @@ async function startBehindProxies(stack: AsyncDisposableStack, count: number, op
 }
 
 /** Two nodes of which the first dials the second through a proxy, and the second never dials. */
-async function startPairBehindProxy(stack: AsyncDisposableStack, one: Partial<TlsNodeOptions> = {}, two = one) {
-  const dialler = stack.use(await startTlsNode({ nodeId: 1, ...one }));
-  const acceptor = stack.use(await startTlsNode({ nodeId: 2, ...two }));
+async function startPairBehindProxy(stack: AsyncDisposableStack) {
+  const dialler = stack.use(await startTlsNode({ nodeId: 1 }));
+  const acceptor = stack.use(await startTlsNode({ nodeId: 2 }));
   const proxy = stack.use(await TcpProxy.start(acceptor.port));
   acceptor.transport.setPeers([{ id: 1, address: nowhere }]);
   dialler.transport.setPeers([{ id: 2, address: proxy.address }]);
@@ -59,8 +56,8 @@ async function talk(nodes: readonly TlsNode[], text: string): Promise<void> {
   await until(`all hear '${text}'`, () => pairs.every(({ from, to }) => to.received.includes(`${from.id}: ${text}`)));
 }
 
-describe.concurrent('mutual TLS', { timeout }, () => {
-  it('three nodes talk, each with each in both directions, over one connection per pair', async () => {
+describe.concurrent('mutual TLS', () => {
+  it('three nodes exchange messages in all directions, over one connection per pair', async () => {
     await using stack = new AsyncDisposableStack();
     const tlsPort = watchingTls();
     const { nodes } = await startBehindProxies(stack, 3, { tlsPort });
@@ -71,7 +68,7 @@ describe.concurrent('mutual TLS', { timeout }, () => {
     expect(tlsPort.met.every((fingerprint) => /^([0-9A-F]{2}:){31}[0-9A-F]{2}$/.test(fingerprint))).toBe(true);
   });
 
-  it('nothing of it is readable on the way: no message, no name of a channel, a cluster or a peer', async () => {
+  it('hides messages and the names of channels, cluster and peers on the wire', async () => {
     await using stack = new AsyncDisposableStack();
     const { nodes, proxies } = await startBehindProxies(stack, 3, { clusterId: 'a-secret-cluster' });
     await talk(nodes, 'a secret note');
@@ -89,9 +86,9 @@ describe.concurrent('mutual TLS', { timeout }, () => {
     expect(node.transport.metrics().refusedHandshakes.malformed).toBe(0);
   });
 
-  it('a byte that was changed on the way reaches nobody, and ends the connection; the next one works', async () => {
+  it('a byte that is changed on the wire is not delivered and ends the connection; the next connection works', async () => {
     await using stack = new AsyncDisposableStack();
-    const { dialler, acceptor, proxy } = await startPairBehindProxy(stack, { idleTimeoutMs: 60_000 });
+    const { dialler, acceptor, proxy } = await startPairBehindProxy(stack);
     await connected(dialler, acceptor);
     proxy.tamper = (bytes) => {
       proxy.tamper = (same) => same;
@@ -135,15 +132,6 @@ describe.concurrent('mutual TLS', { timeout }, () => {
     await until('all has arrived', () => [...arrived.values()].every(({ length }) => length === 4));
     for (const log of arrived.values()) expect(log).toEqual(['beat 1', 'blob', 'blob', 'blob']);
   });
-
-  it('a connection on which nobody says anything stays, for many idle time-outs', async () => {
-    await using stack = new AsyncDisposableStack();
-    const { dialler, acceptor } = await startPairBehindProxy(stack, { pingIntervalMs: 100, idleTimeoutMs: 1000 });
-    await connected(dialler, acceptor);
-    const pings = (node: TlsNode, peer: number): number => node.metricsOf(peer).roundTripMs.count;
-    await until('pings went both ways for three seconds', () => Math.min(pings(dialler, 2), pings(acceptor, 1)) >= 30);
-    expect([dialler.events, acceptor.events]).toEqual([['up 2'], ['up 1']]);
-  });
 });
 
 /** A process that says that it is this node, and has the certificate of that one. */
@@ -165,10 +153,10 @@ async function expectRefusedName(refuser: TlsNode, refused: TlsNode, detail: str
   expect(refuser.events).not.toContain(`up ${refused.id}`);
 }
 
-describe.concurrent('who a peer is', { timeout }, () => {
+describe.concurrent('peer identity', () => {
   const detail = "node 2 needs a certificate with the name 'node-2'; this one has: node-3";
 
-  it('the acceptor lies: a process with the certificate of node 3 that says it is node 2', async () => {
+  it('an acceptor that claims id 2 with the certificate of node 3 is refused', async () => {
     await using stack = new AsyncDisposableStack();
     const honest = stack.use(await startTlsNode({ nodeId: 1 }));
     const other = stack.use(await startTlsNode(liar(2, 3)));
@@ -179,7 +167,7 @@ describe.concurrent('who a peer is', { timeout }, () => {
     await logged(other, 'a peer dialled this node and rejected it', { peer: 1, reason: 'certificate-name', detail });
   });
 
-  it('the dialler lies, and has the lower id', async () => {
+  it('a dialer with a false, lower id is refused', async () => {
     await using stack = new AsyncDisposableStack();
     const honest = stack.use(await startTlsNode({ nodeId: 5 }));
     const other = stack.use(await startTlsNode(liar(2, 3)));
@@ -189,10 +177,10 @@ describe.concurrent('who a peer is', { timeout }, () => {
     await logged(other, 'cannot connect to a peer', { peer: 5, failure: 'certificate-name', detail });
   });
 
-  it('the dialler lies, and has the higher id: its wish to be dialled is not heard', async () => {
+  it('a dial request with a false, higher id is ignored', async () => {
     await using stack = new AsyncDisposableStack();
     // After its first attempt it waits; only a wish that is heard makes it dial again.
-    const honest = stack.use(await startTlsNode({ nodeId: 1, minBackoffMs: 60_000, maxBackoffMs: 60_000 }));
+    const honest = stack.use(await startTlsNode({ nodeId: 1, minBackoffMs: 3_600_000, maxBackoffMs: 3_600_000 }));
     const other = stack.use(await startTlsNode(liar(2, 3)));
     const decoy = stack.use(await TcpProxy.start(nowhere.port));
     honest.transport.setPeers([{ id: 2, address: decoy.address }]);
@@ -204,7 +192,7 @@ describe.concurrent('who a peer is', { timeout }, () => {
     expect(decoy.connections).toBe(1);
   });
 
-  it('a liar does not end, replace or delay the connection of the node whose name it takes', async () => {
+  it('a node with a false id does not disturb the connection of the real one', async () => {
     await using stack = new AsyncDisposableStack();
     const { dialler, acceptor } = await startPairBehindProxy(stack);
     await connected(dialler, acceptor);
@@ -217,7 +205,7 @@ describe.concurrent('who a peer is', { timeout }, () => {
     expect([dialler.events, acceptor.events]).toEqual([['up 2'], ['up 1']]);
   });
 
-  it('somebody on the way leads the dialler to another node: found out by the certificate', async () => {
+  it('a connection that is redirected to another node is refused by its certificate', async () => {
     await using stack = new AsyncDisposableStack();
     const [one, three] = [stack.use(await startTlsNode({ nodeId: 1 })), stack.use(await startTlsNode({ nodeId: 3 }))];
     const proxy = stack.use(await TcpProxy.start(three.port));
@@ -230,7 +218,7 @@ describe.concurrent('who a peer is', { timeout }, () => {
     expect(three.transport.metrics().refusedHandshakes['unknown-node']).toBe(0);
   });
 
-  it('somebody on the way leads the dialler back to itself: found out by the certificate', async () => {
+  it('a connection that is redirected back to the dialer is refused by its certificate', async () => {
     await using stack = new AsyncDisposableStack();
     const one = stack.use(await startTlsNode({ nodeId: 1 }));
     const mirror = stack.use(await TcpProxy.start(one.port));

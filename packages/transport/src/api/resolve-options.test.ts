@@ -8,7 +8,7 @@ const least: TransportOptions = { clusterId: 'c', nodeId: 1, channels: [channel]
 const at = (port: number, host = '127.0.0.1') => ({ host, port });
 
 describe('options', () => {
-  it('have the defaults that their documentation says', () => {
+  it('have the documented defaults', () => {
     expect(resolveOptions(least)).toMatchObject({
       incarnation: undefined,
       listen: undefined,
@@ -107,7 +107,7 @@ describe('without TLS', () => {
 });
 
 describe('a channel', () => {
-  it('has the defaults that its documentation says', () => {
+  it('has the documented defaults', () => {
     expect(channel).toEqual({
       name: 'c',
       codec: bytesCodec,

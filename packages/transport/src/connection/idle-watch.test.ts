@@ -52,7 +52,7 @@ describe('a connection on which nothing comes', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('can be stopped by whoever hears a tick', async () => {
+  it('can be stopped inside a tick callback', async () => {
     const clock = createManualClock();
     let ticks = 0;
     const onTick = (): void => {
@@ -83,8 +83,8 @@ describe('a connection on which nothing comes', () => {
   });
 });
 
-describe('a process that was not there to hear', () => {
-  it('looks at what has come meanwhile before it judges', async () => {
+describe('a process whose event loop stalled', () => {
+  it('reads what has arrived meanwhile before it reports a timeout', async () => {
     const clock = new StallingClock();
     const { watch: idleWatch, said } = watch(clock);
     clock.stall(5000);
@@ -111,7 +111,7 @@ describe('a process that was not there to hear', () => {
     expect(said).toEqual(['tick 5000']);
   });
 
-  it('asks again before it judges: nobody was asked meanwhile', () => {
+  it('pings again before it reports a timeout, because no ping was sent meanwhile', () => {
     const clock = new StallingClock();
     const { said } = watch(clock);
     clock.stall(5000);
@@ -121,7 +121,7 @@ describe('a process that was not there to hear', () => {
     expect(said).toEqual(['tick 5000', 'tick 5100', 'tick 5200', 'idle 5250']);
   });
 
-  it('judges who had not answered before that', () => {
+  it('reports a peer that was already overdue before the stall', () => {
     const clock = new StallingClock();
     const { said } = watch(clock);
     clock.pass(349);
@@ -132,7 +132,7 @@ describe('a process that was not there to hear', () => {
     expect(said.slice(3)).toEqual(['tick 5349', 'idle 5350']);
   });
 
-  it('that is stopped while it looks says nothing more', () => {
+  it('reports nothing if it is stopped during the check', () => {
     const clock = new StallingClock();
     const { watch: idleWatch, said } = watch(clock);
     clock.stall(5000);
@@ -155,7 +155,7 @@ describe('a process that was not there to hear', () => {
     expect(said).toEqual(['tick 1000', 'tick 1100']);
   });
 
-  it('a timer that is a little late, as on any busy machine, is judged by', () => {
+  it('a slightly late timer is not taken for a stall', () => {
     const clock = new StallingClock();
     const { said } = watch(clock);
     for (let time = 0; time < 3; time++) clock.pass(100);

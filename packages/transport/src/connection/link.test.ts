@@ -99,7 +99,7 @@ describe('the hand-over from one reader to the next', () => {
     ['the end', (network: ConnectionHandlers) => network.onEnd?.(), 'two gone'],
     ['a reset', (network: ConnectionHandlers) => network.onClose(reset), 'two gone NETWORK_RESET'],
     ['the close', (network: ConnectionHandlers) => network.onClose(), 'two gone'],
-  ])('%s that came between them is told to the next, after the bytes', (_what, happen, told) => {
+  ])('%s that arrived between them is delivered to the next one, after the bytes', (_what, happen, told) => {
     const { link, network } = createLink();
     const heard: string[] = [];
     link.read(reader(heard, 'one', (chunk) => link.hold(chunk.subarray(1))));
@@ -151,7 +151,7 @@ describe('the hand-over from one reader to the next', () => {
 });
 
 describe('the end of a link', () => {
-  it('is told once, whatever comes first', () => {
+  it('is reported once, whatever comes first', () => {
     const { link, network } = createLink();
     const heard: string[] = [];
     link.read(reader(heard, 'one'));
@@ -161,7 +161,7 @@ describe('the end of a link', () => {
     expect(heard).toEqual(['one gone']);
   });
 
-  it.each(['end', 'destroy'] as const)('by %s on this side: nothing is told any more', async (how) => {
+  it.each(['end', 'destroy'] as const)('by %s on this side: nothing more is reported', async (how) => {
     const { connection, link, network } = createLink();
     const heard: string[] = [];
     link.read(reader(heard, 'one'));
@@ -182,7 +182,7 @@ describe('the end of a link', () => {
     expect(connection.paused).toBe(false);
   });
 
-  it('is waited for by all who ask, before and after', async () => {
+  it('can be awaited by any caller, before and after', async () => {
     const { link, network } = createLink();
     const order: string[] = [];
     const waits = ['one', 'two'].map(async (name) => {
@@ -198,7 +198,7 @@ describe('the end of a link', () => {
   });
 });
 
-it('room to write is told to the reader that there is', () => {
+it('a drain is reported to the current reader', () => {
   const { connection, link, network } = createLink();
   const heard: string[] = [];
   network.onDrain?.();

@@ -74,7 +74,7 @@ describe('a link that is ended', () => {
   });
 });
 
-it('of those that end, only so many may linger: the oldest makes room', async () => {
+it('only a limited number of closing links may linger: the oldest is destroyed', async () => {
   const { clock, links, network, open } = await createWorld();
   const opened: Link[] = [];
   for (let count = 0; count < 258; count++) opened.push((await open()).link);

@@ -206,7 +206,7 @@ describe('what comes', () => {
     expect(traffic.receivedBytes).toBe(13 + 65_535 + 5 + 10 * 13_108);
   });
 
-  it('a ping is answered with its own counter, the last of several in a piece', async () => {
+  it('a pong carries the counter of its ping, the last of several in a chunk', async () => {
     const { clock, peer } = await createStarted();
     peer.say(counterFrame('ping', 7));
     await clock.settle();
@@ -258,7 +258,7 @@ describe('the life of a connection', () => {
     expect(traffic.roundTripMs.count).toBe(2);
   });
 
-  it('a ping that is not answered is repeated, so that the peer hears something; its answer says how long it took', async () => {
+  it('a ping without a pong is repeated, so that the peer sees traffic; the pong gives the round trip', async () => {
     const { clock, downs, peer, traffic } = await createStarted();
     await clock.advance(1000);
     for (let second = 0; second < 4; second++) {
@@ -314,7 +314,7 @@ describe('the life of a connection', () => {
 
 describe('goodbye', () => {
   it.each(peerDownReasons.map((reason, at) => [reason, at + 1] as const))(
-    'a peer that says %s',
+    'a peer that sends %s',
     async (reason, code) => {
       const { clock, downs, network, peer } = await createStarted();
       peer.say(goodbye(code), messageFrame(0, bytesFrom(0, 5)));
@@ -333,7 +333,7 @@ describe('goodbye', () => {
     }
   });
 
-  it('from this side: the reason, the end, and no word to the owner', async () => {
+  it('from this side sends the reason and closes, without an event for the owner', async () => {
     const { clock, connection, downs, network, peer, traffic, writes } = await createStarted();
     const before = traffic.sentBytes;
     const closed = connection.close('removed');
@@ -383,7 +383,7 @@ describe('a violation', () => {
       counterFrame('acknowledge', 1),
       'protocol: an acknowledgement of 1 bytes where 0 were sent',
     ],
-  ])('%s: the peer hears the reason, and so does the owner', async (_what, bytes, told) => {
+  ])('%s: the peer and the owner both get the reason', async (_what, bytes, told) => {
     const { clock, downs, network, peer } = await createStarted();
     peer.say(bytes);
     await clock.settle();
@@ -404,7 +404,7 @@ describe('a violation', () => {
     expect(downs).toEqual(['protocol: an acknowledgement of 104 bytes where 105 were sent']);
   });
 
-  it('by a peer that lacks a channel of this side’s, and has others: it is told which it may send', async () => {
+  it('by a peer with different channels: it learns which ones it may send on', async () => {
     const { clock, downs, peer } = await createStarted({ hello: { channelNames: ['normal', 'unknown here'] } });
     peer.say(messageFrame(0, bytesFrom(0, 1)), messageFrame(1, bytesFrom(0, 1)));
     await clock.settle();

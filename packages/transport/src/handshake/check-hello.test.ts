@@ -10,7 +10,7 @@ describe('a hello', () => {
     expect(checkHello(helloOf(1, 2, { minVersion: 0, maxVersion: 200 }), self)).toBeUndefined();
   });
 
-  it('is judged by its version first, since nothing else of another version can be read', () => {
+  it('is checked for its version first, since nothing else of another version can be read', () => {
     const foreign = helloOf(2, 7, { clusterId: '', minVersion: 2, maxVersion: 2 });
     expect(checkHello(foreign, self)).toMatchObject({ reason: 'version' });
     expect(checkHello({ ...foreign, minVersion: 0, maxVersion: 0 }, self)).toMatchObject({ reason: 'version' });
@@ -22,7 +22,7 @@ describe('a hello', () => {
     expect(checkHello(helloOf(2, 1), self)).toMatchObject({ reason: 'self' });
   });
 
-  it('in answer has to come from who was meant', () => {
+  it('in a response must come from the node that was dialed', () => {
     expect(checkHelloResponse(helloOf(3, 2), self, 3)).toBeUndefined();
     expect(checkHelloResponse(helloOf(1, 2), self, 3)).toMatchObject({ reason: 'wrong-node' });
     expect(checkHelloResponse(helloOf(1, 9), self, 3)).toMatchObject({ detail: 'meant for node 9; this is node 2' });

@@ -96,7 +96,7 @@ describe('an attempt', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('is given up for a connection that was accepted, and made again when that is lost before it has ended', async () => {
+  it('is abandoned for an accepted connection, and repeated if that is lost before the attempt has ended', async () => {
     const { clock, dials, link, network, peer, raw, told } = await createWorld();
     peer.start();
     peer.accepted(link, hello);
@@ -114,7 +114,7 @@ describe('an attempt', () => {
     expect([clock.pendingTimers, network.openEnds]).toEqual([0, 0]);
   });
 
-  it('that meets a listener which is about to close is made again at once, and then tells that the process is gone', async () => {
+  it('that meets a closing listener is repeated immediately, and then reports the process as gone', async () => {
     const { clock, dials, link, peer, raw, told } = await createWorld();
     peer.start();
     peer.accepted(link, hello);
@@ -141,7 +141,7 @@ describe('an attempt', () => {
     expect([network.openEnds, clock.pendingTimers]).toEqual([0, 0]);
   });
 
-  it('a knock while one is under way is followed by another at once', async () => {
+  it('a dial request during an attempt causes another one immediately', async () => {
     const { clock, dials, peer } = await createWorld();
     peer.start();
     peer.onDialRequested(hello);
@@ -154,7 +154,7 @@ describe('an attempt', () => {
 });
 
 describe('a connection that is gone when it is begun', () => {
-  it('is told up and down, and room only when there is one again', async () => {
+  it('gets up and down events, and onRoom only when there is space again', async () => {
     const { clock, dials, link, peer, raw, told } = await createWorld();
     peer.start();
     for (let count = 0; count < 3; count++) peer.send(0, channel, new Uint8Array(10));
@@ -169,7 +169,7 @@ describe('a connection that is gone when it is begun', () => {
   });
 });
 
-it('what waits and is too large for the peer is dropped when it connects, and whoever waits for room hears of it', async () => {
+it('a queued message that is too large for the peer is dropped on connection, and onRoom is called', async () => {
   const { clock, dials, link, peer, told } = await createWorld();
   peer.start();
   const results = [2000, 2000, 2000].map((length) => peer.send(0, channel, new Uint8Array(length)));

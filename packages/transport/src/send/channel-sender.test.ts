@@ -62,7 +62,7 @@ describe('the bounds of a channel', () => {
 });
 
 describe('drop-oldest', () => {
-  it('makes room at the front, as much as is needed', () => {
+  it('drops as many of the oldest messages as needed', () => {
     const sender = createSender({ whenFull: 'drop-oldest', maxQueuedBytes: 10 });
     for (const seed of [1, 2, 3]) sender.offer(bytesFrom(seed, 3), 0);
     expect(sender.offer(bytesFrom(4, 5), 0)).toBe('dropped-oldest');
@@ -90,7 +90,7 @@ describe('drop-oldest', () => {
     expect(readFrames(concat(begun.take()))).toEqual([message(longMessage), message(bytesFrom(2, 3))]);
   });
 
-  it('drops the newest where the message under way leaves no room, and then nothing else', () => {
+  it('drops only the newest message if the one in flight leaves no space', () => {
     const limits = { whenFull: 'drop-oldest', maxQueuedBytes: longMessage.length + 10 } as const;
     const sender = createSender(limits);
     sender.offer(longMessage, 0);
@@ -137,7 +137,7 @@ describe('chunks', () => {
     expect(views.map(({ length }) => length)).toEqual([maxChunkBytes, maxChunkBytes, maxChunkBytes]);
   });
 
-  it('begin anew on another connection', () => {
+  it('restart on another connection', () => {
     const sender = createSender();
     sender.offer(longMessage, 0);
     sender.writeFrame(new WriteBatch(), 0);
@@ -182,8 +182,8 @@ describe('what is counted', () => {
   });
 });
 
-describe('room', () => {
-  it('is told once after a drop, when half of both bounds is free', () => {
+describe('onRoom', () => {
+  it('is called once after a drop, when half of both bounds is free', () => {
     const sender = createSender({ maxQueuedMessages: 4, maxQueuedBytes: 100 });
     for (let seed = 0; seed < 4; seed++) sender.offer(bytesFrom(seed, seed === 3 ? 60 : 10), 0);
     expect(sender.takeRoom()).toBe(false);
@@ -195,7 +195,7 @@ describe('room', () => {
     expect([sender.takeRoom(), sender.takeRoom()]).toEqual([true, false]);
   });
 
-  it('is not told to who was never told that there is none', () => {
+  it('is not called unless the queue was reported as full', () => {
     const sender = createSender();
     sender.offer(bytesFrom(0, 4), 0);
     write(sender);

@@ -179,7 +179,7 @@ describe('over a path', () => {
     expect([run.window.windowBytes, run.minWindowBytes]).toEqual([minWindowBytes, minWindowBytes]);
   });
 
-  it('many short writes say no more than they know: their delay is that of the path', () => {
+  it('many short writes do not distort the estimate: their delay is that of the path', () => {
     const run = new Run().over({ roundTripMs: 40, bytesPerMs: mebibyte }, { bytes: 1000, everyMs: stepMs }, 5000);
     expect(run.window.windowBytes).toBe(initialWindowBytes);
     run.over({ roundTripMs: 40, bytesPerMs: mebibyte }, flood, 2000);
@@ -226,7 +226,7 @@ describe('whatever a peer acknowledges', () => {
     );
   });
 
-  it('the same again, or nothing of nothing: no more room, and no less', () => {
+  it('a repeated or empty acknowledgement does not change the window', () => {
     const window = new FlightWindow();
     window.acknowledged(0, 100);
     window.sent(2 * mebibyte, 100);

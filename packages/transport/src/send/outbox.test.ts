@@ -41,7 +41,7 @@ function sum(frames: readonly { channel: number; bytes: number }[], channel: num
   return frames.reduce((total, frame) => total + (frame.channel === channel ? frame.bytes : 0), 0);
 }
 
-describe('who goes first', () => {
+describe('the order of sending', () => {
   it('urgent, then normal', () => {
     const outbox = createOutbox({ priority: 'bulk' }, { priority: 'normal' }, { priority: 'urgent' });
     for (const channel of [0, 1, 2]) offer(outbox, channel, 10, 2);
@@ -116,7 +116,7 @@ describe('who goes first', () => {
   });
 });
 
-describe('room on the way', () => {
+describe('the flight window', () => {
   it('gates normal and bulk, never urgent', () => {
     const outbox = createOutbox({ priority: 'bulk' }, { priority: 'normal' }, { priority: 'urgent' });
     for (const channel of [0, 1, 2]) offer(outbox, channel, 10, 2);

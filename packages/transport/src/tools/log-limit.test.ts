@@ -2,8 +2,8 @@ import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { LogLimit } from './log-limit.ts';
 
-describe('lines that anybody can bring about', () => {
-  it('one of a kind in a second, which says how many were not said', async () => {
+describe('log lines that any client can cause', () => {
+  it('are limited to one of a kind per second, with the number of suppressed lines', async () => {
     const clock = createManualClock();
     const limit = new LogLimit<string>(clock);
     expect(limit.admit('refusal')).toEqual({});

@@ -262,7 +262,7 @@ describe('what no peer sends', () => {
     }
   });
 
-  it('is seen in the header, before the rest has come, and what came before it was told', () => {
+  it('is detected in the header before the rest arrives, after earlier frames were delivered', () => {
     const { reader, recorder } = createReader();
     expect(() => reader.read(concat([messageFrame(0, bytesFrom(0, 4)), header(9, 0, 1000)]))).toThrow(
       ProtocolViolation,
@@ -295,7 +295,7 @@ describe('what no peer sends', () => {
 describe('a reader that is stopped', () => {
   const ends = { 'in one piece': [], 'byte by byte': [...new Uint8Array(200).keys()] };
 
-  it.each(Object.entries(ends))('in the middle of a call tells nothing more: %s', (_how, cuts) => {
+  it.each(Object.entries(ends))('in the middle of a call delivers nothing more: %s', (_how, cuts) => {
     const frames = [
       messageFrame(0, bytesFrom(0, 4)),
       counterFrame('ping', 1),

@@ -90,7 +90,7 @@ it('the page has a message of a channel beyond those that a hello lists', () => 
   expect(splitPrefix(example('carried').subarray(5))).toEqual({ name: 'z', message: text('hi') });
 });
 
-it('the frames of the page are read as it says', () => {
+it('the frames of the format page are read as documented', () => {
   const heard: unknown[] = [];
   const reader = new FrameReader(
     {

@@ -98,7 +98,7 @@ describe('a hello', () => {
     expect(decoded).toEqual({ type: 'hello', hello: someHello });
   });
 
-  it('of a later version may say more behind what is known here', () => {
+  it('of a later version may have more fields after the known ones', () => {
     const body = encodeHello({ ...someHello, maxVersion: 9 }).subarray(7);
     expect(decodeWhole(handshake(1, concat([body, bytesFrom(0, 100)])))).toMatchObject({
       hello: { maxVersion: 9, channelNames: ['raft', 'bulk'] },
@@ -141,7 +141,7 @@ describe('a refusal', () => {
     expect(decoded).toEqual({ type: 'refusal', refusal: { reason: 'malformed', detail: 'reason 99: no' } });
   });
 
-  it('of a later version may say more', () => {
+  it('of a later version may have more fields', () => {
     expect(decodeWhole(handshake(2, Uint8Array.of(1, 0, 7, 7, 7)))).toEqual({
       type: 'refusal',
       refusal: { reason: 'malformed', detail: '' },

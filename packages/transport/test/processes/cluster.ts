@@ -1,102 +1,73 @@
-import { threadId } from 'node:worker_threads';
-import type { SocketAddress } from '@streambus/runtime';
 import type { Peer } from '@streambus/transport';
-import { TransportProcess } from './process-handle.ts';
-import type { ProcessTransportOptions } from './transport-process.ts';
+import type { Namespaces } from '@streambus-testing/namespaces';
+import { ObservedProcess, uniqueLoopbackHost } from '@streambus-testing/processes';
+import { longTimeouts } from '../support/long-timeouts.ts';
+import type { Commands, ProcessEvent, ProcessTransportOptions } from './transport-process.ts';
 
-/** Below those that the system gives to whoever dials, so that a restarted process finds its own free. */
-const port = 7000;
-let hosts = 0;
+const program = new URL('./transport-process.ts', import.meta.url);
 
-/** A loopback address that no other test uses: Linux has 16 million. */
-export function freeAddress(): SocketAddress {
-  const worker = (process.pid * 4 + threadId) & 0xffff;
-  hosts++;
-  return { host: `127.${1 + ((worker >>> 8) % 254)}.${worker & 0xff}.${hosts}`, port };
+/** A process with one transport. */
+export class TransportProcess extends ObservedProcess<Commands, ProcessEvent> {
+  readonly id: number;
+
+  constructor(id: number, namespace: string | undefined) {
+    super(program, `node ${id}`, namespace === undefined ? {} : { namespace });
+    this.id = id;
+  }
+
+  /** Waits for an event about a peer, from `mark` on. */
+  about<Type extends ProcessEvent['type']>(peer: number, type: Type, mark = 0) {
+    return this.event(type, (event: ProcessEvent) => event.id === peer, mark);
+  }
 }
 
-/** Addresses for the nodes 1 to `count`. */
-export function freeAddresses(count: number): readonly Peer[] {
-  return Array.from({ length: count }, (_, index) => ({ id: index + 1, address: freeAddress() }));
-}
-
-/** What most tests want of a node; the rest they say. */
-export function nodeOptions(
-  nodeId: number,
-  peers: readonly Peer[],
-  options: Partial<ProcessTransportOptions> = {},
-): ProcessTransportOptions {
-  const listen = peers.find(({ id }) => id === nodeId)?.address;
-  return {
-    clusterId: 'processes',
-    nodeId,
-    ...(listen === undefined ? {} : { listen }),
-    peers,
-    channels: [{ name: 'work' }],
-    maxBackoffMs: 500,
-    ...options,
-  };
-}
-
-/** Some nodes, ended together. */
+/** Nodes with the ids from 1 on, on loopback or each in its network namespace. Disposal kills them. */
 export class Cluster implements AsyncDisposable {
   readonly peers: readonly Peer[];
-  readonly #options: Partial<ProcessTransportOptions>;
-  readonly #all: TransportProcess[] = [];
+  readonly #namespaces: Namespaces | undefined;
+  readonly #processes: TransportProcess[] = [];
 
-  /** @param count - nodes that know each other; none is started @param options - of each */
-  constructor(count: number, options: Partial<ProcessTransportOptions> = {}) {
-    this.peers = freeAddresses(count);
-    this.#options = options;
+  constructor(network: number | Namespaces) {
+    if (typeof network === 'number') {
+      const address = () => ({ host: uniqueLoopbackHost(), port: 7000 });
+      this.peers = Array.from({ length: network }, (_, index) => ({ id: index + 1, address: address() }));
+    } else {
+      this.peers = network.peers;
+      this.#namespaces = network;
+    }
   }
 
-  /** Where a node is to listen. */
-  address(nodeId: number): SocketAddress {
-    const peer = this.peers.find(({ id }) => id === nodeId);
-    if (peer === undefined) throw new Error(`there is no node ${nodeId} in this cluster`);
-    return peer.address;
+  /** Starts the process of a node, without a transport. */
+  spawn(id: number): TransportProcess {
+    const node = new TransportProcess(id, this.#namespaces?.nameOf(id));
+    this.#processes.push(node);
+    return node;
   }
 
-  /** Starts a node. @param namespace - the network that it lives in, if not this one */
-  async start(
-    nodeId: number,
-    options: Partial<ProcessTransportOptions> = {},
-    namespace?: string,
-  ): Promise<TransportProcess> {
-    const started = this.spawn(nodeId, namespace);
-    await started.start(this.optionsOf(nodeId, options));
-    return started;
+  optionsOf(nodeId: number): ProcessTransportOptions {
+    const listen = this.peers[nodeId - 1]?.address;
+    if (listen === undefined) throw new Error(`there is no node ${nodeId}`);
+    const plaintext = this.#namespaces && { plaintext: 'anywhere-without-encryption' as const };
+    const { peers } = this;
+    return { clusterId: 'processes', nodeId, listen, peers, maxBackoffMs: 200, ...longTimeouts, ...plaintext };
   }
 
-  /** Makes the process of a node, without a transport yet. */
-  spawn(nodeId: number, namespace?: string): TransportProcess {
-    const made = new TransportProcess(nodeId, namespace);
-    this.#all.push(made);
-    return made;
+  async start(id: number, options: Partial<ProcessTransportOptions> = {}): Promise<TransportProcess> {
+    const node = this.spawn(id);
+    await node.call('start', { ...this.optionsOf(id), ...options });
+    return node;
   }
 
-  optionsOf(nodeId: number, options: Partial<ProcessTransportOptions> = {}): ProcessTransportOptions {
-    return nodeOptions(nodeId, this.peers, { ...this.#options, ...options });
-  }
-
-  /** Starts all of them; resolves when each is connected with each. */
-  async startAll(): Promise<readonly TransportProcess[]> {
-    const nodes = await Promise.all(this.peers.map(({ id }) => this.start(id)));
-    await Promise.all(nodes.flatMap((node) => nodes.filter(({ id }) => id !== node.id).map(({ id }) => node.up(id))));
-    return nodes;
+  /** Starts two nodes, and waits until they are connected. The options apply to the first one only. */
+  async startPair(id = 1, options: Partial<ProcessTransportOptions> = {}) {
+    // The first one may have short timeouts, which must not run while the other process is starting.
+    const other = await this.start(3 - id);
+    const first = await this.start(id, options);
+    await Promise.all([first.about(other.id, 'up'), other.about(id, 'up')]);
+    return [first, other] as const;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#all.map((node) => node.kill()));
+    await Promise.all(this.#processes.map((node) => node.kill()));
   }
-}
-
-/** Starts two nodes and waits until they are connected. */
-export async function startPair(
-  cluster: Cluster,
-  options: { readonly 1?: Partial<ProcessTransportOptions>; readonly 2?: Partial<ProcessTransportOptions> } = {},
-): Promise<readonly [TransportProcess, TransportProcess]> {
-  const pair = await Promise.all([cluster.start(1, options[1]), cluster.start(2, options[2])]);
-  await Promise.all([pair[0].up(2), pair[1].up(1)]);
-  return pair;
 }

@@ -1,274 +1,124 @@
-import { writeSync } from 'node:fs';
-import { flushCompileCache } from 'node:module';
-import type { LogFields, Logger } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import {
   bytesCodec,
-  type Channel,
-  type ChannelOptions,
+  type ConnectFailure,
   createTransport,
   defineChannel,
   type PeerDownReason,
-  type PeerUp,
   type SendResult,
   type Transport,
-  type TransportMetrics,
   type TransportOptions,
 } from '@streambus/transport';
-import { createMessage, type Receipt, ReceiptBook } from './messages.ts';
+import { answerCalls, sendEvent } from '@streambus-testing/processes';
+import { watchActiveResources } from '../support/active-resources.ts';
 
-/*
- * A process with one transport, which does what its parent asks over IPC and tells it at once what happens.
- */
+// A process with one transport, controlled by its parent.
 
-/** Options as they pass over IPC. */
-export interface ProcessTransportOptions extends Omit<TransportOptions, 'channels' | 'tls'> {
-  readonly channels: readonly Omit<ChannelOptions<Uint8Array>, 'codec'>[];
-}
-
-/** What to send. */
-export interface SendOrder {
-  readonly to: number;
-  readonly channel: string;
-  /** The number of the first message. Default 0. */
-  readonly first?: number;
-  readonly messages: number;
-  /** Sizes, used one after the other and over again. */
-  readonly messageBytes: readonly number[];
-  /** What to do at a full queue: wait until there is room (the default), or end. */
-  readonly whenFull?: 'wait' | 'end';
-}
-
-/** What became of a flood. */
-export interface Flood {
-  readonly results: Partial<Record<SendResult, number>>;
-  /** What the sends took together. */
-  readonly durationMs: number;
-  /** The most bytes that the process has grown by meanwhile. */
-  readonly rssGrowth: number;
-}
-
-/** How loud a line of the log is. */
-export type LogLevel = Exclude<keyof Logger, 'child'>;
-
-/** What the parent is told. */
-export type ProcessEvent =
-  | { readonly type: 'up'; readonly peer: PeerUp }
-  | { readonly type: 'down'; readonly id: number; readonly reason: PeerDownReason }
-  | { readonly type: 'gone'; readonly id: number }
-  | { readonly type: 'unreachable'; readonly id: number }
-  | { readonly type: 'log'; readonly level: LogLevel; readonly fields: LogFields; readonly message: string };
-
-/** What goes over IPC to the parent. Moments are of the machine's monotonic clock, which is the same for all of its processes. */
-export type FromProcess =
-  | { readonly event: ProcessEvent; readonly atMs: number }
-  | { readonly answer: number; readonly value?: unknown; readonly error?: string };
-
-/** What goes over IPC to the process. */
-export interface ToProcess {
-  readonly question: number;
-  readonly command: keyof typeof commands;
-  readonly parameters: readonly unknown[];
-}
-
-/** The commands, for whoever asks. */
+export type ProcessTransportOptions = Omit<TransportOptions, 'channels' | 'tls'>;
 export type Commands = typeof commands;
 
-const book = new ReceiptBook();
-const roomWaiters = new Map<string, (() => void)[]>();
-let channels = new Map<string, Channel<Uint8Array>>();
-let transport: Transport | undefined;
-let resourcesBefore: readonly string[] = [];
+/** What happened with the peer `id`. */
+export type ProcessEvent = { readonly id: number } & (
+  | { readonly type: 'up'; readonly incarnation: number }
+  | { readonly type: 'down'; readonly reason: PeerDownReason }
+  | { readonly type: 'gone' }
+  | { readonly type: 'connectFailed'; readonly failure: ConnectFailure }
+);
+
+/** What arrived from one peer. */
+interface Receipt {
+  messages: number;
+  last: number;
+  /** Messages that were repeated, out of order or corrupt. */
+  wrong: number;
+}
+
+const work = defineChannel({ name: 'work', codec: bytesCodec });
+const receipts = new Map<number, Receipt>();
+let transport: Transport;
+let leakedResources: () => Promise<readonly string[]>;
+let room = Promise.withResolvers<void>();
+/** Starts from the time, so that sequence numbers also grow from one process of a node to the next. */
+let sequence = Date.now() * 1000;
 
 const commands = {
   async start(options: ProcessTransportOptions): Promise<void> {
-    resourcesBefore = process.getActiveResourcesInfo();
-    channels = new Map(
-      options.channels.map((channel) => [channel.name, defineChannel({ ...channel, codec: bytesCodec })]),
-    );
-    const started = createTransport(
-      { ...options, channels: [...channels.values()] },
-      { clock: nodeClock, random: nodeRandom, network: createNodeNetwork(), logger: createLogger({}) },
-    );
-    transport = started;
-    for (const [name, channel] of channels) {
-      started.receive(channel, (from, message) => book.note(from, name, message));
-    }
-    listen(started);
-    await started.start();
+    leakedResources = watchActiveResources();
+    const dependencies = { clock: nodeClock, random: nodeRandom, network: createNodeNetwork() };
+    transport = createTransport({ ...options, channels: [work] }, dependencies);
+    transport.receive(work, onMessage);
+    transport.subscribe({
+      onPeerUp: ({ id, incarnation }) => sendEvent<ProcessEvent>({ type: 'up', id, incarnation }),
+      onPeerDown: (id, reason) => sendEvent<ProcessEvent>({ type: 'down', id, reason }),
+      onPeerGone: (id) => sendEvent<ProcessEvent>({ type: 'gone', id }),
+      onConnectFailed: (id, { failure }) => sendEvent<ProcessEvent>({ type: 'connectFailed', id, failure }),
+      onRoom() {
+        room.resolve();
+        room = Promise.withResolvers();
+      },
+    });
+    await transport.start();
   },
 
-  /** Sends in order; tells how many were queued, and what became of the others. */
-  async send(order: SendOrder): Promise<Partial<Record<SendResult, number>>> {
-    const { to, first = 0, messages, messageBytes, whenFull = 'wait' } = order;
-    const channel = channelNamed(order.channel);
-    const results: Partial<Record<SendResult, number>> = {};
-    for (let sequence = first; sequence < first + messages; ) {
-      const size = messageBytes[sequence % messageBytes.length] ?? 0;
-      const result = running().send(to, channel, createMessage(sequence, size));
-      if (result === 'queue-full' && whenFull === 'wait') {
-        await room(to, channel.name);
-        continue;
-      }
-      results[result] = (results[result] ?? 0) + 1;
-      if (result === 'queue-full') break;
-      sequence++;
+  /** Sends numbered messages, and waits whenever the queue is full. */
+  async send(to: number, messages: number, messageBytes: number): Promise<void> {
+    for (let left = messages; left > 0; left--) {
+      while (sendNext(to, messageBytes) === 'queue-full') await room.promise;
     }
-    return results;
   },
 
-  /** Sends over and over again without a pause but for a turn of the event loop after each tenth of it. */
-  async flood(to: number, channelName: string, messages: number, messageBytes: number): Promise<Flood> {
-    const channel = channelNamed(channelName);
-    const results: Partial<Record<SendResult, number>> = {};
-    const rssBefore = process.memoryUsage.rss();
-    let [durationMs, rssGrowth] = [0, 0];
-    for (let tenth = 0; tenth < 10; tenth++) {
-      const beganMs = performance.now();
-      for (let number = 0; number < messages / 10; number++) {
-        const result = running().send(to, channel, new Uint8Array(messageBytes));
-        results[result] = (results[result] ?? 0) + 1;
-      }
-      durationMs += performance.now() - beganMs;
-      rssGrowth = Math.max(rssGrowth, process.memoryUsage.rss() - rssBefore);
-      await new Promise((resolve) => setImmediate(resolve));
-    }
-    return { results, durationMs, rssGrowth };
+  /** Sends until the queue is full. */
+  fillQueue(to: number): void {
+    while (sendNext(to, 60_000) === 'queued');
   },
 
-  received: (from: number, channel: string): Receipt => book.receipt(from, channel),
+  received: (from: number): Receipt => receipts.get(from) ?? { messages: 0, last: 0, wrong: 0 },
 
-  whenReceived: (from: number, channel: string, messages: number): Promise<Receipt> =>
-    book.whenReceived(from, channel, messages),
+  metrics: () => transport.metrics(),
 
-  metrics: (): TransportMetrics => running().metrics(),
-
-  setPeers: (peers: TransportOptions['peers']): void => running().setPeers(peers ?? []),
-
-  /** Does nothing else for so long. */
+  /** Blocks the event loop. Other timers expire meanwhile, and run before any socket is read. */
   stall(durationMs: number): void {
-    stall(durationMs);
+    for (let timer = 1; timer <= 10; timer++) setTimeout(() => block(3), durationMs - timer);
+    block(durationMs);
   },
 
-  /** The same, and many timers of other work have fallen due when it is over. */
-  stallAmongTimers(durationMs: number, callbackMs: number, callbacks: number): Promise<void> {
-    return new Promise((resolve) => {
-      for (let number = 1; number <= callbacks; number++) {
-        setTimeout(() => (number === callbacks ? resolve() : stall(callbackMs)), durationMs - callbacks + number);
-      }
-      stall(durationMs);
-    });
+  /** @returns what the transport has left behind that keeps a process alive */
+  async stop(): Promise<readonly string[]> {
+    await transport.stop();
+    return leakedResources();
   },
 
-  memory: (): NodeJS.MemoryUsage => process.memoryUsage(),
-
-  /** Stops it; tells how long that took, and what it left that keeps a process alive. */
-  async stop(): Promise<{ readonly durationMs: number; readonly left: readonly string[] }> {
-    const beganMs = performance.now();
-    await running().stop();
-    const durationMs = performance.now() - beganMs;
-    return { durationMs, left: await resourcesLeft() };
+  /** Calls `stop` twice before `start` has finished. */
+  async startAndStop(options: ProcessTransportOptions): Promise<void> {
+    await Promise.all([commands.start(options), transport.stop(), transport.stop()]);
   },
 
-  /** Calls stop before start has ended, and again. */
-  async startAndStop(options: ProcessTransportOptions): Promise<{ readonly left: readonly string[] }> {
-    const started = commands.start(options);
-    await Promise.all([started, running().stop(), running().stop()]);
-    return { left: await resourcesLeft() };
-  },
-
-  /** Cuts the line to the parent, so that nothing keeps this process but what the transport may have left. */
-  letGo(): void {
-    setImmediate(() => {
-      process.removeAllListeners('disconnect');
-      process.disconnect();
-      setImmediate(() => writeSync(1, JSON.stringify(process.getActiveResourcesInfo())));
-    });
+  /** Closes the channel to the parent, so that the process exits unless something else keeps it alive. */
+  detach(): void {
+    process.removeAllListeners('disconnect');
+    process.channel?.unref();
   },
 };
+answerCalls(commands);
 
-process.on('message', (message) => void answer(message as ToProcess));
-// Whoever started this is gone.
-process.once('disconnect', () => process.exit());
-flushCompileCache();
-
-async function answer({ question, command, parameters }: ToProcess): Promise<void> {
-  try {
-    const run = commands[command] as (...parameters: readonly unknown[]) => unknown;
-    tell({ answer: question, value: await run(...parameters) });
-  } catch (error) {
-    tell({ answer: question, error: String(error) });
-  }
+/** Every byte of a message follows from its sequence number. */
+function createMessage(number: number, messageBytes: number): Buffer {
+  const message = Buffer.alloc(messageBytes, number % 251);
+  message.writeDoubleBE(number);
+  return message;
 }
 
-function tell(message: FromProcess): void {
-  if (process.connected) process.send?.(message);
+function sendNext(to: number, messageBytes: number): SendResult {
+  return transport.send(to, work, createMessage(++sequence, messageBytes));
 }
 
-function note(event: ProcessEvent): void {
-  tell({ event, atMs: Number(process.hrtime.bigint()) / 1e6 });
+function onMessage(from: number, message: Uint8Array): void {
+  const { messages, last, wrong } = commands.received(from);
+  const number = new DataView(message.buffer, message.byteOffset).getFloat64(0);
+  const isRight = number > last && createMessage(number, message.length).equals(message);
+  receipts.set(from, { messages: messages + 1, last: number, wrong: wrong + (isRight ? 0 : 1) });
 }
 
-function listen(started: Transport): void {
-  started.subscribe({
-    onPeerUp: (peer) => note({ type: 'up', peer }),
-    onPeerDown: (id, reason) => note({ type: 'down', id, reason }),
-    onPeerGone: (id) => note({ type: 'gone', id }),
-    onUnreachable: (id) => note({ type: 'unreachable', id }),
-    onRoom(id, channel) {
-      const key = `${id} ${channel}`;
-      for (const resolve of roomWaiters.get(key) ?? []) resolve();
-      roomWaiters.delete(key);
-    },
-  });
-}
-
-function room(to: number, channel: string): Promise<void> {
-  const key = `${to} ${channel}`;
-  return new Promise((resolve) => roomWaiters.set(key, [...(roomWaiters.get(key) ?? []), resolve]));
-}
-
-function running(): Transport {
-  if (transport === undefined) throw new Error('there is no transport yet');
-  return transport;
-}
-
-function channelNamed(name: string): Channel<Uint8Array> {
-  const channel = channels.get(name);
-  if (channel === undefined) throw new Error(`no channel '${name}'`);
-  return channel;
-}
-
-function stall(durationMs: number): void {
-  const untilMs = performance.now() + durationMs;
-  while (performance.now() < untilMs);
-}
-
-function createLogger(always: LogFields): Logger {
-  const at = (level: LogLevel) => (fields: LogFields, message: string) =>
-    note({ type: 'log', level, fields: { ...always, ...fields }, message });
-  return {
-    debug: at('debug'),
-    info: at('info'),
-    warn: at('warn'),
-    error: at('error'),
-    child: (fields) => createLogger({ ...always, ...fields }),
-  };
-}
-
-/** What keeps this process alive and did not before the transport was made. */
-async function resourcesLeft(): Promise<readonly string[]> {
-  // Node takes what was closed off its list when the turn of the event loop is over, and first runs what waits for that.
-  for (let turn = 0; turn < 2; turn++) await new Promise((resolve) => setImmediate(resolve));
-  return without(process.getActiveResourcesInfo(), resourcesBefore);
-}
-
-/** What is in one list and not in the other, as often as it is there. */
-function without(list: readonly string[], other: readonly string[]): readonly string[] {
-  const rest = [...other];
-  return list.filter((item) => {
-    const at = rest.indexOf(item);
-    if (at >= 0) rest.splice(at, 1);
-    return at < 0;
-  });
+function block(durationMs: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs);
 }

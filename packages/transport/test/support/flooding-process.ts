@@ -9,7 +9,9 @@ import {
   type Transport,
   type TransportMetrics,
 } from '@streambus/transport';
+import { answerCalls } from '@streambus-testing/processes';
 import { floodedChannels } from './flooded-channels.ts';
+import { longTimeouts } from './long-timeouts.ts';
 
 /*
  * A process with one transport, for tests of what a million sends cost it. It does what its parent asks over IPC.
@@ -27,7 +29,6 @@ export interface FloodReport {
   readonly mostQueuedBytes: number;
   /** How often a timer fired that was due every millisecond, while sends came in batches. */
   readonly timerTicks: number;
-  readonly sendsPerSecond: number;
 }
 
 /** What the process holds when its garbage is collected. */
@@ -82,15 +83,12 @@ const commands = {
     const most = { messages: 0, bytes: 0 };
     let timerTicks = 0;
     const timer = setInterval(() => timerTicks++, 1);
-    let sendMs = 0;
     const send = (count: number): void => {
-      const startedMs = performance.now();
       for (let left = count; left > 0; left--) {
         const result = sendOne(running, sends++);
         if (documented.has(result)) results[result] = (results[result] ?? 0) + 1;
         else undocumented.push(String(result));
       }
-      sendMs += performance.now() - startedMs;
       noteQueues(running.metrics(), most);
     };
     for (let left = messages / 2; left > 0; left -= batchMessages) {
@@ -105,7 +103,6 @@ const commands = {
       mostQueuedMessages: most.messages,
       mostQueuedBytes: most.bytes,
       timerTicks,
-      sendsPerSecond: (messages / sendMs) * 1000,
     };
   },
 
@@ -135,13 +132,10 @@ export interface StartOptions {
   readonly breakerOpensAfterMs?: number;
 }
 
-/** A peer that stands still is not taken for lost meanwhile. */
-const patience = { idleTimeoutMs: 600_000, pingIntervalMs: 1000, breakerOpensAfterMs: 600_000 };
-
 function create(options: StartOptions): Transport {
   const listen = { host, port: 0 };
   return createTransport(
-    { ...patience, ...options, listen, channels: channels.map(({ channel }) => channel) },
+    { ...longTimeouts, ...options, listen, channels: channels.map(({ channel }) => channel) },
     { clock: nodeClock, random: nodeRandom, network: createNodeNetwork() },
   );
 }
@@ -167,14 +161,4 @@ function raise(message: string): never {
   throw new Error(message);
 }
 
-interface Question {
-  readonly id: number;
-  readonly command: keyof FloodCommands;
-  readonly argument: never;
-}
-
-process.on('message', async ({ id, command, argument }: Question) => {
-  const value = await commands[command](argument);
-  process.send?.({ id, value });
-});
-process.on('disconnect', () => process.exit(0));
+answerCalls(commands);

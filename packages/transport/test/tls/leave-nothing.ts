@@ -1,5 +1,6 @@
 import { writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { watchActiveResources } from '../support/active-resources.ts';
 import { authority, carelessTls, connected, host, logged, notes, nowhere, startTlsNode, until } from './tls-node.ts';
 import { dialTls, optionsOf } from './tls-stranger.ts';
 
@@ -8,12 +9,10 @@ import { dialTls, optionsOf } from './tls-stranger.ts';
  * process alive, and has then nothing to do: it ends by itself, or never.
  */
 
-// Node makes it when the first socket is destroyed, and keeps it.
-void process.stderr;
-const before = process.getActiveResourcesInfo();
+const leakedResources = watchActiveResources();
 
 const nodes = [
-  await startTlsNode({ nodeId: 1, pingIntervalMs: 10, idleTimeoutMs: 1000 }),
+  await startTlsNode({ nodeId: 1, pingIntervalMs: 10 }),
   await startTlsNode({ nodeId: 2 }),
   await startTlsNode({ nodeId: 3 }),
 ] as const;
@@ -51,16 +50,4 @@ for (const socket of [...silent, mute.socket]) {
   await new Promise<void>((resolve) => (socket.closed ? resolve() : socket.once('close', () => resolve())));
 }
 
-/** Beyond those that were there before. */
-function resourcesLeft(): readonly string[] {
-  const rest = [...before];
-  return process.getActiveResourcesInfo().filter((resource) => {
-    const at = rest.indexOf(resource);
-    if (at >= 0) rest.splice(at, 1);
-    return at < 0;
-  });
-}
-
-// What was asked of a turn to come, and sockets that are closed, go with the turn; a timer, socket or listener does not.
-for (let turn = 0; turn < 3 && resourcesLeft().length > 0; turn++) await new Promise(setImmediate);
-writeSync(1, JSON.stringify(resourcesLeft()));
+writeSync(1, JSON.stringify(await leakedResources()));

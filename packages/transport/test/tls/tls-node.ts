@@ -1,4 +1,4 @@
-import type { LogFields, Tls, TlsCertificate, TlsCredentials } from '@streambus/runtime';
+import type { LogFields, Network, Tls, TlsCertificate, TlsCredentials } from '@streambus/runtime';
 import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createRecordingLogger, type RecordingLogger } from '@streambus/runtime/testing';
 import {
@@ -14,6 +14,7 @@ import {
   type TransportTlsOptions,
 } from '@streambus/transport';
 import { type CertificateAuthority, createCertificateAuthority } from '@streambus-testing/certificates';
+import { longTimeouts } from '../support/long-timeouts.ts';
 
 export const host = '127.0.0.1';
 
@@ -42,6 +43,8 @@ export interface TlsNodeOptions extends Omit<Partial<TransportOptions>, 'tls'> {
   /** Default: a good certificate. */
   readonly tls?: TransportTlsOptions | 'none';
   readonly tlsPort?: Tls;
+  /** Default: real sockets. */
+  readonly network?: Network;
   /** Called when it has been made. */
   readonly beforeStart?: (transport: Transport) => void;
 }
@@ -62,7 +65,13 @@ export interface TlsNode extends AsyncDisposable {
 }
 
 /** Starts a node; it knows nobody yet. */
-export async function startTlsNode({ tls, tlsPort, beforeStart, ...options }: TlsNodeOptions): Promise<TlsNode> {
+export async function startTlsNode({
+  tls,
+  tlsPort,
+  network,
+  beforeStart,
+  ...options
+}: TlsNodeOptions): Promise<TlsNode> {
   const { nodeId } = options;
   const logger = createRecordingLogger();
   const transport = createTransport(
@@ -73,12 +82,13 @@ export async function startTlsNode({ tls, tlsPort, beforeStart, ...options }: Tl
       ...(tls === 'none' ? {} : { tls: tls ?? { credentials: authority.issue({ names: [`node-${nodeId}`] }) } }),
       minBackoffMs: 10,
       maxBackoffMs: 50,
+      ...longTimeouts,
       ...options,
     },
     {
       clock: nodeClock,
       random: nodeRandom,
-      network: createNodeNetwork(),
+      network: network ?? createNodeNetwork(),
       tls: tlsPort ?? createNodeTls(),
       logger,
     },
