@@ -1,12 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type LineProcess, startLineProcess } from '@streambus-testing/processes';
 
-const program = new URL('../src/main.ts', import.meta.url).pathname;
-/** A shared compile cache, so that only the first process compiles the files. */
-const compileCache = join(tmpdir(), 'streambus-replicated-kv-test-compile-cache');
-const keptOutputCharacters = 10_000;
+const program = fileURLToPath(new URL('../src/main.ts', import.meta.url));
 
 /** The environment variables that identify a node. */
 export interface KvEnvironment {
@@ -28,38 +23,21 @@ export interface KvAnswer {
 export class KvProcess {
   readonly id: number;
   readonly #url: string;
-  readonly #child: ChildProcess;
-  readonly #exited: Promise<unknown>;
-  #output = '';
+  readonly #child: LineProcess;
+  /** False as soon as the process is signalled, although its exit is reported later. */
+  lives = true;
 
   private constructor(environment: KvEnvironment) {
     this.id = Number(environment.KV_ID);
     this.#url = `http://${environment.KV_HTTP}`;
-    this.#child = spawn(process.execPath, ['--conditions=@streambus/source', program], {
-      env: { ...process.env, NODE_COMPILE_CACHE: compileCache, ...environment },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    this.#exited = once(this.#child, 'close');
-    for (const stream of [this.#child.stdout, this.#child.stderr]) {
-      stream?.setEncoding('utf8').on('data', (text: string) => {
-        this.#output = (this.#output + text).slice(-keptOutputCharacters);
-      });
-    }
+    this.#child = startLineProcess(process.execPath, ['--conditions=@streambus/source', program], { ...environment });
   }
 
   /** Resolves when the node serves requests. */
   static async start(environment: KvEnvironment): Promise<KvProcess> {
     const started = new KvProcess(environment);
-    while (!started.#output.includes('Server listening')) {
-      const ended = await Promise.race([started.#exited, once(started.#child.stdout as NodeJS.ReadableStream, 'data')]);
-      if (!started.lives) throw new Error(`node ${started.id} has ended (${ended}): ${started.#output}`);
-    }
+    await started.#child.until('it listens', (lines) => lines.some((line) => line.includes('Server listening')));
     return started;
-  }
-
-  /** False as soon as the process is signalled, although its exit is reported later. */
-  get lives(): boolean {
-    return this.#child.exitCode === null && this.#child.signalCode === null && !this.#child.killed;
   }
 
   /** @param ifMatch - the version to be written over */
@@ -83,8 +61,9 @@ export class KvProcess {
 
   /** Resolves with its exit code when it exits on its own. */
   async exited(): Promise<number | null> {
-    await this.#exited;
-    return this.#child.exitCode;
+    const code = await this.#child.ended;
+    this.lives = false;
+    return code;
   }
 
   /** The leader, according to this node. */
@@ -94,10 +73,9 @@ export class KvProcess {
   }
 
   /** @returns its exit code; null when it was killed */
-  async end(signal: 'SIGKILL' | 'SIGTERM'): Promise<number | null> {
-    if (this.lives) this.#child.kill(signal);
-    await this.#exited;
-    return this.#child.exitCode;
+  end(signal: 'SIGKILL' | 'SIGTERM'): Promise<number | null> {
+    this.lives = false;
+    return this.#child.kill(signal);
   }
 
   async #fetch(path: string, options: RequestInit): Promise<KvAnswer> {

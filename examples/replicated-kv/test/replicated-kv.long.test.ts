@@ -4,13 +4,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { KvProcess } from './kv-process.ts';
 
-const timeout = 300_000;
 const ids = [1, 2, 3];
 
 /** Loopback addresses that nothing else uses: Linux has 16 million. */
 const network = `127.${2 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}`;
 
-describe('three processes', { timeout }, () => {
+describe('three processes', () => {
   const nodes = new Map<number, KvProcess>();
   let folder: string;
 
@@ -36,7 +35,7 @@ describe('three processes', { timeout }, () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'replicated-kv-'));
     await Promise.all(ids.map((id) => start(id)));
-  }, timeout);
+  });
 
   afterAll(async () => {
     await Promise.all(living().map((one) => one.end('SIGKILL')));
@@ -72,7 +71,7 @@ describe('three processes', { timeout }, () => {
     expect(await node(2).get('/keys/counter')).toMatchObject({ body: `${ids.length * increments}` });
   });
 
-  it('the leader is killed: what was answered before and after is read through the others, and through it when it is back', async () => {
+  it('the leader is killed: acknowledged writes are readable on the other nodes, and on it after a restart', async () => {
     const leader = await node(1).leader();
     const acknowledged = new Map<string, string>();
     const isAnswered = async (through: KvProcess, key: string, value: string): Promise<boolean> => {
@@ -118,7 +117,7 @@ describe('three processes', { timeout }, () => {
     expect(await node(3).get('/keys/orders')).toMatchObject({ body: 'after the second' });
   });
 
-  it('stop in order when they are asked to', async () => {
+  it('shut down cleanly on SIGTERM', async () => {
     expect(await Promise.all(living().map((one) => one.end('SIGTERM')))).toEqual([0, 0, 0]);
   });
 });

@@ -26,27 +26,27 @@ const learner = 4;
 await using cluster = await SnapshotProcesses.create(4, 3);
 for (const id of [1, 2, 3]) await cluster.start(id);
 const leader = cluster.node(await cluster.leader([1, 2, 3]));
-await leader.ask('fill', 0, stateBytes / chunkBytes);
-await leader.ask('takeSnapshot');
+await leader.call('fill', 0, stateBytes / chunkBytes);
+await leader.call('takeSnapshot');
 const elections = await allElections();
 
-const without = await leader.ask('load', clients, Number(values.seconds) * 1000);
+const without = await leader.call('load', clients, Number(values.seconds) * 1000);
 print('without a snapshot', without);
 
-let during = leader.ask('load', clients, Number(values.seconds) * 1000);
-await leader.ask('takeSnapshot');
+let during = leader.call('load', clients, Number(values.seconds) * 1000);
+await leader.call('takeSnapshot');
 print('with one taken on the leader', await during);
 
-during = leader.ask('load', clients, Number(values.seconds) * 3000);
+during = leader.call('load', clients, Number(values.seconds) * 3000);
 const killed = await cluster.start(learner, { killAtBytes: stateBytes / 2 });
 const fromMs = performance.now();
-await leader.ask('addLearner', learner);
+await leader.call('addLearner', learner);
 console.log(`the learner was ended by ${await killed.ended} after ${seconds(fromMs)}`);
 const again = await cluster.start(learner);
 const restartedMs = performance.now();
 const { finished } = await again.until((status) => status.finished.length > 0);
 console.log(`and has it all ${seconds(restartedMs)} after its restart, ${describe(finished[0])}`);
-const { applied } = await leader.ask('status');
+const { applied } = await leader.call('status');
 await again.until((status) => status.applied >= applied);
 console.log(`its state has caught up ${seconds(restartedMs)} after its restart, ${seconds(fromMs)} after it was added`);
 const withIt = await during;
@@ -55,7 +55,7 @@ const ratio = withIt.p99Ms / without.p99Ms;
 console.log(`p99 is ${ratio.toFixed(2)} times that without (aim 2): ${ratio <= 2 ? 'met' : 'missed'}`);
 console.log(`elections meanwhile: ${(await allElections()) - elections}`);
 for (const id of [1, 2, 3, learner])
-  console.log(`node ${id}: at most ${await cluster.node(id).ask('peakMebibytes')} MiB`);
+  console.log(`node ${id}: at most ${await cluster.node(id).call('peakMebibytes')} MiB`);
 
 function print(what: string, { proposals, p50Ms, p99Ms, worstMs }: LoadFigures): void {
   const figures = [`p50 ${p50Ms.toFixed(1)} ms`, `p99 ${p99Ms.toFixed(1)} ms`, `worst ${worstMs.toFixed(0)} ms`];
@@ -77,6 +77,6 @@ function seconds(sinceMs: number): string {
 }
 
 async function allElections(): Promise<number> {
-  const statuses = await Promise.all([1, 2, 3].map((id) => cluster.node(id).ask('status')));
+  const statuses = await Promise.all([1, 2, 3].map((id) => cluster.node(id).call('status')));
   return statuses.reduce((sum, status) => sum + status.elections, 0);
 }

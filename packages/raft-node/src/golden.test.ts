@@ -152,7 +152,7 @@ describe('the description of the formats', () => {
     expect(decodeMessage(unhex(example('append')))).toEqual(append);
   });
 
-  it('has the small files of a folder, as a node writes them', async () => {
+  it('has the small files of a data directory, as a node writes them', async () => {
     const clock = createManualClock();
     const disk = createMemoryDisk();
     const read = async (name: string) => new TextDecoder().decode(await readWholeFile(disk, `/raft/${name}`));

@@ -15,7 +15,7 @@ describe('a cluster of three', () => {
     for (const { node } of cluster.living) expect(node.status()).toMatchObject({ leader, term });
   });
 
-  it('applies what is proposed on any node on all of them, in one order, each answered where it was proposed', async () => {
+  it('applies proposals from any node on all nodes in one order, and resolves each on its own node', async () => {
     await using cluster = await startTestCluster(createJournal);
     const proposed = cluster.living.flatMap(({ id, node }) => {
       return Array.from({ length: 100 }, (_, number) => node.propose(encode(`${id}-${number}`)));
@@ -31,7 +31,7 @@ describe('a cluster of three', () => {
     }
   });
 
-  it('has another leader soon after its leader’s process has ended, and loses nothing that was answered', async () => {
+  it('elects another leader soon after the leader is killed, and loses nothing that was acknowledged', async () => {
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
     await cluster.clock.until(cluster.member(leader).node.propose(encode('before')));
@@ -47,6 +47,28 @@ describe('a cluster of three', () => {
     expect(cluster.member(leader).machine.entries).toEqual(['before', 'after']);
     expect(await cluster.leader()).toBe(next);
   });
+
+  it('replaces a frozen leader within two election timeouts', async () => {
+    await using cluster = await startTestCluster(createJournal);
+    const leader = await cluster.leader();
+    const others = cluster.living.filter(({ id }) => id !== leader);
+    cluster.hub.freeze(leader);
+    await cluster.clock.advance(2000);
+    expect(others.map(({ node }) => node.status().role).sort()).toEqual(['follower', 'leader']);
+  });
+
+  it('keeps its leader when any node is silent for 800 ms', async () => {
+    await using cluster = await startTestCluster(createJournal);
+    const leader = await cluster.leader();
+    const { term } = cluster.member(leader).node.status();
+    for (const { id } of cluster.living) {
+      cluster.hub.freeze(id);
+      await cluster.clock.advance(800);
+      cluster.hub.thaw(id);
+      await cluster.clock.advance(200);
+    }
+    for (const { node } of cluster.living) expect(node.status()).toMatchObject({ leader, term });
+  });
 });
 
 describe('membership and leadership', () => {
@@ -59,7 +81,7 @@ describe('membership and leadership', () => {
     await cluster.clock.until(cluster.member(leader).node.propose(encode('after')));
   });
 
-  it('a removed follower is no member; a removed leader lets another lead; each change answers when it is in force', async () => {
+  it('a removed follower is no member; a removed leader hands over; each change resolves when it takes effect', async () => {
     await using cluster = await startTestCluster(createJournal, { size: 5 });
     const leader = await cluster.leader();
     const [follower, asker] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
@@ -109,7 +131,7 @@ describe('membership and leadership', () => {
     ['the leader, which is removed', 0],
     ['another one that is removed', 1],
     ['one that stays', 2],
-  ])('those who stay need nobody who was removed, whatever all lose; told by %s', async (_, asker) => {
+  ])('the remaining nodes need no removed node, whatever data all lose; reported by %s', async (_, asker) => {
     await using cluster = await startTestCluster(createJournal, { size: 4 });
     const leader = await cluster.leader();
     const [other, ...staying] = [1, 2, 3, 4].filter((id) => id !== leader) as [number, number, number];
@@ -144,7 +166,7 @@ describe('a node that is added', () => {
   }
 
   it.each(['once', 'again', 'after its transport'])(
-    'begins no cluster of its own by default, started %s: both sides say why',
+    'does not bootstrap a cluster by default, started %s: both sides report why',
     async (times) => {
       const { cluster, node, logger } = await startWithRoom(3);
       await using _ = cluster;
@@ -181,7 +203,7 @@ describe('a node that is added', () => {
     expect(cluster.clock.monotonicMs() - sinceMs).toBeLessThan(500);
   });
 
-  it('leads alone by default where nobody knows better', async () => {
+  it('leads alone by default if no peer objects', async () => {
     await using cluster = await startTestCluster(createJournal, { size: 2 });
     await cluster.kill(1);
     await cluster.kill(2);
@@ -190,7 +212,7 @@ describe('a node that is added', () => {
     await cluster.clock.until(cluster.member(1).node.propose(encode('alone')));
   });
 
-  it('becomes a voter only when it answers and has caught up, and the error says how far it is', async () => {
+  it('becomes a voter only when it responds and has caught up, and the error gives its progress', async () => {
     const { cluster, node } = await startWithRoom(2);
     await using _ = cluster;
     await cluster.clock.until(node.changeMembership([{ type: 'addLearner', id: 2 }]));
@@ -241,28 +263,31 @@ describe('changes that would end a cluster', () => {
     await cluster.clock.until(node.propose(encode('goes on')));
   });
 
-  it.each(['remove', 'demote'] as const)('a leader hands over before a change to %s it, whoever asks', async (type) => {
-    await using cluster = await startTestCluster(createJournal, { size: 4 });
-    for (const isAskedByLeader of [true, false]) {
-      const leader = await cluster.leader();
-      const { voters } = cluster.member(leader).node.status().members;
-      const staying = voters.filter((id) => id !== leader);
-      const [asker] = isAskedByLeader ? [leader] : staying;
-      const sinceMs = cluster.clock.monotonicMs();
-      const changed = await cluster.clock.until(
-        cluster.member(asker ?? leader).node.changeMembership([{ type, id: leader }]),
-      );
-      expect(changed.voters).toEqual(staying);
-      if (type === 'remove') await cluster.kill(leader);
-      expect(staying).toContain(await cluster.leader());
-      // Of the test's clock; those who lose a leader without a word wait for 1000 and more.
-      expect(cluster.clock.monotonicMs() - sinceMs).toBeLessThan(500);
-    }
-  });
+  it.each(['remove', 'demote'] as const)(
+    'a leader hands over before a change to %s it, whichever node requests that',
+    async (type) => {
+      await using cluster = await startTestCluster(createJournal, { size: 4 });
+      for (const isAskedByLeader of [true, false]) {
+        const leader = await cluster.leader();
+        const { voters } = cluster.member(leader).node.status().members;
+        const staying = voters.filter((id) => id !== leader);
+        const [asker] = isAskedByLeader ? [leader] : staying;
+        const sinceMs = cluster.clock.monotonicMs();
+        const changed = await cluster.clock.until(
+          cluster.member(asker ?? leader).node.changeMembership([{ type, id: leader }]),
+        );
+        expect(changed.voters).toEqual(staying);
+        if (type === 'remove') await cluster.kill(leader);
+        expect(staying).toContain(await cluster.leader());
+        // Of the test's clock; those who lose a leader without a word wait for 1000 and more.
+        expect(cluster.clock.monotonicMs() - sinceMs).toBeLessThan(500);
+      }
+    },
+  );
 });
 
-describe('a leader whose disk does not answer', () => {
-  it('gives up its place, and follows when the disk answers again', async () => {
+describe('a leader whose disk stalls', () => {
+  it('steps down, and follows when the disk recovers', async () => {
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
     const { node, stallDisk } = cluster.member(leader);
@@ -283,7 +308,7 @@ describe('a leader whose disk does not answer', () => {
 });
 
 describe('a node that lost its disk', () => {
-  it('is refused by those who knew it, says so, and votes for nobody', async () => {
+  it('is refused by peers that knew it, reports that, and does not vote', async () => {
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
     const [wiped, other] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
@@ -304,7 +329,7 @@ describe('a node that lost its disk', () => {
     expect(cluster.member(other).machine.entries).toEqual(['kept']);
   });
 
-  it('or has an older copy of it says so, and the others go on', async () => {
+  it('or has an older copy of it reports that, and the others continue', async () => {
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
     const restored = leader === 1 ? 2 : 1;
@@ -326,7 +351,7 @@ describe('a node that lost its disk', () => {
     await cluster.clock.until(node.propose(encode('goes on')));
   });
 
-  it('is known again after a restart of those who knew it', async () => {
+  it('is still recognized after its peers restart', async () => {
     await using cluster = await startTestCluster(createJournal);
     await cluster.kill(1);
     await cluster.kill(2);
@@ -353,7 +378,7 @@ describe('a node that lost its disk', () => {
     expect(cluster.member(1).node.status()).toMatchObject({ failure: { code: 'RAFT_NODE_IDENTITY_MISSING' } });
   });
 
-  it('may begin anew when it was removed', async () => {
+  it('may rejoin after it was removed', async () => {
     await using cluster = await startTestCluster(createJournal);
     await cluster.clock.until(cluster.member(1).node.changeMembership([{ type: 'remove', id: 3 }]));
     await cluster.kill(3);

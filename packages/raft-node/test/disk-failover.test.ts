@@ -90,7 +90,7 @@ describe('a leader whose disk is full', () => {
 });
 
 describe('a follower whose disk is full', () => {
-  it('holds nobody up, answers no vote, and catches up when it has space', async () => {
+  it('blocks no other node, responds to no vote request, and catches up when it has space', async () => {
     const { cluster, leader, others } = await threeNodes();
     await using _ = cluster;
     const [full, other] = others as [Member, Member];
@@ -108,8 +108,8 @@ describe('a follower whose disk is full', () => {
   });
 });
 
-describe('a leader whose disk does not answer', () => {
-  it('hands over as soon as that is a stall, and follows when it answers again', async () => {
+describe('a leader whose disk stalls', () => {
+  it('hands over as soon as the stall is detected, and follows when the disk recovers', async () => {
     const scene = await threeNodes();
     const { cluster, leader, events } = scene;
     await using _ = cluster;

@@ -60,7 +60,7 @@ describe('batches', () => {
 });
 
 describe('a full disk', () => {
-  it('does not keep a node from starting on the folder of a version that did not note how far its log is', async () => {
+  it('does not keep a node from starting on the directory of a version that did not record the end of its log', async () => {
     const disk = createMemoryDisk();
     const first = await startTestNode(createJournal(), { disk, storage });
     await first.propose(encode('before'));

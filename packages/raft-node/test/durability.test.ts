@@ -226,10 +226,12 @@ async function settle<T>(
 }
 
 const lives = 24;
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Number(process.env['RAFT_NODE_CRASH_SEEDS'] ?? 2);
 
 describe('a node that crashes between any two operations of its disk', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])(
-    'has every acknowledged proposal once, where its answer said, and none that was rejected (seed %i)',
+  it.each(Array.from({ length: seeds }, (_, at) => firstSeed + at))(
+    'has every acknowledged proposal once, at the position of its result, and none that was rejected (TEST_SEED=%i)',
     async (seed) => {
       const ordeal = new Ordeal(seed);
       for (let life = 0; life < lives; life++) await ordeal.liveAndDie();

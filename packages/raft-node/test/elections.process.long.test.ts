@@ -1,48 +1,110 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { failOver } from './processes/failover.ts';
+import { Namespaces, noNamespaces } from '@streambus-testing/namespaces';
+import { describe, expect, it } from 'vitest';
+import { failOver, restartFollower } from './processes/failover.ts';
 import { findFaults } from './processes/faults.ts';
-import { measureFirstLeader } from './processes/first-leader.ts';
+import type { NodeProcess } from './processes/node-process.ts';
 import { ProcessCluster } from './processes/process-cluster.ts';
+import { noSmallDisks, SmallDisk } from './processes/small-disk.ts';
+import { stallEventLoops } from './processes/stalled-load.ts';
 
-const timeout = 300_000;
+/*
+ * Safety and recovery with real processes, sockets and disks. How soon a cluster recovers is asserted on a manual clock
+ * (cluster.test.ts, disk-failover.test.ts), and measured by the programs in bench/.
+ */
+
+const seed = Number(process.env['TEST_SEED'] ?? 1);
 const clients = 2;
-const rounds = 5;
-/** What a busy machine may add: it gives a process its turn when it can. The commands of `bench` print the figures beside their aims. */
-const busyMs = 1500;
+/** An election timeout of 100 seconds, so that a busy machine causes no election. */
+const longTimeout = { electionTimeoutTicks: 1000 };
 
-describe('three processes with disks and sockets', { timeout }, () => {
-  let cluster: ProcessCluster;
+const skipped = (reason: string | undefined): string => (reason === undefined ? '' : ` (skipped: ${reason})`);
 
-  beforeAll(async () => {
-    cluster = await ProcessCluster.spawn();
-  }, timeout);
+/** Waits until the clients of each node have new acknowledgements. */
+async function untilProgress(nodes: readonly NodeProcess[]): Promise<void> {
+  await Promise.all(nodes.map((node) => node.call('progress', 10 * clients)));
+}
 
-  afterAll(() => cluster[Symbol.asyncDispose]());
-
-  it('start from nothing and have a leader within half a second, who stays', async ({ annotate }) => {
-    const { leaderMs, leadership } = await measureFirstLeader(cluster);
-    await annotate(`${leaderMs.toFixed(0)} ms`);
-    expect(leaderMs).toBeLessThan(500 + busyMs);
+describe('three processes under load lose no acknowledged entry, and apply each once and in order', () => {
+  it('when the leader is killed five times, and frozen once', async () => {
+    await using cluster = await ProcessCluster.start();
     await cluster.load(clients);
-    await Promise.all(cluster.living.map((node) => node.ask('progress', 100)));
-    expect(await cluster.leadership()).toEqual(leadership);
-  });
-
-  it(`answer soon after their leader was killed under load, ${rounds} times`, async ({ annotate }) => {
-    for (let round = 0; round < rounds; round++) {
-      const { lost, next, durationMs, timeline } = await failOver(cluster, 'kill', clients);
-      await annotate(`node ${lost} killed, an answer by node ${next} after ${durationMs.toFixed(0)} ms`);
-      expect(durationMs, timeline.join('\n')).toBeLessThan(500 + busyMs);
-    }
-  });
-
-  it('answer within two election time-outs after their leader was frozen under load', async ({ annotate }) => {
-    const { durationMs, timeline } = await failOver(cluster, 'freeze', clients);
-    await annotate(`${durationMs.toFixed(0)} ms`);
-    expect(durationMs, timeline.join('\n')).toBeLessThan(2000 + busyMs);
-  });
-
-  it('have lost nothing that was acknowledged by then, and applied nothing twice or in another order', async () => {
+    for (let round = 0; round < 5; round++) await failOver(cluster, 'kill', clients);
+    await failOver(cluster, 'freeze', clients);
     expect(await findFaults(cluster)).toEqual([]);
   });
+
+  it('when followers are killed and restarted while logs are compacted, which causes no election', async () => {
+    await using cluster = await ProcessCluster.start({ raft: { snapshotAfterEntries: 200, ...longTimeout } });
+    await cluster.load(clients);
+    const before = await cluster.leadership();
+    for (let round = 0; round < 5; round++) expect(await restartFollower(cluster, clients)).toEqual(before);
+    expect(await findFaults(cluster)).toEqual([]);
+  });
+
+  it(`when event loops are blocked at random for up to 800 ms (TEST_SEED=${seed})`, async () => {
+    await using cluster = await ProcessCluster.start();
+    await cluster.load(clients);
+    const { stalls } = await stallEventLoops(cluster, { forMs: 10_000, maxStallMs: 800, seed });
+    expect(stalls).toBeGreaterThan(0);
+    await untilProgress(cluster.living);
+    expect(await findFaults(cluster)).toEqual([]);
+  });
+
+  it.skipIf(noNamespaces !== undefined)(
+    `when the leader is partitioned in both directions, outbound only, and inbound only${skipped(noNamespaces)}`,
+    async () => {
+      using network = new Namespaces(3);
+      const transport = { plaintext: 'anywhere-without-encryption' } as const;
+      await using cluster = await ProcessCluster.start({
+        peers: network.peers,
+        namespaceOf: network.nameOf,
+        transport,
+      });
+      await cluster.load(clients);
+      for (const direction of ['both', 'outbound', 'inbound']) {
+        const { leader } = await cluster.leadership();
+        const others = cluster.others(leader);
+        for (const { id } of others) {
+          if (direction !== 'inbound') network.cut(leader, id);
+          if (direction !== 'outbound') network.cut(id, leader);
+        }
+        await cluster.leadership(others);
+        await untilProgress(others);
+        network.heal();
+        await untilProgress(cluster.living);
+      }
+      expect(await findFaults(cluster)).toEqual([]);
+    },
+  );
+
+  it.skipIf(noSmallDisks !== undefined)(
+    `when the leader's disk fills up: it hands over, serves stale reads, and rejoins when there is space${skipped(noSmallDisks)}`,
+    async () => {
+      // With so long a timeout, only a handover can give the cluster another leader.
+      await using cluster = await ProcessCluster.spawn({ raft: longTimeout });
+      using disk = new SmallDisk(cluster.folderOf(1), 128 * 1024);
+      await cluster.startAll();
+      await cluster.node((await cluster.leadership()).leader).call('transferLeadership', 1);
+      const full = cluster.node(1);
+      await cluster.load(clients);
+
+      await full.event('storageFull', (event) => event.full);
+      await full.event('log', (line) => line.level === 'error' && line.message.startsWith('cannot write to the log'));
+      await cluster.leadership(cluster.others(1));
+      await untilProgress(cluster.others(1));
+      expect(await full.call('status')).toMatchObject({ phase: 'full', role: 'follower' });
+      const { acknowledged } = full;
+      const stale = await full.call('staleLedger');
+      for (const [client, last] of Object.entries(acknowledged)) {
+        expect(stale.clients[client], client).toBeGreaterThanOrEqual(last);
+      }
+
+      const { mark } = full;
+      disk.resize(64 * 1024 * 1024);
+      await full.event('storageFull', (event) => !event.full, mark);
+      await untilProgress(cluster.living);
+      expect(await full.call('status')).toMatchObject({ phase: 'running' });
+      expect(await findFaults(cluster)).toEqual([]);
+    },
+  );
 });

@@ -8,7 +8,7 @@ import { createJournal, encode } from './journal.ts';
 const members = [1, 2, 3].map((id) => ({ id, address: `10.0.0.${id}:7000` }));
 
 describe('addresses of members', () => {
-  it('are replicated, told to listeners, and survive restarts, snapshots and a change of every node', async () => {
+  it('are replicated, reported to listeners, and survive restarts, snapshots and the replacement of every node', async () => {
     await using cluster = await startTestCluster(createJournal, { members });
     const first = { 1: '10.0.0.1:7000', 2: '10.0.0.2:7000', 3: '10.0.0.3:7000' };
     for (const { node } of cluster.living) expect(node.status().members.addresses).toEqual(first);

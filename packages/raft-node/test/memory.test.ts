@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { createJournal, decode, encode } from './journal.ts';
 
 describe('a node', () => {
-  it('leads at once when it is alone, and says so', async () => {
+  it('leads immediately when it is alone, and reports that', async () => {
     const clock = createManualClock();
     const node = createRaftNode(
       { clusterId: 'c', nodeId: 3, storage: 'memory' },
@@ -30,7 +30,7 @@ describe('a node', () => {
     await node.stop();
   });
 
-  it('answers what the state machine says, in the order of proposals', async () => {
+  it('returns the results of the state machine in the order of proposals', async () => {
     const journal = createJournal();
     await using test = await startTestNode(journal);
     const { node, clock } = test;
@@ -86,7 +86,7 @@ describe('a node', () => {
     expect([starting.status().phase, clock.pendingTimers]).toEqual(['stopped', 0]);
   });
 
-  it('ends when its state machine throws, and says why', async () => {
+  it('fails with the cause when its state machine throws', async () => {
     const machine: StateMachine = {
       ...createJournal(),
       apply() {
@@ -105,7 +105,7 @@ describe('a node', () => {
     await expect(node.readBarrier()).rejects.toMatchObject({ code: 'RAFT_NODE_STATE_MACHINE_FAILED' });
   });
 
-  it('takes no more than its bounds, and goes on when there is room', async () => {
+  it('refuses proposals beyond its limits, and continues when there is space', async () => {
     await using test = await startTestNode(createJournal(), { maxProposalBytes: 4, maxQueuedProposalBytes: 10 });
     const { node, clock } = test;
     const tooLarge = { code: 'RAFT_NODE_TOO_LARGE', outcome: 'rejected', retriable: false };
@@ -144,7 +144,7 @@ describe('a node', () => {
     await node.stop();
   });
 
-  it('keeps its log short by snapshots, and tells', async () => {
+  it('compacts its log by snapshots, and reports them', async () => {
     await using test = await startTestNode(createJournal(), { snapshotAfterEntries: 10 });
     const { node } = test;
     const events: RaftNodeEvent[] = [];

@@ -27,7 +27,7 @@ async function restore(disk: MemoryDisk, files: ReadonlyMap<string, Uint8Array>)
   }
 }
 
-it('a node whose folder was restored from an older copy fails and does not vote', async () => {
+it('a node whose directory was restored from an older copy fails and does not vote', async () => {
   await using cluster = await startTestCluster(createJournal);
   const leader = await cluster.leader();
   const restored = cluster.living.map(({ id }) => id).find((id) => id !== leader) ?? 0;
@@ -44,7 +44,7 @@ it('a node whose folder was restored from an older copy fails and does not vote'
   expect(failure?.message).toMatch(/this directory is an older copy/);
 });
 
-it('a node that restarts on its own folder is accepted, however often its storage was marked', async () => {
+it('a node that restarts on its own directory is accepted, however often its storage was marked', async () => {
   await using cluster = await startTestCluster(createJournal);
   for (let round = 0; round < 5; round++) {
     const leader = await cluster.leader();

@@ -32,7 +32,7 @@ describe('a change with a wrong id', () => {
     expect(node.status().members).toMatchObject({ voters: [1, 2, 3], learners: [] });
   });
 
-  it('removes nobody, and succeeds, so that a removal can be repeated', async () => {
+  it('removes no node, and succeeds, so that a removal can be repeated', async () => {
     await using cluster = await startTestCluster(createJournal);
     const { voters } = await cluster.clock.until(cluster.member(1).node.changeMembership([{ type: 'remove', id: 9 }]));
     expect(voters).toEqual([1, 2, 3]);
@@ -96,7 +96,7 @@ describe('a node that was started with the defaults', () => {
     for (const { stop } of [late, two, one]) await stop();
   });
 
-  it('begins one if no process answers at the addresses of its peers, and says so', async () => {
+  it('bootstraps one if no process responds at the addresses of its peers, and logs that', async () => {
     const { clock, logger, start } = createWorld();
     const { node, stop } = await start(4, { peers: peersOf(1, 2) }, {});
     await clock.until(node.propose(encode('alone')));

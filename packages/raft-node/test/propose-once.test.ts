@@ -24,7 +24,7 @@ it('proposeOnce outlives leaders that are killed while it waits, and is applied 
   expect([...cluster.member(3).machine.entries].sort()).toEqual([...texts].sort());
 });
 
-it('proposeOnce ends with its signal, and says whether the proposal may be applied', async () => {
+it('proposeOnce ends with its signal, and reports whether the proposal may be applied', async () => {
   await using cluster = await startTestCluster(createJournal, { maxLeaderWaitMs: 100 });
   await cluster.clock.until(cluster.member(3).node.proposeOnce(encode('opens the session')));
   for (const id of [1, 2]) await cluster.kill(id);

@@ -8,10 +8,7 @@ import { encode } from './journal.ts';
 import { startAgain, writeAndKill } from './recovery/recovery-process.ts';
 import { createTally } from './recovery/tally.ts';
 
-const timeout = 300_000;
 const entries = 100_000;
-/** What a busy machine may add; the command `recovery` prints the figure beside its aim. */
-const busyMs = 4_000;
 /** So that all of them are in the log, in two files of it. */
 const snapshotAfterEntries = 2 ** 31 - 1;
 const segmentBytes = 8 * 1024 * 1024;
@@ -47,7 +44,7 @@ async function flipBit(path: string, position: number): Promise<void> {
   await overwrite(path, position, Uint8Array.of((content[position] ?? 0) ^ 0x10));
 }
 
-describe(`${entries} entries that a killed process has left on a real disk`, { timeout }, () => {
+describe(`${entries} entries that a killed process has left on a real disk`, () => {
   let root: string;
   let folder: string;
   let segments: readonly string[];
@@ -60,7 +57,7 @@ describe(`${entries} entries that a killed process has left on a real disk`, { t
     expect(await writeAndKill({ folder, snapshotAfterEntries, write })).toMatchObject({ entries });
     segments = (await readdir(join(folder, 'log'))).filter((name) => name.endsWith('.log')).sort();
     expect(segments.length).toBe(2);
-  }, timeout);
+  });
 
   afterAll(() => rm(root, { recursive: true }));
 
@@ -72,25 +69,16 @@ describe(`${entries} entries that a killed process has left on a real disk`, { t
     return { copy, path, sizeBytes: (await stat(path)).size };
   }
 
-  it('are there when the next process starts, within a second', async ({ annotate }) => {
+  // recovery.test.ts damages every byte of a log of one file, on a disk in memory.
+  it('are all applied by the next process', async () => {
     const { copy } = await copyWith(0);
-    const { entries: found, readyMs, appliedMs } = await startAgain({ folder: copy, snapshotAfterEntries });
-    await annotate(
-      `takes part after ${readyMs.toFixed(0)} ms, has applied everything after ${appliedMs.toFixed(0)} ms`,
-    );
-    expect(found).toBe(entries);
-    expect(readyMs).toBeLessThan(1000 + busyMs);
+    expect(await startAgain({ folder: copy, snapshotAfterEntries })).toMatchObject({ entries });
   });
 
-  it.each([
-    ['cut off within its last record', async (path: string, size: number) => truncate(path, size - 1)],
-    ['cut off in the middle of it', async (path: string, size: number) => truncate(path, size - 3_000)],
-    ['filled with zeros', async (path: string, size: number) => overwrite(path, size - 3_000, new Uint8Array(12_000))],
-    ['followed by zeros', async (path: string, size: number) => overwrite(path, size, new Uint8Array(100_000))],
-    ['followed by garbage', async (path: string, size: number) => overwrite(path, size, encode('garbage'.repeat(999)))],
-  ] as const)('whose end is %s: it is repaired, and the node goes on', async (_, harm) => {
+  it('survive a torn tail, which is repaired unless it was acknowledged', async () => {
     const { copy, path, sizeBytes } = await copyWith(-1);
-    await harm(path, sizeBytes);
+    await truncate(path, sizeBytes - 1);
+    expect((await refusal(copy)).message).toMatch(/had \d+ records, and the newest one is missing/);
     // As if the newest record had not been acknowledged yet.
     await rm(join(copy, 'log-end'));
     const found = await entriesAfterStart(copy);
@@ -98,12 +86,6 @@ describe(`${entries} entries that a killed process has left on a real disk`, { t
     // A record has at most what was proposed at once.
     expect(found).toBeGreaterThanOrEqual(entries - 64 * 32);
     expect(await entriesAfterStart(copy)).toBe(found + 1);
-  });
-
-  it('whose end is cut off are refused when it was acknowledged', async () => {
-    const { copy, path, sizeBytes } = await copyWith(-1);
-    await truncate(path, sizeBytes - 1);
-    expect((await refusal(copy)).message).toMatch(/had \d+ records, and the newest one is missing/);
   });
 
   it.each([

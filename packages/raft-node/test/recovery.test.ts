@@ -145,7 +145,7 @@ describe('damage in the middle of the log', () => {
   });
 });
 
-describe('a folder that is not as this node left it', () => {
+describe('a directory that is not as this node left it', () => {
   it('of another cluster or node is refused', async () => {
     const { image } = await killedNode();
     const mismatch = { code: 'RAFT_NODE_IDENTITY_MISMATCH' };

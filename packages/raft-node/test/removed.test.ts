@@ -12,7 +12,7 @@ describe('a node that was removed', () => {
   it.each([
     ['while it was connected', false],
     ['while it was cut off', true],
-  ])('%s is told so, and what waits on it ends with an error', async (_, isCutOff) => {
+  ])('%s is notified, and its pending calls reject', async (_, isCutOff) => {
     await using cluster = await startTestCluster(createJournal);
     const { node } = cluster.member(3);
     const events: RaftNodeEvent[] = [];

@@ -15,7 +15,7 @@ async function withSession(
 }
 
 describe('a session', () => {
-  it('answers as a plain proposal does', () =>
+  it('returns the same result as a plain proposal', () =>
     withSession(async ({ test, session, journal }) => {
       expect(decode(await test.clock.until(session.prepare(encode('a')).submit()))).toBe('1');
       expect(journal.entries).toEqual(['a']);
@@ -30,7 +30,7 @@ describe('a session', () => {
       expect(journal.entries).toEqual(['a']);
     }));
 
-  it('answers after an attempt whose end is unknown with what that attempt did', () =>
+  it('returns the result of an earlier attempt whose outcome was unknown', () =>
     withSession(async ({ test, session, journal }) => {
       const proposal = session.prepare(encode('a'));
       const controller = new AbortController();
@@ -43,7 +43,7 @@ describe('a session', () => {
       expect(journal.entries).toEqual(['a', 'b']);
     }));
 
-  it('says unknown when a later attempt is rejected but an earlier one may have been applied', () =>
+  it('reports an unknown outcome when a later attempt is rejected but an earlier one may have been applied', () =>
     withSession(async ({ test, session }) => {
       const proposal = session.prepare(encode('a'));
       const controller = new AbortController();
@@ -87,7 +87,7 @@ describe('a session', () => {
       expect([test.node.status().sessions, journal.entries.length]).toEqual([0, 0]);
     }));
 
-  it('makes room for newer ones when it is the least recently used', () =>
+  it('is evicted when it is the least recently used', () =>
     withSession(
       async ({ test, node, session }) => {
         const other = await test.clock.until(node.openSession());
@@ -104,7 +104,7 @@ describe('a session', () => {
   it.each([
     ['the log', 1_000_000],
     ['a snapshot', 1],
-  ])('survives a restart from %s, with its answers', async (_from, snapshotAfterEntries) => {
+  ])('survives a restart from %s, with its results', async (_from, snapshotAfterEntries) => {
     const disk = createMemoryDisk();
     const options = { disk, storage: { folder: '/raft' }, snapshotAfterEntries };
     const first = await startTestNode(createJournal(), options);

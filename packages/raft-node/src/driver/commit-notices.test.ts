@@ -54,7 +54,7 @@ describe('commit notices', () => {
     expect(sent).toEqual([notice]);
   });
 
-  it('do not go when an append with entries, or a later notice, says the same', () => {
+  it('are not sent when an append with entries, or a later notice, carries the same information', () => {
     const { notices, sent } = setUp();
     const entries = append({ index: 5, commit: 6, entries: 3 });
     notices.send(append({ index: 5, commit: 5 }));
@@ -68,7 +68,7 @@ describe('commit notices', () => {
     { because: 'it begins earlier in the log', later: { index: 4, commit: 5, entries: 1 } },
     { because: 'it knows less to be committed', later: { index: 5, commit: 4, entries: 1 } },
     { because: 'it is of another term', later: { index: 5, commit: 5, term: 2, entries: 1 } },
-  ])('go before an append that does not say the same: $because', ({ later }) => {
+  ])('are sent before an append that does not carry the same information: $because', ({ later }) => {
     const { notices, sent } = setUp();
     const notice = append({ index: 5, commit: 5 });
     notices.send(notice);

@@ -21,7 +21,7 @@ async function isPending(promise: Promise<LogIndex>): Promise<boolean> {
 }
 
 describe('read barriers', () => {
-  it('share one round of all who asked in a turn', async () => {
+  it('share one round among all reads of a turn', async () => {
     const { reads, asked, answer } = rig();
     const readers = [reads.wait(undefined), reads.wait(undefined)];
     reads.ask();
@@ -43,7 +43,7 @@ describe('read barriers', () => {
     expect(await reader).toBe(9);
   });
 
-  it('are asked again under a fresh context, and a late answer serves only the readers of its request', async () => {
+  it('are retried with a new context, and a late response serves only the readers of its request', async () => {
     const { reads, asked, answer } = rig();
     const early = reads.wait(undefined);
     reads.ask();
@@ -60,7 +60,7 @@ describe('read barriers', () => {
     expect(asked.length).toBe(3);
   });
 
-  it('are asked again at each retry interval for as long as there is no answer', async () => {
+  it('are retried at each interval until there is a response', async () => {
     const { reads, asked, answer } = rig();
     const reader = reads.wait(undefined);
     reads.ask();

@@ -23,7 +23,7 @@ function voter(id: number, voters: readonly number[] = [1, 2, 3]) {
 }
 
 describe('an eager election', () => {
-  it('begins when nobody leads and a quorum is connected, and not before', async () => {
+  it('begins when there is no leader and a quorum is connected, and not before', async () => {
     const { clock, known, election, campaignsMs } = voter(1);
     election.consider();
     await clock.advance(1000);
@@ -91,7 +91,7 @@ describe('an eager election', () => {
     expect(campaignsMs.length).toBe(1);
   });
 
-  it('waits for another turn whenever this node grants a vote, and comes when nobody asks for one any more', async () => {
+  it('is postponed whenever this node grants a vote, and begins when vote requests stop', async () => {
     const { clock, known, election, campaignsMs } = voter(2);
     known.connected = [1, 3];
     election.consider();
@@ -104,7 +104,7 @@ describe('an eager election', () => {
     expect(campaignsMs.length).toBe(1);
   });
 
-  it('is tried again at growing intervals, which are short again when somebody has led', async () => {
+  it('is retried with a backoff, which resets once there was a leader', async () => {
     const { clock, known, election, campaignsMs } = voter(1);
     known.connected = [2];
     election.consider();

@@ -34,7 +34,7 @@ describe('a message about a transfer', () => {
     );
   });
 
-  it('with a piece has room for it in its place', () => {
+  it('with a piece reserves the space for it', () => {
     fc.assert(
       fc.property(number, number, fc.uint8Array(), (transfer, position, content) => {
         const { bytes, data } = createPiece(transfer, position, content.length);

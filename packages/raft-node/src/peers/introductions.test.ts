@@ -54,7 +54,7 @@ async function settle(pair: Pair): Promise<void> {
 }
 
 describe('introductions', () => {
-  it('two who begin at once hear each other', async () => {
+  it('two nodes that start at once receive each other’s introduction', async () => {
     const pair = new Pair();
     pair.begin(1, 'a');
     pair.begin(2, 'b');
@@ -63,19 +63,16 @@ describe('introductions', () => {
     expect(pair.introduced.sort()).toEqual([1, 2]);
   });
 
-  it.each(ids)(
-    'node %d that begins after the other, on a connection that is there, hears it all the same',
-    async (late) => {
-      const pair = new Pair();
-      pair.begin(3 - late, 'a');
-      await settle(pair);
-      pair.begin(late, 'b');
-      await settle(pair);
-      expect(pair.complete).toBe(true);
-    },
-  );
+  it.each(ids)('node %d receives the introduction if it starts later on an existing connection', async (late) => {
+    const pair = new Pair();
+    pair.begin(3 - late, 'a');
+    await settle(pair);
+    pair.begin(late, 'b');
+    await settle(pair);
+    expect(pair.complete).toBe(true);
+  });
 
-  it('one that begins again on the same connection hears the other', async () => {
+  it('a node that restarts on the same connection receives the introduction', async () => {
     const pair = new Pair();
     pair.begin(1, 'a');
     pair.begin(2, 'b');

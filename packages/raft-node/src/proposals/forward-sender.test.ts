@@ -45,7 +45,7 @@ describe('what is forwarded', () => {
     expect(await end).toMatchObject({ code: 'RAFT_NODE_QUEUE_FULL', message: 'full', outcome: 'rejected' });
   });
 
-  it('and not answered in time may have been taken', async () => {
+  it('without a response in time may have been accepted', async () => {
     const { forward, end, tick, proposals } = rig();
     forward();
     tick(timeoutTicks);

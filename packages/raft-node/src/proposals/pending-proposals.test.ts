@@ -25,7 +25,7 @@ function rig(ownLimits = limits) {
 }
 
 describe('proposals', () => {
-  it('are answered when their own entry is applied', async () => {
+  it('resolve when their own entry is applied', async () => {
     const { proposals, propose } = rig();
     const [first, second] = [Uint8Array.of(1), Uint8Array.of(1)];
     const answers = [proposals.add(first, 1, undefined), proposals.add(second, 1, undefined)];
@@ -129,7 +129,7 @@ describe('proposals', () => {
     expect((await answer).data).toEqual(Uint8Array.of(70));
   });
 
-  it('that a snapshot had swallowed before the leader told their place may have been applied', async () => {
+  it('that a snapshot covered before the leader reported their index may have been applied', async () => {
     const { proposals } = rig();
     const answer = proposals.add(Uint8Array.of(1), 1, undefined);
     const [proposal] = proposals.take() as [PendingProposal];
@@ -139,7 +139,7 @@ describe('proposals', () => {
     expect([proposals.bytes, proposals.count]).toEqual([0, 0]);
   });
 
-  it('forwarded are answered when their entry is applied here, also before the leader has told which one it is', async () => {
+  it('that were forwarded resolve when their entry is applied here, even before the leader reports its index', async () => {
     const { proposals } = rig();
     const answers = [1, 2].map((byte) => proposals.add(Uint8Array.of(byte), 1, undefined));
     const [first, second] = proposals.take() as [PendingProposal, PendingProposal];

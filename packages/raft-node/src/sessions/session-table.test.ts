@@ -21,14 +21,14 @@ function tableWith(...ids: number[]): SessionTable {
 }
 
 describe('the session table', () => {
-  it('answers a repeat with the first answer, and does not apply it', () => {
+  it('returns the first result for a retry, and does not apply it again', () => {
     const table = tableWith(1);
     const stamp = { id: first, sequence: 1, firstOutstanding: 1 };
     expect(told(table.applyOnce(2, stamp, answer('one')))).toBe('one');
     expect(told(table.applyOnce(3, stamp, answer('two')))).toBe('one');
   });
 
-  it('keeps the answers of all that is outstanding, in whatever order it came', () => {
+  it('keeps the results of all outstanding proposals, in any order of arrival', () => {
     const table = tableWith(1);
     for (const sequence of [3, 1, 2]) {
       table.applyOnce(10 + sequence, { id: first, sequence, firstOutstanding: 1 }, answer(`n${sequence}`));
@@ -39,7 +39,7 @@ describe('the session table', () => {
     expect(repeats).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('refuses what the session has given up on, whether it was applied or not', () => {
+  it('refuses a proposal that the session has abandoned, whether it was applied or not', () => {
     const table = tableWith(1);
     table.applyOnce(2, { id: first, sequence: 1, firstOutstanding: 1 }, answer('one'));
     table.applyOnce(3, { id: first, sequence: 3, firstOutstanding: 3 }, answer('three'));
@@ -124,7 +124,7 @@ function run(table: SessionTable, steps: readonly Step[], from: number): string[
 }
 
 describe('a restored session table', () => {
-  it('answers alike, forgets alike, and has the same bytes', () => {
+  it('returns and evicts the same results, and has the same bytes', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), fc.array(step, { maxLength: 40 }), (before, after) => {
         const original = new SessionTable();

@@ -44,7 +44,7 @@ describe('a snapshot on its way out', () => {
     expect(sendAll(transfer, transfer.onReceived(40))).toBe(70);
   });
 
-  it('sends a piece again when there is room, and reads none meanwhile', () => {
+  it('sends a piece again when the queue has space, and reads none meanwhile', () => {
     const transfer = transferOf(100);
     transfer.onAccepted(0);
     transfer.onRead();
@@ -90,7 +90,7 @@ describe('a snapshot on its way out', () => {
     expect(lost.onSent('lost')).toEqual(ended('lost'));
   });
 
-  it('has failed when the receiver says what cannot be', () => {
+  it('fails when the receiver sends an impossible response', () => {
     expect(transferOf(100).onAccepted(101)).toEqual(ended('confused'));
     expect(transferOf(100).onReceived(0)).toEqual(ended('confused'));
     for (const bytes of [19, 21]) {

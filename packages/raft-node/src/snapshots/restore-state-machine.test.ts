@@ -72,7 +72,7 @@ describe('restoring a state machine', () => {
     expect(taken).toEqual(['onetwothree']);
   });
 
-  it('is given up between two pieces, and nothing has changed', async () => {
+  it('is aborted between two pieces without a change of state', async () => {
     let pieces = 0;
     let finished = false;
     const machine: StateMachine = {

@@ -127,7 +127,7 @@ describe('a snapshot', () => {
     expect(keeps).toEqual([{ neededAfter: 42, maxBytes: 32 * mebibyte, tailEntries: 250, tailBytes: 4 * mebibyte }]);
   });
 
-  it('that the disk did not take is tried again later; whoever asked for it hears why', async () => {
+  it('that cannot be written is retried later, and its caller gets the error', async () => {
     const { snapshotter, state, apply, broken } = rig();
     state.error = new RaftNodeError('RAFT_NODE_STORAGE_FULL', 'full');
     const taken = snapshotter.request();

@@ -274,7 +274,7 @@ describe('a snapshot that comes', () => {
     await expect(other?.write([Uint8Array.of(1)])).rejects.toMatchObject(damaged);
   });
 
-  it('makes room for another one that comes, and for nothing when it is forgotten', async () => {
+  it('is replaced by another incoming one, and removed when it is discarded', async () => {
     const { bytes, identity } = await made(pieces('one', 'two'));
     const disk = newDisk();
     const store = await FileSnapshotStore.open(disk, folder, clock);
@@ -310,7 +310,7 @@ describe('a snapshot that comes', () => {
     expect((await store.receive(identity, wanted))?.receivedBytes).toBe(0);
   });
 
-  it('is not looked at further when nobody waits for it any more, and stays', async () => {
+  it('is kept, and not checked further, when its caller stops waiting', async () => {
     const { bytes, identity } = await made(pieces('one', 'two'));
     const disk = newDisk();
     const store = await FileSnapshotStore.open(disk, folder, clock);

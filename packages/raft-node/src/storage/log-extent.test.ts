@@ -36,7 +36,7 @@ describe('the extent of a log', () => {
     expect(runs.dropThrough(99)).toBe(3);
   });
 
-  it('says after which index the covered appends have at most so many bytes', () => {
+  it('returns the index after which the covered appends fit a number of bytes', () => {
     const runs = extent();
     runs.cover(20);
     expect([1000, 205, 204, 100, 99].map((bytes) => runs.coveredTail(bytes))).toEqual([0, 0, 10, 10, 20]);

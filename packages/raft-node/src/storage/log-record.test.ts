@@ -48,7 +48,7 @@ describe('a log record', () => {
     );
   });
 
-  it('is the same bytes as before there was one that says where the log begins', () => {
+  it('has the same bytes as before the record for the start of the log was added', () => {
     const hardState = { term: term(3), vote: nodeId(2), commit: logIndex(300) };
     const entry = { index: logIndex(301), term: term(3), type: EntryType.normal, data: Uint8Array.of(9, 8) };
     const bytes = [1, 3, 2, 0xac, 2, 1, 0xad, 2, 3, EntryType.normal, 2, 9, 8];

@@ -47,7 +47,7 @@ function logOf(replayed: ReplayedLog | string): string {
 }
 
 describe('a log that is read again', () => {
-  it('has what the last record says about each entry, and nothing after it that an earlier one said', () => {
+  it('takes each entry from the last record that has it, and drops what earlier records had after it', () => {
     expect(logOf(replay([1, 1], [record([2, 6, 2]), record([4, 4, 3]), record([5, 5, 3])]))).toBe('2:2 3:2 4:3 5:3');
   });
 
@@ -68,18 +68,18 @@ describe('a log that is read again', () => {
     expect(replay([4, 2], [record([2, 9, 2]), record([3, 3, 3]), record([5, 5, 3])])).toBe('has entry 5 after entry 3');
   });
 
-  it('begins anew where a record says so', () => {
+  it('restarts the log at a record that demands it', () => {
     const replayed = replay([7, 3], [record([2, 9, 2]), beginning(7, 3), record([8, 9, 4])]);
     expect(logOf(replayed)).toBe('8:4 9:4');
     expect(typeof replayed === 'string' ? 0 : replayed.extent.uncoveredBytes).toBe(20);
     expect(logOf(replay([8, 4], [record([2, 9, 2]), beginning(7, 3), record([8, 9, 4])]))).toBe('9:4');
   });
 
-  it('that says it begins after a snapshot that is not there is damaged', () => {
+  it('that begins after a missing snapshot is damaged', () => {
     expect(replay([5, 2], [beginning(7, 3)])).toBe('begins after entry 7, but the snapshot is at 5');
   });
 
-  it('that does not lead to its snapshot must begin anew', () => {
+  it('that does not reach its snapshot must be reset', () => {
     expect(logOf(replay([7, 3], [record([2, 5, 2])]))).toBe('begin anew; ');
     expect(logOf(replay([7, 3], [record([2, 9, 2])]))).toBe('begin anew; ');
     expect(logOf(replay([7, 3], [record([2, 9, 2]), record([7, 8, 3])]))).toBe('8:3');

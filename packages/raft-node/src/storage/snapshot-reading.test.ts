@@ -49,7 +49,7 @@ describe('reading a snapshot', () => {
     expect(reads.length).toBeLessThan(12);
   });
 
-  it('that is shorter than it says is refused with the byte at which it ends', async () => {
+  it('that is shorter than its declared size is refused with the position of its end', async () => {
     const { reader } = await readerOf(10, [100, 200]);
     for (const sizeBytes of [reader.identity.sizeBytes + 1, reader.identity.sizeBytes + 40]) {
       const longer = { ...reader, identity: { ...reader.identity, sizeBytes } };

@@ -22,7 +22,7 @@ describe('storage marks', () => {
     expect([again.own, again.of(2), again.of(3)]).toEqual([['1:a', '2:b'], '7:x', undefined]);
   });
 
-  it('are told to nobody before they are durable', async () => {
+  it('are not sent before they are durable', async () => {
     const disk = await emptyDisk();
     const marks = await openStorageMarks(disk, path);
     disk.setCapacity(disk.usedBytes);
@@ -30,7 +30,7 @@ describe('storage marks', () => {
     expect(marks.own).toEqual([]);
   });
 
-  it('tell an older copy from its storage, and from a peer that has been away for long', async () => {
+  it('distinguish an older copy from the current storage, and from a peer that was absent for long', async () => {
     const marks = await openStorageMarks(await emptyDisk(), path);
     await marks.add('first');
     const copy = marks.own;

@@ -1,5 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises';
-import type { NodeProcess, TimedEvent } from './node-process.ts';
+import { machineMs, type Timed } from '@streambus-testing/processes';
+import type { NodeProcess } from './node-process.ts';
+import type { ProcessEvent } from './node-program.ts';
 import type { Leadership, ProcessCluster } from './process-cluster.ts';
 
 /** How a leader is lost: its process ends as in a crash, or it stays and does not run. */
@@ -25,14 +27,15 @@ export async function failOver(cluster: ProcessCluster, loss: LeaderLoss, client
   const lost = cluster.node(leader);
   const others = cluster.others(leader);
   const marks = new Map(others.map((node) => [node, node.mark]));
-  const lostMs = loss === 'kill' ? lost.beginKill() : lost.freeze();
+  const lostMs = machineMs();
+  lost.signal(loss === 'kill' ? 'SIGKILL' : 'SIGSTOP');
   const acknowledged = await Promise.race(
     others.map((node) => node.event('acknowledged', (event) => event.term > term, marks.get(node))),
   );
   const { leader: next } = await cluster.leadership(others);
   const timeline = timelineOf(marks, lostMs);
   if (loss === 'kill') await revive(cluster, leader, clients);
-  else lost.thaw();
+  else lost.signal('SIGCONT');
   await cluster.leadership();
   return { lost: leader, next, durationMs: acknowledged.atMs - lostMs, timeline };
 }
@@ -43,7 +46,6 @@ export async function restartFollower(cluster: ProcessCluster, clients: number):
   // Now this one, now that one.
   const [follower] = cluster.others(leader).toSorted((one, other) => one.restarts - other.restarts);
   if (follower === undefined) throw new Error('there is no follower');
-  follower.beginKill();
   await revive(cluster, follower.id, clients);
   return cluster.leadership();
 }
@@ -53,7 +55,7 @@ async function revive(cluster: ProcessCluster, id: number, clients: number): Pro
   await cluster.node(id).kill();
   const node = await cluster.restart(id);
   await cluster.load(clients, [node]);
-  await node.event('acknowledged', () => true);
+  await node.event('acknowledged');
 }
 
 /** What nodes have told, each from its mark on, in order. */
@@ -64,7 +66,7 @@ export function timelineOf(marks: ReadonlyMap<NodeProcess, number>, sinceMs: num
     .map(({ id, event }) => `${(event.atMs - sinceMs).toFixed(0).padStart(6)} ms, node ${id}: ${describe(event)}`);
 }
 
-function describe({ atMs: _, ...event }: TimedEvent): string {
+function describe({ atMs: _, ...event }: Timed<ProcessEvent>): string {
   if (event.type === 'log') return `${event.message} ${JSON.stringify(event.fields)}`;
   const { type, ...rest } = event;
   return `${type} ${JSON.stringify(rest)}`;

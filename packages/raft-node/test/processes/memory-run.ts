@@ -36,7 +36,7 @@ export async function sampleUnderLoad(
   const nodes = cluster.living.map((node) => ({ id: node.id, node, samples: [] as Holdings[] }));
   for (let sample = 1; sample <= run.samples; sample++) {
     await Promise.all(nodes.map(({ node }) => untilApplied(node, (run.entries * sample) / run.samples)));
-    const held = await Promise.all(nodes.map(({ node }) => node.ask('holdings')));
+    const held = await Promise.all(nodes.map(({ node }) => node.call('holdings')));
     for (const [at, { samples }] of nodes.entries()) samples.push(held[at] as Holdings);
     run.onSample?.(held);
   }
@@ -56,5 +56,5 @@ export function growthOf({ samples }: NodeSamples): Growth {
 }
 
 async function untilApplied(node: NodeProcess, entries: number): Promise<void> {
-  while ((await node.ask('entries')) < entries) await elapse(pollMs);
+  while ((await node.call('entries')) < entries) await elapse(pollMs);
 }

@@ -1,4 +1,3 @@
-import { flushCompileCache } from 'node:module';
 import {
   createRaftChannels,
   createRaftNode,
@@ -8,12 +7,11 @@ import {
 } from '@streambus/raft-node';
 import type { LogFields, Logger } from '@streambus/runtime';
 import { createNodeDisk, createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
-import { createTransport, type Peer, type Transport, type TransportOptions } from '@streambus/transport';
-import { type BreakableDisk, createBreakableDisk } from './breakable-disk.ts';
+import { createTransport, type Peer, type TransportOptions } from '@streambus/transport';
+import { answerCalls, sendEvent } from '@streambus-testing/processes';
 import { type Holdings, measureHoldings } from './holdings.ts';
 import { createLedger, type Ledger, type LedgerContent } from './ledger.ts';
 import { Load } from './load.ts';
-import { machineMs } from './machine-time.ts';
 import { type Stall, type StallOptions, Stalls } from './stalls.ts';
 
 /*
@@ -56,18 +54,6 @@ export type ProcessEvent =
   | ({ readonly type: 'stall' } & Stall)
   | { readonly type: 'log'; readonly level: LogLevel; readonly fields: LogFields; readonly message: string };
 
-/** What goes over IPC to the parent. Moments are of the machine's monotonic clock, which is the same for all of its processes. */
-export type FromProcess =
-  | { readonly event: ProcessEvent; readonly atMs: number }
-  | { readonly answer: number; readonly value?: unknown; readonly error?: string };
-
-/** What goes over IPC to the process. */
-export interface ToProcess {
-  readonly question: number;
-  readonly command: keyof typeof commands;
-  readonly parameters: readonly unknown[];
-}
-
 /** The commands, for whoever asks. */
 export type Commands = typeof commands;
 
@@ -76,11 +62,11 @@ const progressMs = 50;
 
 interface Running {
   readonly node: RaftNode;
-  readonly transport: Transport;
   readonly ledger: Ledger;
   readonly folder: string;
-  readonly disk: BreakableDisk;
 }
+
+const tell = sendEvent<ProcessEvent>;
 
 let running: Running | undefined;
 let load: Load | undefined;
@@ -102,12 +88,11 @@ const commands = {
       { clock: nodeClock, random: nodeRandom, network: createNodeNetwork(), logger },
     );
     const ledger = createLedger();
-    const disk = createBreakableDisk(createNodeDisk());
     const members = peers.map(({ id }) => id);
     const node = createRaftNode(
       { clusterId, nodeId, members, storage: { folder }, ...options.raft },
       {
-        disk,
+        disk: createNodeDisk(),
         clock: nodeClock,
         random: nodeRandom,
         network: { transport, channels },
@@ -115,7 +100,7 @@ const commands = {
         logger,
       },
     );
-    running = { node, transport, ledger, folder, disk };
+    running = { node, ledger, folder };
     node.subscribe(onNodeEvent);
     await Promise.all([transport.start(), node.start()]);
   },
@@ -175,10 +160,6 @@ const commands = {
     await the(running).node.transferLeadership(to);
   },
 
-  breakDisk(): void {
-    the(running).disk.break();
-  },
-
   stall(options: StallOptions): void {
     stalls = new Stalls(options, (stall) => tell({ type: 'stall', ...stall }));
   },
@@ -186,26 +167,9 @@ const commands = {
   endStalls(): void {
     the(stalls).end();
   },
-
-  async stop(): Promise<void> {
-    await the(running).node.stop();
-    await the(running).transport.stop();
-  },
 };
 
-process.on('message', (message) => void answer(message as ToProcess));
-// Whoever started this is gone.
-process.once('disconnect', () => process.exit());
-flushCompileCache();
-
-async function answer({ question, command, parameters }: ToProcess): Promise<void> {
-  try {
-    const run = commands[command] as (...parameters: readonly unknown[]) => unknown;
-    send({ answer: question, value: await run(...parameters) });
-  } catch (error) {
-    send({ answer: question, error: error instanceof Error ? (error.stack ?? error.message) : String(error) });
-  }
-}
+answerCalls(commands);
 
 function onNodeEvent(event: RaftNodeEvent): void {
   if (event.type === 'role' || event.type === 'leader') tell(event);
@@ -216,14 +180,6 @@ function onNodeEvent(event: RaftNodeEvent): void {
 function tellProgress(): void {
   tell({ type: 'progress', acknowledged: the(load).acknowledged });
   setTimeout(tellProgress, progressMs);
-}
-
-function tell(event: ProcessEvent): void {
-  send({ event, atMs: machineMs() });
-}
-
-function send(message: FromProcess): void {
-  if (process.connected) process.send?.(message);
 }
 
 function the<Thing>(thing: Thing | undefined): Thing {

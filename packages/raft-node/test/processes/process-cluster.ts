@@ -1,25 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { threadId } from 'node:worker_threads';
-import type { SocketAddress } from '@streambus/runtime';
 import type { Peer } from '@streambus/transport';
-import { eventually } from './deadline.ts';
+import { eventually, machineMs, uniqueLoopbackHost } from '@streambus-testing/processes';
 import type { LedgerContent } from './ledger.ts';
-import { machineMs } from './machine-time.ts';
 import { NodeProcess } from './node-process.ts';
 import type { ProcessNodeOptions, ProcessStatus } from './node-program.ts';
-
-/** Below those that the system gives to whoever dials, so that a restarted process finds its own free. */
-const port = 7100;
-let hosts = 0;
-
-/** A loopback address that no other test uses: Linux has 16 million. */
-function freeAddress(): SocketAddress {
-  const worker = (process.pid * 4 + threadId) & 0xffff;
-  hosts++;
-  return { host: `127.${1 + ((worker >>> 8) % 254)}.${worker & 0xff}.${hosts}`, port };
-}
 
 /** Who leads, and in which term. */
 export interface Leadership {
@@ -50,7 +36,7 @@ export class ProcessCluster implements AsyncDisposable {
   private constructor(folder: string, options: ProcessClusterOptions) {
     this.#folder = folder;
     this.#options = options;
-    this.peers = options.peers ?? [1, 2, 3].map((id) => ({ id, address: freeAddress() }));
+    this.peers = options.peers ?? [1, 2, 3].map((id) => ({ id, address: { host: uniqueLoopbackHost(), port: 7100 } }));
   }
 
   /** Makes the processes and their folders; no node is started. */
@@ -70,7 +56,7 @@ export class ProcessCluster implements AsyncDisposable {
 
   /** Those that live, by id. */
   get living(): readonly NodeProcess[] {
-    return [...this.#nodes.values()].filter(({ lives }) => lives).sort((one, other) => one.id - other.id);
+    return [...this.#nodes.values()].filter(({ isRunning }) => isRunning).sort((one, other) => one.id - other.id);
   }
 
   node(id: number): NodeProcess {
@@ -104,7 +90,7 @@ export class ProcessCluster implements AsyncDisposable {
   }
 
   statuses(of: readonly NodeProcess[] = this.living): Promise<readonly ProcessStatus[]> {
-    return Promise.all(of.map((node) => node.ask('status')));
+    return Promise.all(of.map((node) => node.call('status')));
   }
 
   /** Waits until nodes follow one leader that is among them. @param among - default: all that live */
@@ -123,12 +109,12 @@ export class ProcessCluster implements AsyncDisposable {
   /** A process gets so many clients. Default: every one that lives. */
   async load(clients: number, nodes: readonly NodeProcess[] = this.living): Promise<void> {
     const name = `${++this.#loads}`;
-    await Promise.all(nodes.map((node) => node.ask('load', `${name}.${node.id}`, clients)));
+    await Promise.all(nodes.map((node) => node.call('load', `${name}.${node.id}`, clients)));
   }
 
   /** Ends the load of all that live. */
   async endLoad(): Promise<void> {
-    for (const node of this.living) node.acknowledged = { ...node.acknowledged, ...(await node.ask('endLoad')) };
+    for (const node of this.living) node.acknowledged = { ...node.acknowledged, ...(await node.call('endLoad')) };
   }
 
   /** The last entry of each client of any life of any node that was acknowledged. */
@@ -139,7 +125,7 @@ export class ProcessCluster implements AsyncDisposable {
   /** What every node that lives has applied of all that was committed up to now. */
   async ledgers(): Promise<readonly LedgerContent[]> {
     await this.leadership();
-    return Promise.all(this.living.map((node) => node.ask('ledger')));
+    return Promise.all(this.living.map((node) => node.call('ledger')));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -151,15 +137,16 @@ export class ProcessCluster implements AsyncDisposable {
   async #spawn(id: number): Promise<NodeProcess> {
     const before = this.#nodes.get(id);
     if (before !== undefined) this.#past.push(before);
-    const { namespaceOf, flags } = this.#options;
-    const node = new NodeProcess(id, before === undefined ? 0 : before.restarts + 1, namespaceOf?.(id), flags);
+    const { namespaceOf, flags = [] } = this.#options;
+    const options = namespaceOf === undefined ? { flags } : { flags, namespace: namespaceOf(id) };
+    const node = new NodeProcess(id, before === undefined ? 0 : before.restarts + 1, options);
     this.#nodes.set(id, node);
-    await node.ask('ready');
+    await node.call('ready');
     return node;
   }
 
   #startNode(node: NodeProcess): Promise<void> {
     const { raft = {}, transport = {} } = this.#options;
-    return node.ask('start', { nodeId: node.id, folder: this.folderOf(node.id), peers: this.peers, raft, transport });
+    return node.call('start', { nodeId: node.id, folder: this.folderOf(node.id), peers: this.peers, raft, transport });
   }
 }

@@ -1,6 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises';
+import { machineMs } from '@streambus-testing/processes';
 import { timelineOf } from './failover.ts';
-import { machineMs } from './machine-time.ts';
 import type { Leadership, ProcessCluster } from './process-cluster.ts';
 
 /** What a cluster did while its event loops were blocked now and then. */
@@ -30,10 +30,10 @@ export async function stallEventLoops(
   const sinceMs = machineMs();
   const { maxStallMs, seed } = options;
   await Promise.all(
-    cluster.living.map((node) => node.ask('stall', { seed: seed * 1000 + node.id, maxStallMs, maxGapMs: maxStallMs })),
+    cluster.living.map((node) => node.call('stall', { seed: seed * 1000 + node.id, maxStallMs, maxGapMs: maxStallMs })),
   );
   await elapse(options.forMs);
-  await Promise.all(cluster.living.map((node) => node.ask('endStalls')));
+  await Promise.all(cluster.living.map((node) => node.call('endStalls')));
   const after = await cluster.leadership();
   const told = [...marks].flatMap(([node, mark]) => node.events.slice(mark));
   const durations = told.flatMap((event) => (event.type === 'stall' ? [event.durationMs] : []));

@@ -1,4 +1,4 @@
-import { machineMs } from './machine-time.ts';
+import { machineMs } from '@streambus-testing/processes';
 
 /** How an event loop is blocked. */
 export interface StallOptions {

@@ -1,34 +1,24 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { startLineProcess } from '@streambus-testing/processes';
 import type { RecoveryFigures, RecoveryTask } from './recovery-program.ts';
 
-const program = new URL('./recovery-program.ts', import.meta.url).pathname;
+const program = fileURLToPath(new URL('./recovery-program.ts', import.meta.url));
 
-/** Lets a process write, and kills it (SIGKILL) when everything was acknowledged. */
-export async function writeAndKill(task: RecoveryTask): Promise<RecoveryFigures> {
-  const { figures, signal } = await run(task, true);
-  if (signal !== 'SIGKILL') throw new Error(`the process that wrote was ended by ${signal}`);
-  return figures;
+/** Runs a process that writes, and kills it (SIGKILL) when everything is acknowledged. */
+export function writeAndKill(task: RecoveryTask): Promise<RecoveryFigures> {
+  return run(task, true);
 }
 
-/** Starts a new process on what is there, and ends it properly. */
-export async function startAgain(task: RecoveryTask): Promise<RecoveryFigures> {
-  return (await run(task, false)).figures;
+/** Runs a new process on the existing directory, until it exits normally. */
+export function startAgain(task: RecoveryTask): Promise<RecoveryFigures> {
+  return run(task, false);
 }
 
-async function run(
-  task: RecoveryTask,
-  kill: boolean,
-): Promise<{ readonly figures: RecoveryFigures; readonly signal: string | null }> {
-  const child = spawn(process.execPath, ['--conditions=@streambus/source', program, JSON.stringify(task)], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  let output = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    output += text;
-    if (kill && output.includes('\n')) child.kill('SIGKILL');
-  });
-  await once(child, 'close');
-  if (!output.includes('\n')) throw new Error('the process has ended without figures');
-  return { figures: JSON.parse(output) as RecoveryFigures, signal: child.signalCode };
+async function run(task: RecoveryTask, kills: boolean): Promise<RecoveryFigures> {
+  const parameters = ['--conditions=@streambus/source', program, JSON.stringify(task)];
+  await using child = startLineProcess(process.execPath, parameters);
+  await child.until('its figures', ({ length }) => length > 0, 600_000);
+  const code = await (kills ? child.kill('SIGKILL') : child.ended);
+  if (code !== (kills ? null : 0)) throw new Error(`the process exited with ${code}: ${child.stderr}`);
+  return JSON.parse(child.lines[0] ?? '') as RecoveryFigures;
 }

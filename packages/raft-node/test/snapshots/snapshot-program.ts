@@ -8,7 +8,8 @@ import {
 } from '@streambus/raft-node';
 import { silentLogger } from '@streambus/runtime';
 import { createNodeDisk, createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
-import { createTransport, type Peer, type Transport } from '@streambus/transport';
+import { createTransport, type Peer } from '@streambus/transport';
+import { answerCalls } from '@streambus-testing/processes';
 import { type ChunkStore, count, createChunkStore, fill } from './chunk-store.ts';
 
 /*
@@ -43,23 +44,10 @@ export interface FinishedTransfer extends SnapshotTransfer {
 /** The commands, for whoever asks. */
 export type SnapshotCommands = typeof commands;
 
-/** What goes over IPC to the process, and back. */
-export interface Question {
-  readonly question: number;
-  readonly command: keyof SnapshotCommands;
-  readonly parameters: readonly unknown[];
-}
-export interface Answer {
-  readonly answer: number;
-  readonly value?: unknown;
-  readonly error?: string;
-}
-
 const fillsAtOnce = 256;
 const retryMs = 20;
 
 let node: RaftNode | undefined;
-let transport: Transport | undefined;
 let store: ChunkStore | undefined;
 let elections = 0;
 let lastDurationMs = 0;
@@ -72,7 +60,7 @@ const commands = {
     const channels = createRaftChannels();
     const listen = peers.find(({ id }) => id === nodeId)?.address;
     if (listen === undefined) throw new Error(`node ${nodeId} is not among its peers`);
-    transport = createTransport(
+    const transport = createTransport(
       { clusterId, nodeId, listen, peers, channels: channels.all },
       { clock: nodeClock, random: nodeRandom, network: createNodeNetwork() },
     );
@@ -151,29 +139,9 @@ const commands = {
   peakMebibytes(): number {
     return Math.round(process.resourceUsage().maxRSS / 1024);
   },
-
-  async stop(): Promise<void> {
-    await the(node).stop();
-    await the(transport).stop();
-  },
 };
 
-process.on('message', (message) => void answer(message as Question));
-// Whoever started this is gone.
-process.once('disconnect', () => process.exit());
-
-async function answer({ question, command, parameters }: Question): Promise<void> {
-  try {
-    const run = commands[command] as (...parameters: readonly unknown[]) => unknown;
-    send({ answer: question, value: await run(...parameters) });
-  } catch (error) {
-    send({ answer: question, error: error instanceof Error ? (error.stack ?? error.message) : String(error) });
-  }
-}
-
-function send(message: Answer): void {
-  if (process.connected) process.send?.(message);
-}
+answerCalls(commands);
 
 async function propose(data: Uint8Array): Promise<void> {
   for (;;) {

@@ -1,0 +1,2 @@
+process.env['RAFT_NODE_CRASH_SEEDS'] = '30';
+await import('./durability.test.ts');
