@@ -59,7 +59,7 @@ describe('section 3.4: leader election', () => {
     ]);
   });
 
-  it('a follower that hears nothing for its timeout campaigns in the next term, and votes for itself', () => {
+  it('a follower that receives nothing until its timeout campaigns in the next term, and votes for itself', () => {
     const cluster = createCluster(3);
     cluster.tick(1, 20);
     const { raft, storage } = cluster.node(1);
@@ -72,7 +72,7 @@ describe('section 3.4: leader election', () => {
     ]);
   });
 
-  it('timeouts are drawn from one to two election timeouts, anew for each candidacy', () => {
+  it('timeouts are drawn from one to two election timeouts, again for each candidacy', () => {
     const waits = new Set<number>();
     for (let seed = 0; seed < 60; seed += 1) {
       const cluster = createMemoryCluster({ voters: 3, seed, raft: plain });
@@ -114,7 +114,7 @@ describe('section 3.4: leader election', () => {
     expect([raft.role, raft.term]).toEqual(['follower', 1]);
   });
 
-  it('a node votes once per term, for who asks first, and again for the same', () => {
+  it('a node votes once per term, for the first candidate, and again for the same one', () => {
     const node = createCluster(3).node(1);
     const ask = (from: number): readonly Message[] =>
       exchange(node, {
@@ -241,7 +241,7 @@ describe('section 9.6: pre-vote', () => {
     expect(node.storage.initialState().hardState).toMatchObject({ term: 0, vote: 0 });
   });
 
-  it('a late answer to a pre-vote is no vote either', () => {
+  it('a late pre-vote response is no vote either', () => {
     const node = createMemoryCluster({ voters: 3, seed: 3 }).node(1);
     const preVote = (from: number): Message =>
       createMessage({ type: MessageType.preVoteResponse, from: nodeId(from), term: term(1) });
@@ -256,7 +256,7 @@ describe('section 9.6: pre-vote', () => {
 });
 
 describe('section 6.2 and 4.2.3: quorum check and lease', () => {
-  it('a leader that does not hear a quorum steps down', () => {
+  it('a leader without contact to a quorum steps down', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     const leader = cluster.elect(1);
     cluster.partition([[1], [2, 3]]);
@@ -264,7 +264,7 @@ describe('section 6.2 and 4.2.3: quorum check and lease', () => {
     expect(leader.raft.role).toBe('follower');
   });
 
-  it('a leader that hears one of two followers stays', () => {
+  it('a leader with contact to one of two followers stays', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     const leader = cluster.elect(1);
     cluster.partition([[1, 2], [3]]);
@@ -275,7 +275,7 @@ describe('section 6.2 and 4.2.3: quorum check and lease', () => {
     expect(leader.raft.role).toBe('leader');
   });
 
-  it('nobody is voted for while a leader is heard', () => {
+  it('no vote is granted while a leader is active', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     cluster.elect(1);
     const asked = { type: MessageType.vote, from: nodeId(3), term: term(9), index: logIndex(9), logTerm: term(9) };
@@ -283,7 +283,7 @@ describe('section 6.2 and 4.2.3: quorum check and lease', () => {
     expect(cluster.node(2).raft.term).toBe(1);
   });
 
-  it('a follower that is told to forget its leader grants a pre-vote at once', () => {
+  it('a follower grants a pre-vote immediately after forgetLeader', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     cluster.elect(1);
     cluster.crash(1);
@@ -313,7 +313,7 @@ describe('section 3.10: leadership transfer', () => {
     cluster.tickUntil(() => cluster.leader() === cluster.node(3), 5);
   });
 
-  it('may be asked of a follower, who passes it on', () => {
+  it('may be requested at a follower, which forwards it', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     cluster.elect(1);
     cluster.node(2).raft.transferLeadership(nodeId(3));
@@ -337,7 +337,7 @@ describe('section 3.10: leadership transfer', () => {
 });
 
 describe('a leader that cannot do its work', () => {
-  it('resigns: follows nobody in the same term, and one that has its log is elected at once', () => {
+  it('resigns: it has no leader in the same term, and an up-to-date follower is elected immediately', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     const leader = cluster.elect(1);
     const { term: before } = leader.raft;
@@ -352,7 +352,7 @@ describe('a leader that cannot do its work', () => {
     expect(cluster.node(3).raft.term).toBe(before + 1);
   });
 
-  it('resigns also where nobody hears it: the others elect another by themselves', () => {
+  it('resigns also when it is partitioned: the others elect another leader on their own', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 3 });
     const leader = cluster.elect(1);
     cluster.partition([[1], [2, 3]]);

@@ -134,7 +134,7 @@ describe('a learner', () => {
 });
 
 describe('pre-vote with quorum check', () => {
-  it('a node that campaigns under a living leader is not answered, and follows it again', () => {
+  it('a node that campaigns under an active leader gets no response, and follows it again', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 1 });
     cluster.elect(1);
     cluster.node(2).raft.campaign();
@@ -145,7 +145,7 @@ describe('pre-vote with quorum check', () => {
     expect(cluster.node(2).raft).toMatchObject({ role: 'follower', term: 1, leader: 1 });
   });
 
-  it('one that was told to forget its leader grants a pre-vote while the others do not', () => {
+  it('a node grants a pre-vote after forgetLeader, while the others do not', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 1 });
     cluster.elect(1);
     cluster.node(3).raft.forgetLeader();

@@ -93,7 +93,7 @@ describe('section 4.2.1: learners', () => {
 });
 
 describe('section 4.2.2: removing the leader', () => {
-  it('a removed leader tells the others that its removal is committed, and one of them leads without waiting for a timeout', () => {
+  it('a removed leader announces that its removal is committed, and another node leads without waiting for a timeout', () => {
     const cluster = createMemoryCluster({ voters: 2, seed: 2 });
     const leader = cluster.elect(1);
     leader.raft.proposeConfChange(change([remove(1)]));
@@ -124,7 +124,7 @@ describe('section 4.2.2: removing the leader', () => {
 });
 
 describe('section 4.3: joint consensus', () => {
-  it('several changes at once go through a joint configuration that is left by itself', () => {
+  it('several changes at once go through a joint configuration that is left automatically', () => {
     const cluster = createMemoryCluster({ voters: 3, spares: 2, seed: 2 });
     const leader = cluster.elect(1);
     leader.raft.proposeConfChange(change([remove(2), remove(3), add(4), add(5)]));
@@ -135,7 +135,7 @@ describe('section 4.3: joint consensus', () => {
     expect(leader.confState).toMatchObject({ voters: [1, 4, 5], votersOutgoing: [], autoLeave: false });
   });
 
-  it('an explicit one stays joint until it is told to leave', () => {
+  it('an explicit one stays joint until leaving is proposed', () => {
     const cluster = createMemoryCluster({ voters: 3, spares: 1, seed: 2 });
     const leader = cluster.elect(1);
     leader.raft.proposeConfChange(change([remove(3), add(4)], ConfChangeTransition.jointExplicit));
@@ -190,7 +190,7 @@ describe('chapter 5: snapshots', () => {
     expect(cluster.node(3).storage.firstIndex()).toBe(leader.storage.firstIndex());
   });
 
-  it('is not sent to a follower that says nothing', () => {
+  it('is not sent to an inactive follower', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 2 });
     const leader = cluster.elect(1);
     cluster.crash(3);

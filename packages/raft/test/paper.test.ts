@@ -80,7 +80,7 @@ describe('section 5.1: terms act as a clock', () => {
 });
 
 describe('section 5.2: leader election', () => {
-  it('a leader sends heartbeats to everybody, one per heartbeat timeout', () => {
+  it('a leader sends heartbeats to all followers, one per heartbeat timeout', () => {
     const cluster = createCluster(5, { ...plain, heartbeatTimeoutTicks: 2 });
     cluster.elect(1);
     const sent = [1, 2, 3, 4].map(() => {
@@ -93,7 +93,7 @@ describe('section 5.2: leader election', () => {
     expect(sent).toEqual([[], [2, 3, 4, 5], [], [2, 3, 4, 5]]);
   });
 
-  it('who has won says so to everybody at once', () => {
+  it('the winner of an election announces it to all nodes immediately', () => {
     const cluster = createCluster();
     cluster.node(1).raft.campaign();
     cluster.process(1);
@@ -105,7 +105,7 @@ describe('section 5.2: leader election', () => {
     expect(cluster.inFlight).toMatchObject([2, 3].map((to) => ({ to, type: MessageType.append, term: 1 })));
   });
 
-  it('a candidate that hears a leader of a past term, or of none, stays a candidate', () => {
+  it('a candidate stays one after a message from a leader of a past term, or of none', () => {
     const node = inRole('candidate');
     node.raft.campaign();
     node.processReady();
@@ -123,7 +123,7 @@ describe('section 5.2: leader election', () => {
     expect([node.raft.role, node.raft.term]).toEqual(['candidate', 2]);
   });
 
-  it('at most one leads a term, whoever votes for whom', () => {
+  it('at most one node leads a term, however the votes fall', () => {
     for (let seed = 0; seed < 50; seed += 1) {
       const cluster = createMemoryCluster({ voters: 5, seed, raft: plain });
       for (const { raft } of cluster.nodes.slice(seed % 4)) raft.campaign();
@@ -163,7 +163,7 @@ describe('section 5.3: log replication', () => {
     expect(leader.applied).toMatchObject([{ index: 2 }, { index: 3 }, { index: 4, term: 1 }]);
   });
 
-  it('followers hear of the commit index in whatever comes next, a heartbeat too', () => {
+  it('followers learn the commit index from the next message, including a heartbeat', () => {
     const cluster = createCluster();
     const leader = cluster.elect(1);
     cluster.cut(1, 3);
@@ -197,7 +197,7 @@ describe('section 5.3: log replication', () => {
     expect(appends).toMatchObject([2, 3].map((to) => ({ to, index: 3, logTerm: 1, entries: [{ index: 4 }] })));
   });
 
-  it('a leader that looks for where the logs agree waits for each answer', () => {
+  it('a leader that probes for the matching index waits for each response', () => {
     const cluster = createCluster();
     const leader = cluster.elect(1);
     cluster.cut(1, 3);
@@ -208,7 +208,7 @@ describe('section 5.3: log replication', () => {
   });
 });
 
-describe('section 5.4.1: who may be elected', () => {
+describe('section 5.4.1: the election restriction', () => {
   it('a candidate that lacks a committed entry is not elected', () => {
     const cluster = createCluster();
     const leader = cluster.elect(1);
@@ -225,7 +225,7 @@ describe('section 5.4.1: who may be elected', () => {
 });
 
 describe('section 5.5: followers and candidates that stop', () => {
-  it('a request that was done before is answered as before, and changes nothing', () => {
+  it('a repeated request gets the same response, and changes nothing', () => {
     const node = createCluster().node(1);
     const request = { type: MessageType.append, from: nodeId(2), term: term(2), index: logIndex(1), logTerm: term(1) };
     const append = { ...request, entries: [entryOf(2, 2), entryOf(3, 2)] };
@@ -248,7 +248,7 @@ describe('section 7: log compaction', () => {
     expect([node.raft.commit, node.lastIndex]).toEqual([3, 4]);
   });
 
-  it('a snapshot that is older than what was committed is answered with how far that is', () => {
+  it('a snapshot that is older than the commit index gets that index as the response', () => {
     const cluster = createCluster();
     cluster.elect(1).raft.propose([new Uint8Array(8)]);
     cluster.settle();
@@ -268,7 +268,7 @@ describe('section 8: clients', () => {
     for (const { applied } of cluster.nodes) expect(applied.at(-1)).toMatchObject({ data: new Uint8Array([7]) });
   });
 
-  it('a leader learns what is committed by an entry of its own, before anybody proposes', () => {
+  it('a leader learns the commit index by an entry of its own, before any proposal', () => {
     const cluster = createCluster();
     const leader = cluster.elect(1);
     expect(leader.applied).toMatchObject([{ index: 2, term: 1, data: new Uint8Array(0) }]);

@@ -5,7 +5,8 @@ import { scheduleOfSeed } from './schedules/schedule-of-seed.ts';
 
 /**
  * Each test replaces one module of the core by one with a bug, and expects the random schedules to find it within a
- * number of seeds; without the bug the same seeds pass (`random-schedule.test.ts`).
+ * number of seeds; without the bug the schedules pass (`random-schedule.test.ts`). The seeds are fixed: these
+ * tests measure the checker, and fresh seeds could miss a bug by chance.
  */
 
 const stackTraceLimit = Error.stackTraceLimit;
@@ -105,7 +106,7 @@ describe('random schedules find', () => {
     expect(found).toMatch(/Election Safety|Leader Completeness|State Machine Safety|a read at/);
   });
 
-  it('a lease that is held without anybody’s answer, within 200 seeds of lease reads', async () => {
+  it('a lease that is held without a heartbeat response, within 200 seeds of lease reads', async () => {
     plant<typeof import('../src/core/lease.ts')>('../src/core/lease.ts', ({ Lease }) => ({
       Lease: class extends Lease {
         override get held(): boolean {

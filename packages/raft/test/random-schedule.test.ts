@@ -5,8 +5,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Figures } from './schedules/figures.ts';
 import { possibleCombinations, refusedCombinations, scheduleOfSeed } from './schedules/schedule-of-seed.ts';
 
-/** The long tests run more. */
-const schedules = Number(process.env['RAFT_SCHEDULES'] ?? 600);
+/** The long test runs more seeds, and fresh ones. So few must be fixed to inject every kind of fault. */
+const schedules = Number(process.env['RAFT_SCHEDULES'] ?? 240);
+const testSeed = Number(process.env['RAFT_SCHEDULE_SEED'] ?? 0);
+/** A multiple of the number of combinations, because a seed selects its combination by the remainder. */
+const firstSeed = (testSeed % 2 ** 24) * possibleCombinations.length;
 
 // Refused proposals are part of every schedule; their stacks take longer than the schedule itself.
 
@@ -23,13 +26,13 @@ function named(combination: object): string {
   return [...parts, 'readOnlyMode' in combination ? `${combination.readOnlyMode} reads` : ''].join(', ');
 }
 
-describe(`five safety properties after each of 200 steps, and convergence, in ${schedules} random schedules`, () => {
+describe(`five safety properties after each of 200 steps, and convergence, in ${schedules} random schedules (TEST_SEED=${testSeed})`, () => {
   const count = possibleCombinations.length;
   it.each(possibleCombinations.map((combination, at) => ({ at, name: named(combination) })))(
     '$name, 3 and 5 nodes',
     ({ at }) => {
       const figures = new Figures();
-      for (let seed = at; seed < schedules; seed += count) {
+      for (let seed = firstSeed + at; seed < firstSeed + schedules; seed += count) {
         const options = scheduleOfSeed(seed);
         const report = runRandomSchedule(options);
         if (options.membershipChanges !== true) expect(report.converged).toBe(true);

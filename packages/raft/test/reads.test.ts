@@ -13,16 +13,13 @@ import { describe, expect, it } from 'vitest';
 const context = (value: string): Uint8Array => new TextEncoder().encode(value);
 
 describe('section 6.4: reads without a log entry', () => {
-  it.each([1, 3, 5])(
-    'the leader of %i nodes answers with its commit index when a quorum has confirmed it',
-    (voters) => {
-      const cluster = createMemoryCluster({ voters, seed: 4 });
-      const leader = cluster.elect(1);
-      leader.raft.readIndex(context('a'));
-      cluster.settle();
-      expect(leader.takeReadStates()).toEqual([{ index: leader.raft.commit, context: context('a') }]);
-    },
-  );
+  it.each([1, 3, 5])('the leader of %i nodes returns its commit index when a quorum has confirmed it', (voters) => {
+    const cluster = createMemoryCluster({ voters, seed: 4 });
+    const leader = cluster.elect(1);
+    leader.raft.readIndex(context('a'));
+    cluster.settle();
+    expect(leader.takeReadStates()).toEqual([{ index: leader.raft.commit, context: context('a') }]);
+  });
 
   it('a follower asks its leader', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 4 });
@@ -32,7 +29,7 @@ describe('section 6.4: reads without a log entry', () => {
     expect(cluster.node(2).takeReadStates()).toEqual([{ index: leader.raft.commit, context: context('b') }]);
   });
 
-  it('a leader that was deposed without knowing answers nothing', () => {
+  it('a leader that was deposed without knowing serves no read', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 4, raft: { preVote: false, checkQuorum: false } });
     const old = cluster.elect(1);
     cluster.partition([[1], [2, 3]]);
@@ -44,7 +41,7 @@ describe('section 6.4: reads without a log entry', () => {
     expect(old.takeReadStates()).toEqual([]);
   });
 
-  it('a new leader answers only when it has committed in its term', () => {
+  it('a new leader serves reads only when it has committed in its term', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 4, raft: { preVote: false, checkQuorum: false } });
     cluster.elect(1);
     const { raft } = cluster.node(2);
@@ -61,7 +58,7 @@ describe('section 6.4: reads without a log entry', () => {
     expect(cluster.node(2).takeReadStates()).toEqual([{ index: 3, context: context('d') }]);
   });
 
-  it('a single voter that restarted does not answer from a stale commit index', () => {
+  it('a single voter that restarted does not return a stale commit index', () => {
     const cluster = createMemoryCluster({ voters: 1, seed: 4, raft: { preVote: false } });
     const node = cluster.elect(1);
     node.raft.propose([new Uint8Array(1)]);
@@ -96,7 +93,7 @@ describe('section 6.4: reads without a log entry', () => {
     expect(leader.takeReadStates().map(({ context: of }) => new TextDecoder().decode(of))).toEqual(['f', 'g', 'h']);
   });
 
-  it('past maxPendingReads a read gets no answer', () => {
+  it('past maxPendingReads a read gets no response', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 4, raft: { maxPendingReads: 2 } });
     const leader = cluster.elect(1);
     for (const value of ['j', 'k', 'l']) leader.raft.readIndex(context(value));
@@ -104,7 +101,7 @@ describe('section 6.4: reads without a log entry', () => {
     expect(leader.takeReadStates()).toHaveLength(2);
   });
 
-  it('a heartbeat’s answer for an unknown read is ignored', () => {
+  it('a heartbeat response for an unknown read is ignored', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 4 });
     const leader = cluster.elect(1);
     const answer = { type: MessageType.heartbeatResponse, from: nodeId(2), term: term(1), context: context('z') };
@@ -135,7 +132,7 @@ describe('section 6.4.1: reads by a lease', () => {
     return readStates.length === 1 && messages.length === 0;
   }
 
-  it('are answered at once when a quorum has answered a heartbeat', () => {
+  it('are served immediately when a quorum has acknowledged a heartbeat', () => {
     const { cluster, leader } = createLeased();
     passTicks(cluster, 1);
     expect(answersAtOnce(leader)).toBe(true);
@@ -151,7 +148,7 @@ describe('section 6.4.1: reads by a lease', () => {
     expect(answersAtOnce(leader)).toBe(true);
   });
 
-  it('are not answered at once an election timeout after the last heartbeat that was answered', () => {
+  it('are not served immediately an election timeout after the last acknowledged heartbeat', () => {
     const { cluster, leader } = createLeased();
     passTicks(cluster, 1);
     cluster.partition([[1], [2, 3]]);
@@ -163,7 +160,7 @@ describe('section 6.4.1: reads by a lease', () => {
     expect([leader.raft.role, answersAtOnce(leader)]).toEqual(['leader', false]);
   });
 
-  it('count from when the heartbeat was sent, however late its answer comes', () => {
+  it('count from when the heartbeat was sent, however late its response is', () => {
     const { cluster, leader } = createLeased();
     cluster.tick(1);
     cluster.process(1);
@@ -207,7 +204,7 @@ describe('section 6.4.1: reads by a lease', () => {
     }
   });
 
-  it('bind a node that is told to campaign', () => {
+  it('bind a node that is asked to campaign', () => {
     const { cluster } = createLeased();
     passTicks(cluster, 1);
     cluster.node(2).raft.campaign();

@@ -103,7 +103,7 @@ describe('section 3.5: log replication', () => {
     expect(new Set(cluster.nodes.map(({ digest }) => digest)).size).toBe(1);
   });
 
-  it('entries that find out where a slow follower is go once in an election time-out, however many heartbeats it answers', () => {
+  it('probes to a slow follower are sent once per election timeout, however many heartbeats it acknowledges', () => {
     const probesIn = (raft: object): number => {
       const cluster = createCluster(3, { ...raft, heartbeatTimeoutTicks: 1, electionTimeoutTicks: 10 });
       const leader = cluster.elect(1);
@@ -329,7 +329,7 @@ describe('the asynchronous form', () => {
     expect(cluster.inFlight).toMatchObject([{ type: MessageType.appendResponse, from: 2, index: 3 }]);
   });
 
-  it('lets nobody lead before its own vote is stored, whoever else votes for it', () => {
+  it('keeps a node from leading before its own vote is stored, whatever other votes it has', () => {
     const cluster = createCluster(3, { asyncStorageWrites: true, preVote: false, checkQuorum: false });
     const { raft } = cluster.node(1);
     raft.campaign();

@@ -38,7 +38,7 @@ describe('MemoryStorage', () => {
     expect([storage.lastIndex(), storage.term(logIndex(3))]).toEqual([3, 2]);
   });
 
-  it('says what was compacted and what is not there yet', () => {
+  it('reports what was compacted and what is not there yet', () => {
     const storage = createFilled(5);
     storage.createSnapshot(logIndex(3), members, emptyBytes);
     storage.compact(logIndex(3));

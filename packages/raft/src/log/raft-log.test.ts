@@ -167,7 +167,7 @@ describe('what is being stored', () => {
     expect(termsOf(log)).toEqual([1, 2]);
   });
 
-  it('is not changed under whoever writes it when entries are replaced', () => {
+  it('is not changed during its write when entries are replaced', () => {
     const { log } = createLog();
     log.append([entryOf(1, 1), entryOf(2, 1)]);
     const written = log.nextUnstableEntries();

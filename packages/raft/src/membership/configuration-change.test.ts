@@ -54,7 +54,7 @@ function majoritiesOverlap(before: readonly number[], after: readonly number[]):
 }
 
 describe('simple changes (section 4.1)', () => {
-  it('give every node the role that the changes say', () => {
+  it('give every node the requested role', () => {
     fc.assert(
       fc.property(someConfiguration, someChanges, (configuration, changes) => {
         const result = applySimpleChange(configuration, changes);
@@ -83,7 +83,7 @@ describe('simple changes (section 4.1)', () => {
 });
 
 describe('joint changes (section 4.3)', () => {
-  it('end in the role that the changes say, and keep the outgoing voters until then', () => {
+  it('end in the requested role, and keep the outgoing voters until then', () => {
     fc.assert(
       fc.property(someConfiguration, someChanges, fc.boolean(), (configuration, changes, autoLeave) => {
         const entered = enterJoint(configuration, changes, autoLeave);
@@ -162,7 +162,7 @@ describe('every change of one or two nodes in every configuration of five', () =
     }
   });
 
-  it('is made through a joint configuration whenever some voter is left, and ends as the changes say', () => {
+  it('is made through a joint configuration whenever a voter is left, and ends as requested', () => {
     for (const configuration of everyConfiguration()) {
       for (const changes of everyChange()) {
         const roles = rolesAfter(configuration, changes);

@@ -15,7 +15,7 @@ describe('a follower that is probed', () => {
     expect(progress.next).toBe(5);
   });
 
-  it('gets it again when a heartbeat is answered, at once or after the time that it is given', () => {
+  it('gets it again after a heartbeat response, immediately or after the configured time', () => {
     const progress = createProgress(0, 5);
     progress.entriesSent(2, 10);
     progress.heartbeatAnswered(2);
@@ -29,7 +29,7 @@ describe('a follower that is probed', () => {
     expect(progress.paused).toBe(false);
   });
 
-  it('gets it again at the next heartbeat that is answered when it is known to be lost', () => {
+  it('gets it again at the next heartbeat response when it is known to be lost', () => {
     const progress = createProgress(0, 5);
     progress.entriesSent(2, 10);
     progress.becomeUnreachable();

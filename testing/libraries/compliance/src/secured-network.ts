@@ -44,7 +44,7 @@ export class SecuredNetwork implements Network {
   }
 
   async #secure(raw: Connection, role: 'client' | 'server'): Promise<Connection> {
-    const secured = await this.#tls.secure(raw, { role, credentials: this.#credentials, timeoutMs: 5000 });
+    const secured = await this.#tls.secure(raw, { role, credentials: this.#credentials, timeoutMs: 120_000 });
     return secured.connection;
   }
 

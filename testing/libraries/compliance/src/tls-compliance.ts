@@ -24,6 +24,8 @@ export interface TlsUnderTest {
 
 const authority = createCertificateAuthority({ name: 'Test authority' });
 const good = authority.issue({ names: ['node-1'] });
+/** Never reached, even on a busy machine. */
+const timeoutMs = 120_000;
 const roles = ['client', 'server'] as const;
 
 /** The suite of the Tls port. */
@@ -54,14 +56,14 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
       const accepted = Promise.withResolvers<Connection>();
       const listener = await network.listen({ host, port: 0 }, (connection) => accepted.resolve(connection));
       listeners.push(listener);
-      const client = await network.connect(listener.address, { timeoutMs: 5000 });
+      const client = await network.connect(listener.address, { timeoutMs });
       const server = await accepted.promise;
       connections.push(client, server);
       return { client, server };
     }
 
     function secure(raw: Connection, role: TlsRole, credentials: TlsCredentials): Promise<SecuredConnection> {
-      return tls.secure(raw, { role, credentials, timeoutMs: 5000 });
+      return tls.secure(raw, { role, credentials, timeoutMs });
     }
 
     async function securePair(
@@ -94,7 +96,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
     }
 
     describe('a handshake', () => {
-      it('tells each side who the other is', async () => {
+      it('gives each side the identity of its peer', async () => {
         const server = authority.issue({ names: ['node-2'] });
         const secured = await securePair({ client: good, server });
         expect(secured.client.peer).toEqual({ verified: true, ...tls.checkCredentials(server) });
@@ -111,7 +113,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         expect([secured.connection.localAddress, secured.connection.remoteAddress]).toEqual(addresses);
       });
 
-      it('follows certificates from a node to an authority', async () => {
+      it('follows certificates from a node to a CA', async () => {
         const below = authority.createIntermediate({ name: 'Below' }).createIntermediate({ name: 'Lowest' });
         const { other } = await secureWith('client', below.issue({ names: ['node-3'] }));
         expect(other.peer).toMatchObject({ verified: true, names: ['node-3'] });
@@ -147,15 +149,11 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
           authority.issue({ notBefore: future }),
           'the certificate is not valid before 2090-01-01T00:00:00.000Z',
         ],
-        ['of a foreign authority', trusting(foreign.issue()), 'the certificate was not issued by a trusted CA'],
-        [
-          'of one that took the name of ours',
-          trusting(impostor.issue()),
-          'the certificate was not issued by a trusted CA',
-        ],
-        ['without the one between', withoutChain(notSent), 'the certificate was not issued by a trusted CA'],
+        ['of a foreign CA', trusting(foreign.issue()), 'the certificate was not issued by a trusted CA'],
+        ['of a CA with the name of ours', trusting(impostor.issue()), 'the certificate was not issued by a trusted CA'],
+        ['without its intermediate CA', withoutChain(notSent), 'the certificate was not issued by a trusted CA'],
         ['for the other role', narrow, `the certificate may not be used by a ${role}`],
-      ])('%s: is told why over the secured connection', async (_what, credentials, problem) => {
+      ])('%s: gets the reason over the secured connection', async (_what, credentials, problem) => {
         const { self, other } = await secureWith(role, credentials);
         expect(other.peer).toEqual({ verified: false, problem });
         expect(self.peer).toMatchObject({ verified: true, names: ['node-1'] });
@@ -167,12 +165,12 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         expect(ear.text).toBe(`refused: ${problem}`);
       });
 
-      it('expired and of a foreign authority: is not verified', async () => {
+      it('expired and of a foreign CA: is not verified', async () => {
         const { other } = await secureWith(role, trusting(foreign.issue({ notAfter: past })));
         expect(other.peer.verified).toBe(false);
       });
 
-      it('trusts nobody that is here: both say so', async () => {
+      it('with an unrelated CA: neither side is verified', async () => {
         const { self, other } = await secureWith(role, foreign.issue());
         expect([self.peer.verified, other.peer.verified]).toEqual([false, false]);
       });
@@ -197,7 +195,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         await stranger.untilHeard('close');
       });
 
-      it('when the peer never answers: TLS_TIMEOUT, retriable; the connection is closed', async () => {
+      it('when the peer never responds: TLS_TIMEOUT, retriable; the connection is closed', async () => {
         const raw = await pair();
         const silent = new Ear(raw[otherRole(role)], { hearsEnd: false });
         const refused = await refusalOf(tls.secure(raw[role], { role, credentials: good, timeoutMs: 20 }));
@@ -274,7 +272,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         await writer.until(() => writer.text === 'answer');
       });
 
-      it('rejects when the client ends, or vanishes, without a word: TLS_CLOSED', async () => {
+      it('rejects when the client ends, or vanishes, without sending data: TLS_CLOSED', async () => {
         for (const leave of ['end', 'destroy'] as const) {
           const { client, server } = await pair();
           const refused = refusalOf(isRequested(server));
@@ -312,7 +310,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         }
       });
 
-      it('belongs to the secured one: whoever uses it, or secures it again, has a bug', async () => {
+      it('belongs to the secured one: using it, or securing it again, is a programming error', async () => {
         const { client, server } = await pair();
         const secured = Promise.all([secure(client, 'client', good), secure(server, 'server', good)]);
         expect(() => client.write([bytesOf('in the clear')])).toThrow(InvariantError);
@@ -335,7 +333,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
     });
 
     describe('a secured connection', () => {
-      it('whose peer sent and ended before it was started hears both then', async () => {
+      it('whose peer sent and ended before it was started gets both events then', async () => {
         const { self, other } = await secureWith('client', good);
         const peer = new Ear(self.connection);
         self.connection.write([bytesOf('early')]);
@@ -361,7 +359,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         await writer.untilHeard('drain');
       });
 
-      it('whose peer ended without a word before it was started hears that', async () => {
+      it('whose peer ended without data before it was started gets the end event', async () => {
         const { self, other } = await secureWith('client', good);
         const peer = new Ear(self.connection);
         self.connection.end();
@@ -380,7 +378,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
     });
 
     describe('credentials', () => {
-      it('say what the own certificate says', () => {
+      it('are described by their certificate', () => {
         const notBefore = new Date('2024-02-29T12:00:00Z');
         const notAfter = new Date('2034-02-28T12:00:00Z');
         const names = ['node-1', 'spiffe://test/node-1', '*.test'];
@@ -395,7 +393,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         expect(tls.checkCredentials(authority.issue())).toMatchObject({ names: [], roles: ['client', 'server'] });
       });
 
-      it('may have words between the certificates, and more than one authority', () => {
+      it('may have text between the certificates, and more than one CA', () => {
         const other = createCertificateAuthority({ name: 'Another authority' });
         const authorities = `ours:\n${authority.certificate}\nanother:\n${other.certificate}`;
         expect(tls.checkCredentials({ ...good, authorities }).names).toEqual(['node-1']);

@@ -22,7 +22,7 @@ const program = `
 `;
 
 describe.skipIf(noNamespaces !== undefined)(`networks that can be cut${skipped}`, () => {
-  it('hear each other, but for what is cut, in the direction in which it is', () => {
+  it('pass packets, except in the direction that is cut', () => {
     using network = new Namespaces(2);
     const hears = (from: number, to: number): string => {
       const { host, port } = network.peers[to - 1]?.address ?? { host: '', port: 0 };
