@@ -1,5 +1,5 @@
 import type { CheckedBatch } from '@streambus/replication';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Replacement } from './produce-hooks.ts';
 import { RequestBudget } from './request-budget.ts';
 
@@ -33,5 +33,5 @@ it('works on four batches at a time', async () => {
     void budget.schedule(() => new Promise<void>((resolve) => started.push(resolve)));
   expect(started).toHaveLength(4);
   started[0]?.();
-  await vi.waitFor(() => expect(started).toHaveLength(5));
+  await expect.poll(() => started.length).toBe(5);
 });

@@ -1,5 +1,4 @@
-import { mkdtempSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { createNodeDisk } from '@streambus/runtime/node';
 import { type Reaper, startReaper } from './reaper.ts';
@@ -18,7 +17,7 @@ export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const disk = createNodeDisk();
   await mkdir(tmpdir(), { mode: 0o700, recursive: true });
   // The directory must exist first: every user can read its name in the arguments of the reaper.
-  const path = mkdtempSync(`${tmpdir()}/streambus-`);
+  const path = await mkdtemp(`${tmpdir()}/streambus-`);
   const reaper = startReaper(path);
   return {
     path,
