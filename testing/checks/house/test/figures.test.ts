@@ -1,0 +1,89 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+
+const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../../..', path), 'utf8');
+const prose = (path: string): string => read(path).replace(/\s+/g, ' ');
+
+const tables = (read('testing/benchmarks/README.md').match(/(^\|.*\n)+/gm) ?? []).map((table) =>
+  table
+    .trim()
+    .split('\n')
+    .map((line) => line.split('|').map((text) => text.trim())),
+);
+
+/** The cells of a column in the benchmark tables, in the rows whose cells, joined by ` | `, match. */
+function cells(column: string, row: RegExp, among = tables): string[] {
+  const found = among.flatMap(([header = [], , ...rows]) =>
+    rows
+      .filter((texts) => row.test(texts.slice(1).join(' | ')))
+      .flatMap((texts) => texts[header.indexOf(column)] ?? []),
+  );
+  if (found.length === 0) throw new Error(`no benchmark table has the column "${column}" and the row ${row}`);
+  return found;
+}
+
+function cell(column: string, row: RegExp): string {
+  const [only = '', ...others] = cells(column, row);
+  if (others.length > 0) throw new Error(`several rows with the column "${column}" match ${row}`);
+  return only;
+}
+
+/** The lowest and the highest ratio in the main comparison with Apache Kafka. */
+function range(column: string, row: RegExp): string {
+  const comparison = tables.filter(([header]) => header?.includes('tailing consumer') && header.includes('memory'));
+  const sorted = cells(column, row, comparison).sort((a, b) => Number(a) - Number(b));
+  return `${sorted[0]} to ${sorted.at(-1)}`;
+}
+
+const anyLoad = /^(disk|memory), /;
+const [ours, bullmq] = [/^StreamBus \|/, /^BullMQ, `always`/];
+const p99 = (row: RegExp): string | undefined => cell('latency, p50 and p99', row).split(' and ')[1];
+const idleMemory = (column: string): string => cell(column, /^resident memory/);
+
+/** What each page says about the benchmarks, derived from their tables. */
+const statements = {
+  'README.md': () => [
+    `synced to disk by three brokers | ${range('ratio', /^disk, \d+ KiB/)} times`,
+    `acknowledged from memory | ${range('ratio', /^memory, \d+ KiB/)} times`,
+    `old records read per second | ${range('from the beginning', anyLoad)} times`,
+    `memory under that load | ${range('memory', anyLoad)} times`,
+    `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
+    `in one short run | ${cell('plain, jobs/s', ours)} against ${cell('plain, jobs/s', bullmq)} |`,
+    `in the same run | ${p99(ours)} against ${p99(bullmq)} |`,
+    `idle broker | ${idleMemory('broker')} against ${idleMemory('Node alone')} |`,
+  ],
+  'docs/production.md': () => [`An idle broker takes ${idleMemory('broker')}`],
+  'docs/limits.md': () => [
+    `| ${cell('200,000', /^memory for each, KB/)} KB of memory each on every broker`,
+    `a start after SIGKILL takes ${cell('ten times', /^10,000 groups/)} s`,
+  ],
+  'docs/planning.md': () => {
+    const micros = ['own code', 'kernel'].map((part) => Number(cell(`StreamBus, ${part}`, /^1 KiB, 12 /)));
+    const replicas = 3;
+    return [
+      `A megabyte takes ${(micros.reduce((sum, part) => sum + part) / replicas).toFixed(1)} ms`,
+      `in memory: ${cell('100,000', /^memory, MiB/)} MiB for 100,000 partitions`,
+      `reads their metadata in ${cell('1,000,000', /^a starting broker/)}`,
+      `have new leaders after ${cell('1,000,000', /^a broker fails/)}`,
+      `all other ISRs takes ${cell('1,000,000', /^it is removed/)}`,
+    ];
+  },
+};
+
+it.each(Object.entries(statements))('the figures in %s are those of the benchmark tables', (page, derive) => {
+  const text = prose(page);
+  expect(derive().filter((statement) => !text.includes(statement))).toEqual([]);
+});
+
+it('README.md has no other measured figure', () => {
+  const notMeasured = ['limited to 1 MiB', 'records of 1 to 10 KiB per second'];
+  const withoutCode = prose('README.md').replace(/```.*?```/g, '');
+  const rest = [...statements['README.md'](), ...notMeasured].reduce(
+    (text, known) => text.replace(known, ''),
+    withoutCode,
+  );
+  const figure =
+    /\d[\d,.]* ?(%|×|(x|times|against|[mµ]?s|(milli)?seconds|[KMG]i?B|\w+ per second|\w+\/s)\b)|\btwice\b/g;
+  expect(rest.match(figure) ?? []).toEqual([]);
+});
