@@ -1458,6 +1458,9 @@ importers:
       '@streambus/kafkajs':
         specifier: workspace:^
         version: link:../../../packages/kafkajs
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../../packages/runtime
       kafkajs:
         specifier: ^2.2.4
         version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)

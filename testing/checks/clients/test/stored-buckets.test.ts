@@ -1,25 +1,15 @@
-import { fileURLToPath } from 'node:url';
 import { makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
-import { assignmentsLayer, resolveConfig, runBroker, silentLogger } from 'streambus/internal';
 import { expect, it } from 'vitest';
 import { type Contents, readContents } from '../src/data-folders/contents.ts';
 import { settingsFor } from '../src/data-folders/samples.ts';
 import { untilSettled } from '../src/data-folders/settled.ts';
 import { bucketSettings, listStoredBuckets, unpackBucket } from '../src/data-folders/stored-buckets.ts';
-
-const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
+import { binary, startStoredBrokers } from './support/stored-brokers.ts';
 
 async function contentsOf(dataDir: string, settings: readonly string[]): Promise<Contents> {
-  const listeners = ['kafka.listen=127.0.0.1:0', 'admin.listen=none', `data.dir=${dataDir}`];
-  const { config } = resolveConfig([assignmentsLayer([...settings, ...listeners])]);
-  const broker = await runBroker(config, { logger: silentLogger });
-  try {
-    const ports = new Map([[1, broker.kafkaAddress.port]]);
-    await untilSettled(ports);
-    return await readContents(ports);
-  } finally {
-    await broker.close();
-  }
+  await using started = await startStoredBrokers([dataDir], settings);
+  await untilSettled(started.ports);
+  return await readContents(started.ports);
 }
 
 it.each(listStoredBuckets())('the bucket of $name has all that its cluster had', async (bucket) => {

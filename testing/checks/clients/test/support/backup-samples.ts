@@ -1,0 +1,130 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { type Cluster, connect, type JobState } from '@streambus/client';
+import { nodeClock } from '@streambus/runtime/node';
+import { expect, vi } from 'vitest';
+import { readContents } from '../../src/data-folders/contents.ts';
+import { tar } from '../../src/data-folders/samples.ts';
+import { type StoredBrokers, startStoredBrokers, streambus } from './stored-brokers.ts';
+
+type Version = 'version-7' | 'version-8';
+
+const range = (length: number, first = 0): number[] => Array.from({ length }, (_, index) => first + index);
+
+/** The values of the topic `tiered`. Offsets below 3007 are only in the backup. */
+export const tiered = range(4000, 1).map((number) => `${number}`.padStart(1000, '0'));
+
+/** The samples are older than the default retention. */
+export const keepEverything = ['offsets.retention.minutes=100000000', 'log.retention.ms=-1'];
+
+/** Brokers start on the day of the newest sample, so that its delayed jobs and schedules never fall due. */
+const shiftMs = Date.parse('2026-12-29T12:00:00Z') - Date.now();
+const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
+
+/** @returns the location of the sample's backup */
+export async function unpackWithBackup(version: Version, directory: string): Promise<string> {
+  const archive = fileURLToPath(new URL(`../../data-folders/${version}/with-backup.tar.xz`, import.meta.url));
+  await tar('-xJf', archive, '-C', directory);
+  return `file:${directory}/three/backup`;
+}
+
+export function clusterIdOf(dataDir: string): string {
+  return JSON.parse(readFileSync(`${dataDir}/broker.json`, 'utf8')).clusterId;
+}
+
+/** Starts the three brokers of a sample. */
+export async function openSample(version: Version, directory: string): Promise<StoredBrokers> {
+  const location = await unpackWithBackup(version, directory);
+  const settings = [
+    `cluster.id=${clusterIdOf(`${directory}/three/1`)}`,
+    `backup.location=${location}`,
+    'remote.log.storage.system.enable=true',
+    'remote.fetch.max.wait.ms=60000',
+  ];
+  const dataDirs = range(3, 1).map((id) => `${directory}/three/${id}`);
+  return startStoredBrokers(dataDirs, [...keepEverything, ...settings], { clock });
+}
+
+/** Verifies the backup of a sample, restores one broker from it, and starts that. */
+export async function restoreSample(version: Version, directory: string): Promise<StoredBrokers> {
+  const from = ['--from', await unpackWithBackup(version, directory)];
+  const dataDir = `${directory}/restored`;
+  expect(await streambus('backup', 'verify', ...from)).toMatchObject({ problems: [] });
+  expect(await streambus('restore', ...from, '--data-dir', dataDir)).toMatchObject({ problems: [], damaged: [] });
+  return startStoredBrokers([dataDir], keepEverything, { clock });
+}
+
+async function recordsOf(cluster: Cluster, topic: string) {
+  const records = [];
+  for await (const record of cluster.read(topic, { until: 'end' })) records.push(record);
+  return records;
+}
+
+export async function valuesOf(cluster: Cluster, topic: string): Promise<string[]> {
+  return (await recordsOf(cluster, topic)).map(({ value }) => String(value));
+}
+
+/** Checks the contents of `version-7`, which `version-8` has too. */
+export async function expectVersion7({ bootstrap, ports }: StoredBrokers): Promise<void> {
+  await using cluster = connect(bootstrap);
+  // Partitions have no leader at first.
+  const { topics, groups } = await vi.waitFor(() => readContents(ports), { timeout: 120_000, interval: 200 });
+  expect(topics).toMatchObject({
+    bank: { partitions: { length: 4 } },
+    last: { configs: { 'cleanup.policy': 'compact' }, partitions: { length: 2 } },
+    notes: { partitions: [{ startOffset: 0, endOffset: 500 }] },
+    tiered: { partitions: [{ startOffset: 0, endOffset: 4000 }] },
+  });
+  expect(groups).toMatchObject({ 'classic-readers': { 'notes-0': '300 ()' }, 'new-readers': { 'notes-0': '300 ()' } });
+  expect(await valuesOf(cluster, 'tiered')).toEqual(tiered);
+
+  const notes = await recordsOf(cluster, 'notes');
+  expect(notes.map(({ key, value, headers }) => [key !== null, value?.toString(), `${headers['i']}`])).toEqual(
+    range(500).map((n) => [n % 3 === 0, n % 50 === 49 ? undefined : `note ${n} – ünïcode`, `${n}`]),
+  );
+  const latest = new Map((await recordsOf(cluster, 'last')).map(({ key, value }) => [`${key}`, `${value}`]));
+  expect(latest).toEqual(new Map(range(30).map((key) => [`k${key}`, `4 of ${key}`])));
+
+  // Of 200 transfers with two records each, every fifth was aborted. One more transaction is open.
+  const committed = await valuesOf(cluster, 'bank');
+  expect(committed).toHaveLength(320);
+  expect(committed.reduce((sum, value) => sum + Number(value.split(':')[1]), 0)).toBe(0);
+
+  const registry = async (path: string): Promise<unknown> => (await fetch(`http://${bootstrap}${path}`)).json();
+  expect(await registry('/subjects/orders-value/versions')).toEqual([1, 2]);
+  expect(await registry('/subjects/users-value/versions/1')).toMatchObject({ id: 3, schemaType: 'PROTOBUF' });
+  expect(await streambus('delayed', 'list', 'later', '--limit', '100', '--bootstrap', bootstrap)).toMatchObject(
+    range(25).map(() => ({ due: '2040-01-01T00:00:00.000Z' })),
+  );
+  expect(await streambus('schedules', 'list', '--bootstrap', bootstrap)).toContainEqual(
+    expect.objectContaining({ name: 'yearly', topic: 'later', value: 'leap' }),
+  );
+}
+
+/** Checks the job queue of `version-8`. */
+export async function expectQueue(cluster: Cluster): Promise<void> {
+  const mails = cluster.queue('mails');
+  const jobs = async (state: JobState) => {
+    const found = [];
+    for await (const job of mails.jobs(state)) found.push(job);
+    return found.sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+  };
+  expect((await cluster.admin.topics()).find(({ name }) => name === 'mails')).toMatchObject({
+    partitions: { length: 2 },
+  });
+  expect(await mails.status()).toMatchObject({
+    counts: { waiting: 29, active: 0, delayed: 10, failed: 5 },
+    isPaused: true,
+    rateLimit: { max: 1000, perMs: 1000 },
+  });
+  expect(await mails.schedules()).toMatchObject([{ name: 'leap' }]);
+  expect(await jobs('waiting')).toMatchObject(
+    range(29, 1).map((n) => ({ id: `waiting-${n}`, data: { n: n === 1 ? 101 : n } })),
+  );
+  expect((await jobs('delayed')).map(({ id, runAt }) => [id, runAt?.toISOString().slice(0, 7)])).toEqual(
+    range(10).map((n) => [`later-${n}`, '2027-12']),
+  );
+  expect(await jobs('failed')).toMatchObject(
+    [0, 4, 8, 12, 16].map((n) => ({ id: `early-${n}`, error: { message: `no mailbox ${n}` } })),
+  );
+}
