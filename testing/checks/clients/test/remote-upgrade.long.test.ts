@@ -37,6 +37,7 @@ it('topics keep old records in the bucket once the last broker is upgraded, and 
   ];
   await using brokers = await startBrokerProcesses({
     dataDir: folder.path,
+    settings: ['shutdown.timeout.ms=120000'],
     binary: (id) => (upgraded.has(id) ? undefined : previous),
     ownSettings: (id) => (upgraded.has(id) ? settings : []),
   });

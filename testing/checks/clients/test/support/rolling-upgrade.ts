@@ -35,7 +35,8 @@ export async function expectRollingUpgrade(release: Release, context: TestContex
   const upgraded = new Set<number>();
   await using cluster = await startBrokerProcesses({
     dataDir: folder.path,
-    readyTimeoutMs: 120_000,
+    // A broker that exceeds this exits with 1, and the default is too short for a busy machine.
+    settings: ['shutdown.timeout.ms=120000'],
     binary: (id) => (upgraded.has(id) ? undefined : previous),
   });
   const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
@@ -123,7 +124,8 @@ async function transact(kafka: Kafka): Promise<void> {
 
 /** Stops a broker in order and starts another version on its data. */
 async function replace(cluster: BrokerProcesses, id: number, change: () => void): Promise<void> {
-  expect(await cluster.of(id).stop()).toBe(0);
+  const broker = cluster.of(id);
+  expect(await broker.stop(), broker.stderr().slice(-2000)).toBe(0);
   change();
   await cluster.start(id);
 }

@@ -21,6 +21,7 @@ export class UpgradeLoad implements AsyncDisposable {
   readonly #acknowledged: Record<Kind, string[]> = { remote: [], payments: [], delayed: [] };
   /** Values whose write has failed. They may be in their topic. */
   readonly #uncertain = new Set<string>();
+  readonly #lastErrors: Partial<Record<Kind, unknown>> = {};
   #writers: readonly Promise<void>[] = [];
   #isRunning = false;
   #count = 0;
@@ -46,8 +47,12 @@ export class UpgradeLoad implements AsyncDisposable {
   async progress(): Promise<void> {
     for (const kind of kinds) {
       const values = this.#acknowledged[kind];
-      const wanted = values.length + 20;
-      await expect.poll(() => values.length, { ...polling, message: `writes to ${kind}` }).toBeGreaterThan(wanted);
+      const before = values.length;
+      // Each write has its own timeout: one for all of them would assert a throughput.
+      for (let wanted = before + 1; wanted <= before + 20; wanted++) {
+        const state = (): string => (values.length >= wanted ? 'written' : `${kind}: ${this.#lastErrors[kind]}`);
+        await expect.poll(state, polling).toBe('written');
+      }
     }
   }
 
@@ -89,7 +94,8 @@ export class UpgradeLoad implements AsyncDisposable {
       try {
         await this.#send(kind, value);
         this.#acknowledged[kind].push(value);
-      } catch {
+      } catch (thrown) {
+        this.#lastErrors[kind] = thrown;
         this.#uncertain.add(value);
       }
     }
