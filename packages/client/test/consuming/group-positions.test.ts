@@ -9,7 +9,10 @@ it('reports no position behind a batch whose first record it has yet to return',
   await real.connect({ compression: 'gzip' }).send(name, { value: 'coffee '.repeat(1000) });
   const link = new ClusterLink(parseBrokers(real.bootstrap), readOptions({}), nodePorts(undefined));
   const consumer = new GroupConsumer(link, topic(name), { group: unique('g'), from: 'beginning' });
-  onTestFinished(() => consumer.close().finally(() => link.close()));
+  onTestFinished(async () => {
+    await consumer.close();
+    link.close();
+  });
   await consumer.start();
   const positions = new Set<number>();
   // One attempt returns nothing although it has taken the batch, because the codec has to be loaded.
