@@ -15,6 +15,7 @@ export type { GroupWork } from './groups/group-work.ts';
 export { readOptions } from './options/check-options.ts';
 export type { ConnectOptions, TlsOptions } from './options/connect-options.ts';
 export { parseBrokers } from './options/parse-brokers.ts';
+export { requestProducerId } from './producer/identify.ts';
 export { Producer } from './producer/producer.ts';
 export { findPlaces } from './reading/find-ends.ts';
 export { topic } from './topics/topic.ts';

@@ -7,6 +7,7 @@ import {
   partitionEpoch,
   type StateParts,
 } from '@streambus/metadata';
+import { joinBytes } from '@streambus/runtime';
 import { CodecError } from './errors.ts';
 import { FieldCutter } from './field-cutter.ts';
 import { metadata as wire } from './generated/wire.js';
@@ -94,7 +95,7 @@ export class MetadataStateDecoder {
   }
 
   #endHead(): void {
-    fromBytes(what, wire.State, joined(this.#head), ({ format, version, nextProducerId, ...lists }) => {
+    fromBytes(what, wire.State, joinBytes(this.#head), ({ format, version, nextProducerId, ...lists }) => {
       if (format < formatWithFencedIsr || format > latestFormat) {
         throw new CodecError(
           'CODEC_FORMAT_UNSUPPORTED',
@@ -125,7 +126,7 @@ export class MetadataStateDecoder {
 
   #fileEntries(): void {
     if (this.#entries.length === 0) return;
-    const entries = joined(this.#entries);
+    const entries = joinBytes(this.#entries);
     this.#entries = [];
     fromBytes(what, wire.State, entries, ({ accessRules, scramCredentials, clientQuotas, delegationTokens }) =>
       this.#parts.addSecurity({
@@ -175,16 +176,6 @@ function contentOf(number: number, content: Uint8Array | undefined): Uint8Array 
 
 function misplaced(part: string, stage: Stage): CodecError {
   return new CodecError('CODEC_VALUE_INVALID', `a metadata state has ${part} after its ${stage} have begun`);
-}
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((total, part) => total + part.length, 0));
-  let position = 0;
-  for (const part of parts) {
-    bytes.set(part, position);
-    position += part.length;
-  }
-  return bytes;
 }
 
 function brokerFromWire(broker: wire.Broker.$Properties): Broker {

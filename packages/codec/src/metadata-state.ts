@@ -8,6 +8,7 @@ import {
   type SortedMap,
   type Topic,
 } from '@streambus/metadata';
+import { joinBytes } from '@streambus/runtime';
 import { count, int32, int32s } from './fields.ts';
 import { metadata as wire } from './generated/wire.js';
 import {
@@ -28,14 +29,7 @@ const maxEntriesPerPiece = 500;
 
 /** Encodes a whole state. Equal states have equal bytes. @throws CodecError `CODEC_NOT_ENCODABLE` */
 export function encodeMetadataState(state: MetadataState): Uint8Array {
-  const pieces = [...encodeMetadataStatePieces(state)];
-  const bytes = new Uint8Array(pieces.reduce((total, piece) => total + piece.length, 0));
-  let position = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, position);
-    position += piece.length;
-  }
-  return bytes;
+  return joinBytes([...encodeMetadataStatePieces(state)]);
 }
 
 /**

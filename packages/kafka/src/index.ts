@@ -479,6 +479,7 @@ export {
   errorCode,
   errorCodes,
   errorName,
+  errorNameOf,
   errorTable,
   type ProtocolError,
 } from './errors/error-codes.ts';
@@ -509,6 +510,7 @@ export {
   batchBytes,
   batchCompression,
   batchCrc,
+  batchesIn,
   batchHeaderBytes,
   batchIsControl,
   batchIsTransactional,

@@ -7,11 +7,10 @@ import {
   checkTopicName,
   encodeRecord,
   hasMethods,
-  isObject,
   JobData,
   withinDeadline,
 } from '@streambus/client/parts';
-import { randomUuid } from '@streambus/runtime';
+import { isObject, randomUuid } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import type { Database, Queryable } from './database.ts';
 import { type QueueDefinition, toJobRow } from './jobs.ts';

@@ -48,6 +48,7 @@ export {
   makeDurableDirectory,
   type OrderedWrites,
   openToVerify,
+  readFileIfPresent,
   readWholeFile,
   replaceFile,
 } from './ports/disk.ts';
@@ -94,10 +95,10 @@ export { Backoff, type BackoffBounds, backoffMs } from './tools/backoff.ts';
 export { ByteRate } from './tools/byte-rate.ts';
 export { Closers } from './tools/closers.ts';
 export { createConnectionPair } from './tools/connection-pair.ts';
-export { countedPartitions } from './tools/counted.ts';
 export { formatExactly, mayBeRounded, parseExactly, rawJson } from './tools/exact-json.ts';
 export { createLimiter, type Limiter } from './tools/limiter.ts';
 export { Listeners } from './tools/listeners.ts';
+export { countedPartitions, nameSome, partitionKey } from './tools/names.ts';
 export { type ConnectionObserver, observeConnection } from './tools/observe-connection.ts';
 export { PacedCalls } from './tools/paced-calls.ts';
 export { copyMemory, returnMemory, takeMemory } from './tools/reused-memory.ts';
@@ -107,4 +108,5 @@ export { tableCrc32c } from './tools/table-crc32c.ts';
 export { type CountTime, withTurnTime } from './tools/turn-time.ts';
 export { createTurns, mapInTurns, mapLimited, nextTurn, runInTurns, type Turns } from './tools/turns.ts';
 export { uvarintBytes, writeUvarint } from './tools/uvarint.ts';
+export { isJsonObject, isObject, joinBytes, lowerBound } from './tools/values.ts';
 export { type Deferred, defer, delay, untilAborted } from './tools/waiting.ts';

@@ -18,11 +18,6 @@ export class MemoryBudget {
     return this.#usedBytes;
   }
 
-  /** The number of connections that wait for memory. */
-  get waitingCount(): number {
-    return this.#waiting.size;
-  }
-
   /** Whether a request of this size may start now. A single request is always admitted, or a large one would starve. */
   hasRoom(bytes: number): boolean {
     return this.#usedBytes === 0 || this.#usedBytes + bytes <= this.#limitBytes;

@@ -7,13 +7,7 @@
 export { type AdminServer, type AdminServerDependencies, listenForHttp, startAdminServer } from './admin-server.ts';
 export { createAdminAuthenticator, createPasswordCheck } from './authentication.ts';
 export { authenticationPath } from './authentication-route.ts';
-export {
-  type AdminAuthenticator,
-  type AdminCredentials,
-  type AdminDecision,
-  parseBasicAuth,
-  requireAuthentication,
-} from './basic-auth.ts';
+export { type AdminAuthenticator, type AdminDecision, parseBasicAuth, requireAuthentication } from './basic-auth.ts';
 export { ConnectionStream } from './connection-stream.ts';
 export { type AdminContext, respondWithJson } from './json-response.ts';
 export type { ReadinessCheck } from './routes.ts';

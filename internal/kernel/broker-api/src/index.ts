@@ -42,4 +42,3 @@ export { withdrawReplicas } from './apis/withdraw-replicas.ts';
 export { BrokerError, type BrokerErrorCode, brokerErrorCodes } from './errors.ts';
 export { callPeer, dispatchToPeerHandlers, type PeerHandler } from './rpc/peer-handlers.ts';
 export { PeerRpc } from './rpc/peer-rpc.ts';
-export { type FollowerMessageHandler, type LeaderMessageHandler, PeerStreams } from './rpc/peer-streams.ts';

@@ -14,24 +14,15 @@ export {
   type IssuedCertificate,
   openAuthority,
 } from './authority.ts';
-export { CredentialsError, type CredentialsErrorCode } from './credentials/credentials-error.ts';
 export {
-  type CredentialSources,
   loadCredentials,
   loadTrustStore,
-  type ReadFile,
   type StoredCredentials,
   type StoreSource,
 } from './credentials/load-credentials.ts';
-export {
-  type KeyStore,
-  readKeyStore,
-  readTrustStore,
-  type StoreOptions,
-  storeTypes,
-} from './credentials/read-store.ts';
+export { readKeyStore, readTrustStore, storeTypes } from './credentials/read-store.ts';
 export { type CertificateFacts, describeCertificate } from './credentials/validity.ts';
-export { type WatchedCredentials, type WatchPorts, watchCredentials } from './credentials/watch-credentials.ts';
+export { watchCredentials } from './credentials/watch-credentials.ts';
 export { subjectOf } from './encoding/distinguished-name.ts';
 export type { CertificateRole } from './extensions.ts';
 export type { Validity } from './sign-certificate.ts';

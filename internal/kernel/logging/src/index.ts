@@ -1,4 +1,4 @@
 /** The log of the broker: pino behind the runtime's Logger, loaded after the start. */
 
 export { type BufferedLogger, createBufferedLogger } from './buffered-logger.ts';
-export { type ClientLog, createClientLog } from './client-log.ts';
+export { createClientLog } from './client-log.ts';

@@ -27,7 +27,6 @@ export {
   secretVariablesOf,
   settingsOf,
 } from './configuration/resolve.ts';
-export type { SettingsNote } from './configuration/settings-note.ts';
 export { didYouMean, suggest } from './configuration/suggest.ts';
 export { type ListenerTls, storesOf, tlsOfListener } from './configuration/tls.ts';
 export { unknownKeyHint } from './configuration/unknown-key.ts';
@@ -61,12 +60,6 @@ export { type ConfigKey, flagOf, propertyOf } from './registry/config-key.ts';
 export { type GroupSetting, groupSettingNames, groupSettingsOf, groupValue } from './registry/group-settings.ts';
 export { isOfType, settingsWithoutEffect, typeWithoutEffect, whyFixed } from './registry/kafka-settings.ts';
 export { configKeys, factsOfKey, isConfigKey, liveKeys } from './registry/settings.ts';
-export {
-  formatListeners,
-  type ListenerAddress,
-  type ProtocolMap,
-  type SecurityProtocol,
-} from './values/listener-address.ts';
 export { formatPeerAddress, type PeerAddress, parsePeerAddress } from './values/peer-address.ts';
 export { Secret } from './values/secret.ts';
 export { formatSocketAddress, isLoopback, isWildcard, parseSocketAddress } from './values/socket-address.ts';

@@ -3,7 +3,7 @@ import { errorCode } from '@streambus/kafka';
 import { declareMetric, type MetricFamily, secondsPerMs } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import { defineApi, type ServiceApi, type ServiceDefinition } from '@streambus/service';
-import { nameSome } from './restoring/describe-losses.ts';
+import { nameMany } from './restoring/describe-losses.ts';
 import type { BackupStatus } from './saving/backup-service.ts';
 import type { RemoteStorageLink } from './service/open-remote-storage.ts';
 import { remoteStorageMetrics } from './service/remote-storage-metrics.ts';
@@ -23,7 +23,7 @@ const describeBackupApi: ServiceApi<RunningBackup> = defineApi({
     const { lagMs, failure, isStarting } = running.service.status;
     const unopened = running.service.findUnopened();
     const offline =
-      unopened.length > 0 ? `cannot save partitions whose logs are not open: ${nameSome(unopened)}` : null;
+      unopened.length > 0 ? `cannot save partitions whose logs are not open: ${nameMany(unopened)}` : null;
     const unchecked = isStarting ? 'has not finished checking the location yet' : offline;
     return {
       errorCode: errorCode('NONE'),

@@ -1,8 +1,7 @@
 import type { ObjectStore } from '@streambus/object-store';
-import type { Disk } from '@streambus/runtime';
+import { type Disk, partitionKey } from '@streambus/runtime';
 import { metadataPrefix, parseSegmentKey, recentPrefix, removedPrefix, timeOf } from '../src/format/keys.ts';
 import { neededSegments, type StoredSegment } from '../src/format/needed-segments.ts';
-import { partitionKey } from '../src/format/positions.ts';
 
 /** Describes the objects that a cluster still needs. */
 export interface NeededObjects {

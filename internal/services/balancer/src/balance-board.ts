@@ -6,7 +6,8 @@ import {
   type Topic,
   targetReplicas,
 } from '@streambus/metadata';
-import { type BalanceMove, type BalanceView, partitionKey, replicaKey, servedKey } from './balance-view.ts';
+import { partitionKey } from '@streambus/runtime';
+import { type BalanceMove, type BalanceView, replicaKey, servedKey } from './balance-view.ts';
 
 /** A partition whose replicas may be moved. */
 export interface MovablePartition {

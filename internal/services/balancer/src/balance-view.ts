@@ -1,4 +1,5 @@
 import type { MetadataState } from '@streambus/metadata';
+import { partitionKey } from '@streambus/runtime';
 
 /** A broker's report on its disk and partitions. */
 export interface LoadReport {
@@ -64,11 +65,6 @@ export interface BalanceDecision {
   readonly unserved: readonly number[];
   /** Why nothing can be moved now; empty if nothing prevents it. */
   readonly waitsFor: string;
-}
-
-/** Distinguishes a topic from one that was deleted and created again. */
-export function partitionKey(topicId: string, partition: number): string {
-  return `${topicId}/${partition}`;
 }
 
 /** A partition on one broker. */

@@ -8,7 +8,14 @@ import {
   type SingleCommand,
   submitEach,
 } from '@streambus/metadata';
-import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Logger,
+  partitionKey,
+  reportIfProgrammingError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import {
   type BalanceDecision,
@@ -16,7 +23,6 @@ import {
   type BalanceView,
   changedBy,
   type LoadReport,
-  partitionKey,
   servedKey,
 } from './balance-view.ts';
 import { decideBalance } from './decide-balance.ts';

@@ -1,5 +1,6 @@
+import { partitionKey } from '@streambus/runtime';
 import { BalanceBoard, type MovablePartition } from './balance-board.ts';
-import { type BalanceDecision, type BalanceView, partitionKey } from './balance-view.ts';
+import type { BalanceDecision, BalanceView } from './balance-view.ts';
 import { replaceAbsent } from './replace-absent.ts';
 import { serveNewcomers } from './serve-newcomers.ts';
 import { spreadTraffic } from './spread-traffic.ts';

@@ -1,8 +1,8 @@
 import type { describeLoad } from '@streambus/broker-api';
 import type { ResponseOf } from '@streambus/kafka';
-import { type Clock, mapLimited, reportIfProgrammingError } from '@streambus/runtime';
+import { type Clock, mapLimited, partitionKey, reportIfProgrammingError } from '@streambus/runtime';
 import { withTimeout } from '@streambus/service/tasks';
-import { type LoadReport, partitionKey } from './balance-view.ts';
+import type { LoadReport } from './balance-view.ts';
 
 /** Requests the load of a broker, which may be this one. */
 export type RequestLoad = (

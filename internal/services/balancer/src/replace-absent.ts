@@ -1,5 +1,6 @@
+import { partitionKey } from '@streambus/runtime';
 import { type BalanceBoard, countReplicas, type MovablePartition } from './balance-board.ts';
-import { partitionKey, servedKey } from './balance-view.ts';
+import { servedKey } from './balance-view.ts';
 
 /**
  * Moves the replicas of absent brokers to other brokers.

@@ -10,13 +10,13 @@ import {
   supportedFeatures,
   targetReplicas,
 } from '@streambus/metadata';
+import { partitionKey } from '@streambus/runtime';
 import {
   type BalanceDecision,
   type BalanceMove,
   type BalanceView,
   changedBy,
   type LoadReport,
-  partitionKey,
   servedKey,
 } from '../src/balance-view.ts';
 import { decideBalance } from '../src/decide-balance.ts';

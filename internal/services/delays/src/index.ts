@@ -4,5 +4,5 @@
  * @packageDocumentation
  */
 export { findAbortedRecords, holdsRecordsOf } from './queue/aborted-records.ts';
-export { type DeliveredBatch, findLostDeliveries } from './queue/lost-deliveries.ts';
+export { findLostDeliveries } from './queue/lost-deliveries.ts';
 export { findDeliveredRecords } from './sources/delivered-records.ts';

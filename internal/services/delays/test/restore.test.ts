@@ -1,8 +1,7 @@
-import { createCompression, decodeRecords, encodeRecordBatch } from '@streambus/kafka';
+import { batchesIn, createCompression, decodeRecords, encodeRecordBatch } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { expect, it } from 'vitest';
 import { findAbortedRecords, findDeliveredRecords } from '../src/index.ts';
-import { batchesIn } from '../src/queue/logged-records.ts';
 import { batchOf, createWorld } from './world.ts';
 
 async function* batchesOf(partition: Partition): AsyncGenerator<Uint8Array> {

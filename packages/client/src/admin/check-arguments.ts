@@ -1,5 +1,6 @@
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
-import { isObject, show } from '../options/option-rules.ts';
+import { show } from '../options/option-rules.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import type { Admin } from './admin.ts';
 import { type TopicRef, topicName } from './topic-name.ts';

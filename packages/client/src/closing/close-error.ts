@@ -1,3 +1,4 @@
+import { nameSome } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 
@@ -42,20 +43,13 @@ export function toCloseError(parts: readonly Partial<Abandoned>[]): CloseError |
 
 function describe({ unfinished, uncommitted, unsent, transactions }: Abandoned): string[] {
   const parts: string[] = [];
-  if (unfinished.length > 0) parts.push(`running handlers of ${list(unfinished.map(nameOf))}`);
-  if (uncommitted.length > 0) parts.push(`uncommitted records of ${list(uncommitted.map(nameOf))}`);
+  if (unfinished.length > 0) parts.push(`running handlers of ${nameSome(unfinished.map(nameOf))}`);
+  if (uncommitted.length > 0) parts.push(`uncommitted records of ${nameSome(uncommitted.map(nameOf))}`);
   if (unsent > 0) parts.push(`${unsent} unsent ${unsent === 1 ? 'record' : 'records'}`);
-  if (transactions.length > 0) parts.push(`the transaction of ${list(transactions)}`);
+  if (transactions.length > 0) parts.push(`the transaction of ${nameSome(transactions)}`);
   return parts;
 }
 
 function nameOf({ group, topic, partition }: GroupPartition): string {
   return `${topic}[${partition}] in the group ${group}`;
-}
-
-const maxListed = 5;
-
-function list(names: readonly string[]): string {
-  const more = names.length > maxListed ? ` and ${names.length - maxListed} more` : '';
-  return `${names.slice(0, maxListed).join(', ')}${more}`;
 }

@@ -5,6 +5,7 @@ import type { Lane } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
+import { byTopicId } from '../records/by-topic.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { partitionName } from './core/assignors.ts';
 import {
@@ -110,7 +111,9 @@ export class ModernMembership implements Membership {
     this.#pendingUpdate = undefined;
     const { rack, rebalanceTimeoutMs, topics } = this.#settings;
     const all = { rebalanceTimeoutMs, subscribedTopicNames: topics, rackId: rack === '' ? null : rack };
-    const partitions = { topicPartitions: this.#epoch === 0 ? [] : byTopicId(this.#owned.values()) };
+    const partitions = {
+      topicPartitions: this.#epoch === 0 ? [] : byTopicId(this.#owned.values(), ({ partition }) => partition),
+    };
     const fields = { ...(news === 'all' && all), ...(news !== undefined && partitions) };
     try {
       const heartbeat = this.#call({ memberEpoch: this.#epoch, ...fields });
@@ -258,13 +261,4 @@ export class ModernMembership implements Membership {
     }
     this.#isReconciling = false;
   }
-}
-
-function byTopicId(
-  partitions: Iterable<OwnedPartition>,
-): readonly { readonly topicId: string; readonly partitions: readonly number[] }[] {
-  return Array.from(
-    Map.groupBy(partitions, ({ topicId }) => topicId),
-    ([topicId, own]) => ({ topicId, partitions: own.map(({ partition }) => partition) }),
-  );
 }

@@ -1,7 +1,8 @@
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import { maxTimerMs } from '../timers/max-timer.ts';
 import type { ClientSettings, ConnectOptions } from './connect-options.ts';
-import { findProblems, hasMethods, isObject, type OptionRule, show } from './option-rules.ts';
+import { findProblems, hasMethods, type OptionRule, show } from './option-rules.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
 const isNumber = (value: unknown, min: number, max: number): boolean =>

@@ -1,3 +1,4 @@
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import { warnOnce } from './warn-once.ts';
 
@@ -83,10 +84,6 @@ export function findProblems(
     warnOnce(`${what} has no option ${name}, and ignores it; ${hint}`);
     return [];
   });
-}
-
-export function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }
 
 export function hasMethods(value: unknown, names: readonly string[]): boolean {

@@ -1,8 +1,9 @@
+import { isObject } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { ClientError, toClientError } from '../errors/client-error.ts';
 import { onAbort } from '../options/on-abort.ts';
-import { checkOptions, isObject, show, signalRule } from '../options/option-rules.ts';
+import { checkOptions, show, signalRule } from '../options/option-rules.ts';
 import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
 import {
   checkFields,

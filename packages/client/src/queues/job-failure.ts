@@ -1,6 +1,6 @@
 import { inspect, types } from 'node:util';
+import { isObject } from '@streambus/runtime';
 import { messageOf } from '../options/callbacks.ts';
-import { isObject } from '../options/option-rules.ts';
 
 /** The broker keeps no more of a failure. */
 const maxBytes = 8192;

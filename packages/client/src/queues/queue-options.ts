@@ -1,6 +1,7 @@
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import { countRule, functionRule, millisecondsRule } from '../handlers/handler-options.ts';
-import { checkOptions, hasMethods, isObject, type OptionRule, show, signalRule } from '../options/option-rules.ts';
+import { checkOptions, hasMethods, type OptionRule, show, signalRule } from '../options/option-rules.ts';
 import type {
   AddOptions,
   BackoffOptions,

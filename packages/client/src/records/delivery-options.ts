@@ -1,6 +1,7 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
-import { checkOptions, isObject, type OptionRule, show } from '../options/option-rules.ts';
+import { checkOptions, type OptionRule, show } from '../options/option-rules.ts';
 
 /** Options of a record that need a StreamBus topic with `streambus.delay.enable=true`. */
 export interface DeliveryOptions {

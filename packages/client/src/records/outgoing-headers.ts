@@ -1,7 +1,8 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import { isThenable } from '../options/callbacks.ts';
-import { isObject, show } from '../options/option-rules.ts';
+import { show } from '../options/option-rules.ts';
 
 /** A header whose value is `undefined` is omitted. */
 type HeaderValue = string | Uint8Array | null | undefined;

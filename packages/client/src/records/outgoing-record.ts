@@ -1,6 +1,7 @@
 import { isBytes, type RecordInput } from '@streambus/kafka';
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
-import { copyFields, isObject, show } from '../options/option-rules.ts';
+import { copyFields, show } from '../options/option-rules.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import { type DeliveryOptions, deliveryHeaders, deliveryOptionOf } from './delivery-options.ts';
 import { listHeaders, type OutgoingHeaders } from './outgoing-headers.ts';

@@ -1,13 +1,13 @@
 import { apis, errorCodes, type ShareFetchResponse } from '@streambus/kafka';
 import { Backoff, type Clock, type Random, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
+import { byTopicId } from '../records/by-topic.ts';
 import {
   type AcknowledgementGroup,
   AcknowledgementQueue,
   type PendingAcknowledgement,
 } from './acknowledgement-queue.ts';
 import { acknowledgeTypes, toBatches } from './acknowledgements.ts';
-import { byTopic } from './by-topic.ts';
 import type { SharedPartition } from './delivery.ts';
 import type { HeldRecords } from './held-records.ts';
 import { SessionEpoch } from './session-epoch.ts';
@@ -154,7 +154,7 @@ export class AcknowledgementSender {
         memberId,
         shareSessionEpoch,
         isRenewAck: [...groups.values()].some((group) => group.some(({ type }) => type === acknowledgeTypes.renew)),
-        topics: byTopic(groups.keys(), (from) => ({
+        topics: byTopicId(groups.keys(), (from) => ({
           partitionIndex: from.partition,
           acknowledgementBatches: toBatches(groups.get(from) ?? []),
         })),

@@ -1,10 +1,10 @@
-import { apis, errorByCode, errorCodes } from '@streambus/kafka';
+import { apis, errorByCode, errorCodes, errorNameOf } from '@streambus/kafka';
 import { Backoff, delay } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { warnOnce } from '../options/warn-once.ts';
 import type { ErrorReports } from './error-reports.ts';
-import { nameOfError, ShareError, toShareError } from './share-error.ts';
+import { ShareError, toShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
 
 const groupResource = 32;
@@ -170,7 +170,7 @@ async function describe(broker: Pick<ShareLink, 'call'>, groupId: string): Promi
   if (errorByCode(errorCode)?.retriable || errorCode === errorCodes.UNKNOWN_SERVER_ERROR)
     throw new ShareError(
       'SHARE_UNREACHABLE',
-      `cannot read the settings of the group ${groupId}: ${nameOfError(errorCode)}`,
+      `cannot read the settings of the group ${groupId}: ${errorNameOf(errorCode)}`,
     );
   return new Map(results[0]?.configs.map((config) => [config.name, config]));
 }
@@ -221,7 +221,7 @@ async function change(
   });
   const errorCode = responses[0]?.errorCode ?? errorCodes.UNKNOWN_SERVER_ERROR;
   if (errorCode === 0) return;
-  const message = `${name} of the group ${groupId} cannot be set to ${value}: ${responses[0]?.errorMessage ?? nameOfError(errorCode)}`;
+  const message = `${name} of the group ${groupId} cannot be set to ${value}: ${responses[0]?.errorMessage ?? errorNameOf(errorCode)}`;
   const isDenied =
     errorCode === errorCodes.GROUP_AUTHORIZATION_FAILED || errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED;
   if (isDenied) throw new ShareError('SHARE_ACCESS_DENIED', message + advice);

@@ -1,6 +1,6 @@
-import { apis, errorCodes, type ShareGroupHeartbeatResponse } from '@streambus/kafka';
+import { apis, errorCodes, errorNameOf, type ShareGroupHeartbeatResponse } from '@streambus/kafka';
 import { Backoff, delay, fallbackTo, toError } from '@streambus/runtime';
-import { nameOfError, ShareError, unsupported } from './share-error.ts';
+import { ShareError, unsupported } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
 
 /** Assigned partitions by topic id. */
@@ -118,7 +118,7 @@ export class Membership {
 
   #refuse({ errorCode, errorMessage }: ShareGroupHeartbeatResponse): never {
     const { groupId, topics, link } = this.#options;
-    const name = nameOfError(errorCode);
+    const name = errorNameOf(errorCode);
     const because = errorMessage === null ? name : `${name} (${errorMessage})`;
     if (lostCoordinator.has(errorCode)) link.forgetCoordinator();
     if (errorCode === errorCodes.GROUP_AUTHORIZATION_FAILED)

@@ -1,6 +1,6 @@
-import { errorCodes } from '@streambus/kafka';
+import { errorCodes, errorNameOf } from '@streambus/kafka';
 import type { SharedPartition } from './delivery.ts';
-import { nameOfError, ShareError, unsupported } from './share-error.ts';
+import { ShareError, unsupported } from './share-error.ts';
 
 const movedLeader: ReadonlySet<number> = new Set([
   errorCodes.NOT_LEADER_OR_FOLLOWER,
@@ -39,6 +39,6 @@ export function partitionError(from: SharedPartition, errorCode: number, errorMe
 }
 
 function explain(errorCode: number, errorMessage: string | null): string {
-  const name = nameOfError(errorCode);
+  const name = errorNameOf(errorCode);
   return errorMessage === null ? name : `${name} (${errorMessage})`;
 }

@@ -1,4 +1,3 @@
-import { errorByCode } from '@streambus/kafka';
 import { type Outcome, StreamBusError } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import type { ShareRecord } from './share-record.ts';
@@ -79,8 +78,4 @@ export function toShareError(thrown: unknown): unknown {
 export function unsupported(why: string): ShareError {
   const advice = 'upgrade the cluster, or enable its feature share.version';
   return new ShareError('SHARE_UNSUPPORTED', `${why}, so it has no share groups; ${advice}`);
-}
-
-export function nameOfError(code: number): string {
-  return errorByCode(code)?.name ?? `error ${code}`;
 }

@@ -1,10 +1,10 @@
-import { type Api, errorCodes, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
+import { type Api, errorCodes, errorNameOf, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
 import type { SocketAddress } from '@streambus/runtime';
 import type { ClusterLink, Target } from '../cluster/cluster-link.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import { BrokerConnection } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
-import { nameOfError, ShareError, toShareError } from './share-error.ts';
+import { ShareError, toShareError } from './share-error.ts';
 
 /** Adapts a {@link ClusterLink} for a share group worker, converting client errors to `ShareError`. */
 export class ShareLink {
@@ -74,7 +74,7 @@ export class ShareLink {
     if (missing !== '') throw new ShareError('SHARE_TOPIC_MISSING', `there is no topic ${missing}`);
     const other = topics.find((name) => this.view.errorOf(name) !== 0);
     if (other === undefined) return;
-    const reason = nameOfError(this.view.errorOf(other));
+    const reason = errorNameOf(this.view.errorOf(other));
     throw new ShareError('SHARE_TOPIC_MISSING', `the topic ${other} cannot be read yet: ${reason}`);
   }
 

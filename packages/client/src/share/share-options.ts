@@ -1,7 +1,8 @@
+import { isObject } from '@streambus/runtime';
 import { ClientError } from '../errors/client-error.ts';
 import type { Login } from '../options/connect-options.ts';
 import type { ShareTlsOptions } from '../options/node-types.ts';
-import { checkOptions, isObject, type OptionRule } from '../options/option-rules.ts';
+import { checkOptions, type OptionRule } from '../options/option-rules.ts';
 import { isTopicName } from '../topics/topic.ts';
 import type { ShareError } from './share-error.ts';
 

@@ -2,10 +2,10 @@ import { apis, type Compression, type ShareFetchResponse } from '@streambus/kafk
 import { Backoff, type Clock, delay, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
 import { corruptBatchError } from '../errors/corrupt-batch.ts';
+import { byTopicId } from '../records/by-topic.ts';
 import { AcknowledgementSender, type Groups } from './acknowledgement-sender.ts';
 import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions, toBatches } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
-import { byTopic } from './by-topic.ts';
 import {
   type Acknowledger,
   Delivery,
@@ -315,11 +315,11 @@ export class ShareSession implements Acknowledger {
       wantsExtensions: true,
       reportsAttempts: true,
       maxAttempts: this.#options.maxAttempts ?? 0,
-      topics: byTopic(named, (from) => ({
+      topics: byTopicId(named, (from) => ({
         partitionIndex: from.partition,
         acknowledgementBatches: toBatches(carried?.get(from) ?? []),
       })),
-      forgottenTopicsData: byTopic(forgotten, ({ partition }) => partition),
+      forgottenTopicsData: byTopicId(forgotten, ({ partition }) => partition),
     });
   }
 

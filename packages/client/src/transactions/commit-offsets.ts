@@ -4,8 +4,8 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { show } from '../options/option-rules.ts';
 import type { ProducerIdentity } from '../producer/core/partition-queue.ts';
+import { byTopic } from '../records/by-topic.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
-import { byTopic } from './by-topic.ts';
 import type { TransactionCoordinator } from './transaction-coordinator.ts';
 import { requireAllResults, requireSuccess } from './transaction-errors.ts';
 

@@ -2,8 +2,8 @@ import { apis, errorCodes } from '@streambus/kafka';
 import type { ClusterLink, Target } from '../cluster/cluster-link.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { ProducerIdentity } from '../producer/core/partition-queue.ts';
+import { byTopic } from '../records/by-topic.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
-import { byTopic } from './by-topic.ts';
 import { requireAllResults, requireSuccess, UnknownCommitError } from './transaction-errors.ts';
 
 /**

@@ -1,4 +1,5 @@
 import { CoordinatorError } from './errors.ts';
+import { type OptionRules, resolveOptions } from './option-rules.ts';
 
 /** Options of a group coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface GroupCoordinatorOptions {
@@ -64,8 +65,7 @@ const maxRetentionMs = 2 ** 31 * 60_000;
 
 type OptionName = keyof GroupCoordinatorOptions;
 
-/** The default and the range of each option. */
-const rules: Readonly<Record<OptionName, readonly [fallback: number, lowest: number, highest: number]>> = {
+const rules: OptionRules<OptionName> = {
   partitionCount: [50, 1, 100_000],
   initialRebalanceDelayMs: [3000, 0, maxTimeMs],
   minSessionTimeoutMs: [6000, 1, maxTimeMs],
@@ -88,14 +88,7 @@ const rules: Readonly<Record<OptionName, readonly [fallback: number, lowest: num
  * @throws CoordinatorError `COORDINATOR_OPTION_INVALID`
  */
 export function resolveGroupCoordinatorOptions(options: GroupCoordinatorOptions): ResolvedGroupCoordinatorOptions {
-  const resolved: Partial<Record<OptionName, number>> = {};
-  for (const [name, [fallback, lowest, highest]] of Object.entries(rules) as [
-    OptionName,
-    readonly [number, number, number],
-  ][]) {
-    resolved[name] = checkOption(name, options[name] ?? fallback, lowest, highest);
-  }
-  const complete = resolved as ResolvedGroupCoordinatorOptions;
+  const complete = resolveOptions(rules, options);
   if (complete.minSessionTimeoutMs > complete.maxSessionTimeoutMs) {
     throw new CoordinatorError(
       'COORDINATOR_OPTION_INVALID',
@@ -103,12 +96,4 @@ export function resolveGroupCoordinatorOptions(options: GroupCoordinatorOptions)
     );
   }
   return complete;
-}
-
-function checkOption(name: OptionName, value: number, lowest: number, highest: number): number {
-  if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
-  throw new CoordinatorError(
-    'COORDINATOR_OPTION_INVALID',
-    `${name} is ${value}; it must be an integer from ${lowest} to ${highest}`,
-  );
 }

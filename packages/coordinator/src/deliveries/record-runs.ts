@@ -1,3 +1,4 @@
+import { lowerBound } from '@streambus/runtime';
 import type { ShareStateBatch } from '../api/share-state.ts';
 
 /**
@@ -203,14 +204,7 @@ export class RecordRuns {
 
   /** The index of the run that contains `offset`; the number of runs for a later offset. */
   #indexOf(offset: number): number {
-    let low = 0;
-    let high = this.#runs.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#runs[middle] as RecordRun).lastOffset < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return lowerBound(this.#runs, ({ lastOffset }) => lastOffset < offset);
   }
 
   /** Replaces runs, and joins the new ones with their neighbours. */

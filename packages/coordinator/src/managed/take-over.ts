@@ -67,3 +67,26 @@ export function endClassicProtocol(state: PartitionState, group: Group): Offsets
   setDurableMetadata(state, group, null);
   return isStored ? [{ key: encodeGroupKey(group.groupId), value: null }] : [];
 }
+
+/** Finds the existing member that sent the request. */
+export function knownMember<Member>(
+  {
+    groupId,
+    members,
+    staticMembers,
+  }: {
+    readonly groupId: string;
+    readonly members: ReadonlyMap<string, Member>;
+    readonly staticMembers: ReadonlyMap<string, string>;
+  },
+  { memberId, instanceId }: { readonly memberId: string; readonly instanceId: string | null },
+): Member | Refusal {
+  if (instanceId !== null) {
+    const holder = staticMembers.get(instanceId);
+    if (holder === undefined)
+      return new Refusal('UNKNOWN_MEMBER_ID', `group ${groupId} has no member with instance id ${instanceId}`);
+    if (holder !== memberId)
+      return new Refusal('FENCED_INSTANCE_ID', `another member of group ${groupId} has instance id ${instanceId}`);
+  }
+  return members.get(memberId) ?? new Refusal('UNKNOWN_MEMBER_ID', `group ${groupId} has no member ${memberId}`);
+}

@@ -10,6 +10,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import { CoordinatorError, cancelled } from '../api/errors.ts';
+import { checkOption } from '../api/option-rules.ts';
 
 /** A range of producer ids that only this broker uses. */
 export interface ProducerIdBlock {
@@ -68,14 +69,6 @@ export function createProducerIdAllocator(
     allocateTimeoutMs: checkOption('allocateTimeoutMs', options.allocateTimeoutMs ?? defaults.allocateTimeoutMs, 1),
     maxWaitingCallers: checkOption('maxWaitingCallers', options.maxWaitingCallers ?? defaults.maxWaitingCallers, 1),
   });
-}
-
-function checkOption(name: string, value: number, lowest: number, highest = 2 ** 31 - 1): number {
-  if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
-  throw new CoordinatorError(
-    'COORDINATOR_OPTION_INVALID',
-    `${name} is ${value}; it must be an integer from ${lowest} to ${highest}`,
-  );
 }
 
 interface WaitingCaller {

@@ -1,3 +1,5 @@
+import { popHeap, pushHeap } from './heap.ts';
+
 /** A timer that can be moved or switched off at any time. */
 export class Deadline<Event> {
   /** The event to handle when the deadline expires. */
@@ -70,7 +72,7 @@ export class Deadlines<Event> {
       this.#dropStale();
       const top = this.#heap[0];
       if (top === undefined || top.atMs > nowMs) return undefined;
-      this.#pop();
+      popHeap(this.#heap, isBefore);
       const { deadline } = top;
       deadline.queuedAtMs = Number.POSITIVE_INFINITY;
       if (deadline.atMs > nowMs) {
@@ -89,7 +91,7 @@ export class Deadlines<Event> {
       const current = deadline.queuedAtMs === top.atMs;
       if (current && deadline.atMs !== Number.POSITIVE_INFINITY) return;
       if (current) deadline.queuedAtMs = Number.POSITIVE_INFINITY;
-      this.#pop();
+      popHeap(this.#heap, isBefore);
     }
   }
 
@@ -104,38 +106,7 @@ export class Deadlines<Event> {
 
   #enqueue(deadline: Deadline<Event>, atMs: number): void {
     deadline.queuedAtMs = atMs;
-    const entry = { atMs, sequence: this.#sequence++, deadline };
-    const heap = this.#heap;
-    let index = heap.length;
-    heap.push(entry);
-    while (index > 0) {
-      const parentIndex = (index - 1) >> 1;
-      const parent = heap[parentIndex];
-      if (parent === undefined || !isBefore(entry, parent)) break;
-      heap[index] = parent;
-      index = parentIndex;
-    }
-    heap[index] = entry;
-  }
-
-  #pop(): void {
-    const heap = this.#heap;
-    const last = heap.pop();
-    if (last === undefined || heap.length === 0) return;
-    let index = 0;
-    for (;;) {
-      let childIndex = 2 * index + 1;
-      let child = heap[childIndex];
-      const right = heap[childIndex + 1];
-      if (child !== undefined && right !== undefined && isBefore(right, child)) {
-        child = right;
-        childIndex++;
-      }
-      if (child === undefined || !isBefore(child, last)) break;
-      heap[index] = child;
-      index = childIndex;
-    }
-    heap[index] = last;
+    pushHeap(this.#heap, { atMs, sequence: this.#sequence++, deadline }, isBefore);
   }
 }
 

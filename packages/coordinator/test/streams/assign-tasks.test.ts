@@ -1,6 +1,7 @@
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { finishSteps } from '../../src/managed/assignors/steps.ts';
+import { samePartitions } from '../../src/managed/consumer/owned-partitions.ts';
 import { assignTasks as assignTasksInSteps } from '../../src/managed/streams/assignor/assign-tasks.ts';
 import type {
   AssignorMember,
@@ -12,7 +13,6 @@ import {
   eachTask,
   listTasks,
   noTasksOfAnyRole,
-  sameTasks,
   type TasksByRole,
 } from '../../src/managed/streams/tasks/tasks.ts';
 
@@ -108,7 +108,7 @@ function movesOf(
   const targets = assignTasks(members, subtopologies, settings, 2);
   const moved = (role: 'active' | 'standby') =>
     members.filter(
-      ({ memberId, previous }) => !sameTasks((targets.get(memberId) ?? noTasksOfAnyRole)[role], previous[role]),
+      ({ memberId, previous }) => !samePartitions((targets.get(memberId) ?? noTasksOfAnyRole)[role], previous[role]),
     );
   return { active: moved('active').length, standby: moved('standby').length };
 }

@@ -181,3 +181,8 @@ export function errorCode(name: ErrorName): number {
 export function errorName(code: number): ErrorName {
   return errorByCode(code)?.name ?? 'UNKNOWN_SERVER_ERROR';
 }
+
+/** The name of an error of Kafka's protocol, or its number if a later version has added it. */
+export function errorNameOf(code: number): ErrorName | `error ${number}` {
+  return errorByCode(code)?.name ?? `error ${code}`;
+}

@@ -219,3 +219,14 @@ export function stampMaxTimestamp(bytes: Uint8Array, at: number, timestamp: numb
 function attributesOf(bytes: Uint8Array, at: number): number {
   return readInt16(bytes, at + batchPlaces.attributes);
 }
+
+/** Views of the batches in chunks that each hold whole batches. */
+export function* batchesIn(chunks: readonly Uint8Array[]): Generator<Uint8Array> {
+  for (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; ) {
+      const end = nextBatch(chunk, at);
+      yield chunk.subarray(at, end);
+      at = end;
+    }
+  }
+}

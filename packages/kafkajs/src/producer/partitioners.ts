@@ -1,4 +1,4 @@
-import { murmur2 } from '@streambus/client/parts';
+import { murmur2 } from '@streambus/kafka';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { ICustomPartitioner, DefaultPartitioner as KeyPartitioner, PartitionerArgs } from '../types/producer.ts';
 import { legacyMurmur2 } from './legacy-murmur2.ts';

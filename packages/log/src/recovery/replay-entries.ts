@@ -39,14 +39,7 @@ export async function readEntries(
 
 export function byLog(entries: readonly FoundEntry[]): Map<string, FoundEntry[]> {
   const decoder = new TextDecoder();
-  const logs = new Map<string, FoundEntry[]>();
-  for (const entry of entries) {
-    const name = decoder.decode(entry.name);
-    const ofLog = logs.get(name);
-    if (ofLog === undefined) logs.set(name, [entry]);
-    else ofLog.push(entry);
-  }
-  return logs;
+  return Map.groupBy(entries, ({ name }) => decoder.decode(name));
 }
 
 /**

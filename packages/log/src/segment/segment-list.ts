@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, lowerBound } from '@streambus/runtime';
 import type { Segment } from './segment.ts';
 
 /** The segments of a log, oldest first. */
@@ -36,14 +36,7 @@ export class SegmentList {
 
   /** The first segment that ends after `offset`. It contains the offset unless there is a gap. */
   find(offset: number): Segment | undefined {
-    let low = 0;
-    let high = this.#segments.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#segments[middle] as Segment).endOffset > offset) high = middle;
-      else low = middle + 1;
-    }
-    return this.#segments[low];
+    return this.#segments[lowerBound(this.#segments, ({ endOffset }) => endOffset <= offset)];
   }
 
   /** The segments that cover exactly these offsets; undefined if the range does not consist of whole segments. */

@@ -83,6 +83,6 @@ function textProblem(what: string, text: string): string | undefined {
   return `${what} has ${text.length} characters; it must have 1 to ${maxTextLength}`;
 }
 
-function isCount(value: number): boolean {
+export function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }

@@ -5,7 +5,13 @@ import { metadataLevel, mirrorsFromLevel, remoteStorageFromLevel } from '../feat
 import { minInsyncReplicas } from '../partitions/election-rules.ts';
 import { isFenced } from '../partitions/partition-transitions.ts';
 import { targetReplicas } from '../partitions/reassignment.ts';
-import { accessRuleProblem, credentialsProblem, quotaProblem, tokenProblem } from '../security/security-entries.ts';
+import {
+  accessRuleProblem,
+  credentialsProblem,
+  isCount,
+  quotaProblem,
+  tokenProblem,
+} from '../security/security-entries.ts';
 import { securityFromLevel } from '../security/security-limits.ts';
 import { requireStorable } from '../settings/config-changes.ts';
 import { contentOf, countLoads } from '../state/content.ts';
@@ -280,8 +286,4 @@ function firstOf<Member>(
 /** Whether strings are distinct and sorted. */
 function isSorted(texts: readonly string[]): boolean {
   return texts.every((text, index) => index === 0 || (texts[index - 1] ?? '') < text);
-}
-
-function isCount(value: number): boolean {
-  return Number.isSafeInteger(value) && value >= 0;
 }

@@ -7,7 +7,6 @@ import {
   type LogIndex,
   logIndex,
   type Message,
-  type NodeId,
   namesMember,
   type Raft,
   type SnapshotMetadata,
@@ -23,6 +22,7 @@ import type { SessionRefusal } from '../sessions/session-table.ts';
 import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { Restorer } from '../snapshots/restorer.ts';
 import type { CapturedSnapshot } from '../snapshots/snapshotter.ts';
+import { memberIds } from '../storage/member-ids.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import { Applier } from './applier.ts';
 
@@ -204,10 +204,6 @@ export class AppliedState {
       });
     }
   }
-}
-
-function memberIds({ voters, votersOutgoing, learners }: ConfState): readonly NodeId[] {
-  return [...voters, ...votersOutgoing, ...learners];
 }
 
 const emptyResult: Uint8Array = new Uint8Array(0);

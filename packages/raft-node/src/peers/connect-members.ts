@@ -1,7 +1,8 @@
-import type { ConfState, NodeId } from '@streambus/raft';
+import type { ConfState } from '@streambus/raft';
 import { type Logger, type SocketAddress, silentLogger, toError } from '@streambus/runtime';
 import type { Peer, Transport } from '@streambus/transport';
 import type { RaftNode } from '../api/raft-node.ts';
+import { memberIds } from '../storage/member-ids.ts';
 
 export interface ConnectMembersOptions {
   /**
@@ -67,10 +68,6 @@ export function connectMembers(
   return node.subscribe((event) => {
     if (event.type === 'membership') connect(event.members);
   });
-}
-
-function memberIds({ voters, votersOutgoing, learners }: ConfState): readonly NodeId[] {
-  return [...voters, ...votersOutgoing, ...learners];
 }
 
 /** @throws Error when it is not `host:port` */

@@ -1,4 +1,5 @@
-import { type ConfState, type NodeId, namesMember, type ProgressStatus, type Raft } from '@streambus/raft';
+import { type ConfState, namesMember, type ProgressStatus, type Raft } from '@streambus/raft';
+import { memberIds } from '../storage/member-ids.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
 import type { SnapshotFollowers } from './snapshotter.ts';
@@ -32,10 +33,6 @@ export function createSnapshotFollowers({
       return index;
     },
   };
-}
-
-function memberIds({ voters, votersOutgoing, learners }: ConfState): readonly NodeId[] {
-  return [...voters, ...votersOutgoing, ...learners];
 }
 
 /** The last index that a follower has, or will have after its snapshot. */

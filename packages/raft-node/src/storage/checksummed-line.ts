@@ -25,6 +25,6 @@ export async function readChecksummedLine(disk: Disk, path: string): Promise<unk
   throw new RaftNodeError('RAFT_NODE_STORAGE_DAMAGED', message, { file: path, position: 0 });
 }
 
-function checksum(line: string): string {
+export function checksum(line: string): string {
   return crc32c(Buffer.from(line)).toString(16).padStart(8, '0');
 }

@@ -22,6 +22,7 @@ import { RaftNodeError } from '../errors/errors.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { assertSameIdentity, type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { openKnownPeers } from './known-peers.ts';
+import { memberIds } from './member-ids.ts';
 import { toStorageError } from './storage-errors.ts';
 import { appendRecord, assertComplete, openRecords, readView, wiped } from './stored-log.ts';
 
@@ -141,10 +142,6 @@ function replayMembership(view: MemoryStorage, self: NodeId, random: Random): { 
     }
   }
   return { raft, members };
-}
-
-function memberIds({ voters, votersOutgoing, learners }: ConfState): readonly NodeId[] {
-  return [...new Set([...voters, ...votersOutgoing, ...learners])].sort((one, other) => one - other);
 }
 
 function assertLost(others: readonly NodeId[], lostMembers: readonly number[], self: NodeId): void {

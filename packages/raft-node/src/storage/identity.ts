@@ -1,7 +1,7 @@
 import type { MemberAddresses } from '@streambus/raft';
 import { type Disk, readWholeFile, replaceFile } from '@streambus/runtime';
-import { crc32c } from '@streambus/runtime/crc32c';
 import { RaftNodeError } from '../errors/errors.ts';
+import { checksum } from './checksummed-line.ts';
 
 /** The owner of a directory. */
 export interface Identity {
@@ -84,8 +84,4 @@ export function assertSameIdentity(path: string, found: Identity, clusterId: str
   if (found.nodeId !== nodeId) wrong.push(`node ${found.nodeId}, not ${nodeId}`);
   if (wrong.length === 0) return;
   throw new RaftNodeError('RAFT_NODE_IDENTITY_MISMATCH', `${path} belongs to ${wrong.join(' and ')}`, { file: path });
-}
-
-function checksum(line: string): string {
-  return crc32c(Buffer.from(line)).toString(16).padStart(8, '0');
 }

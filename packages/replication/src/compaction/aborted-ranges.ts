@@ -1,3 +1,4 @@
+import { lowerBound } from '@streambus/runtime';
 import type { AbortedTransaction } from '../state/aborted-block.ts';
 
 /** Finds the aborted transaction of a batch. A producer has one transaction at a time, so its ranges do not overlap. */
@@ -14,13 +15,7 @@ export class AbortedRanges {
   has(producerId: number, offset: number): boolean {
     const ranges = this.#byProducer.get(producerId);
     if (ranges === undefined) return false;
-    let low = 0;
-    let high = ranges.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((ranges[middle]?.lastOffset ?? 0) < offset) low = middle + 1;
-      else high = middle;
-    }
-    return (ranges[low]?.firstOffset ?? Number.POSITIVE_INFINITY) <= offset;
+    const range = ranges[lowerBound(ranges, ({ lastOffset }) => lastOffset < offset)];
+    return (range?.firstOffset ?? Number.POSITIVE_INFINITY) <= offset;
   }
 }

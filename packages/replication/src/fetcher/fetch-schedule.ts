@@ -1,5 +1,5 @@
 import { zeroUuid } from '@streambus/kafka';
-import { type BackoffBounds, type ByteRate, backoffMs } from '@streambus/runtime';
+import { type BackoffBounds, type ByteRate, backoffMs, partitionKey } from '@streambus/runtime';
 import type { FollowerFetch } from '../fetch/partition-fetch.ts';
 import type { Partition } from '../partition/partition.ts';
 import type { NewRecords } from './new-records.ts';
@@ -284,5 +284,5 @@ export function isKnownToLeader({ leaderHas, leaderMayHave }: FollowedSlot): boo
 }
 
 function keyOf({ topicId, partition }: FollowedSlot): string {
-  return `${topicId}/${partition.partition}`;
+  return partitionKey(topicId, partition.partition);
 }

@@ -1,3 +1,4 @@
+import { lowerBound } from '@streambus/runtime';
 import { type AbortedBlock, type AbortedTransaction, encodeAbortedBlock, transactionsIn } from './aborted-block.ts';
 
 /** Number of transactions per block. A read decodes whole blocks. */
@@ -93,13 +94,6 @@ export class AbortedTransactions {
 
   /** The index of the first block with a marker at or after an offset. */
   #firstEndingFrom(offset: number): number {
-    let low = 0;
-    let high = this.#blocks.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#blocks[middle]?.block.lastOffset ?? 0) < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return lowerBound(this.#blocks, ({ block }) => block.lastOffset < offset);
   }
 }

@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, lowerBound } from '@streambus/runtime';
 
 /** The first offset of a leader epoch. */
 export interface EpochStart {
@@ -71,14 +71,7 @@ export class LeaderEpochs {
   /** The leader epoch of the record at `offset`, with its start offset. */
   startBefore(offset: number): EpochStart | undefined {
     // Called for every batch that is read.
-    let low = 0;
-    let high = this.#starts.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#starts[middle] as EpochStart).startOffset <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return this.#starts[low - 1];
+    return this.#starts[lowerBound(this.#starts, ({ startOffset }) => startOffset <= offset) - 1];
   }
 
   /** Removes the epochs of records at and after `offset`. @returns whether anything changed */

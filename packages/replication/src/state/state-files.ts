@@ -1,5 +1,5 @@
 import type { Log } from '@streambus/log';
-import { type Disk, DiskError, readWholeFile, replaceFile } from '@streambus/runtime';
+import { type Disk, readFileIfPresent, replaceFile } from '@streambus/runtime';
 import type { AbortedBlock } from './aborted-block.ts';
 import { AbortedTransactionsFile } from './aborted-transactions-file.ts';
 import {
@@ -118,13 +118,8 @@ export class StateFiles {
 
   /** @returns undefined if the file is missing or invalid */
   async #read(name: string): Promise<StateSnapshot | undefined> {
-    try {
-      const bytes = await readWholeFile(this.#disk, `${this.#folder}/${name}`);
-      return parseSnapshot(new TextDecoder().decode(bytes));
-    } catch (thrown) {
-      if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
-      throw thrown;
-    }
+    const bytes = await readFileIfPresent(this.#disk, `${this.#folder}/${name}`);
+    return bytes && parseSnapshot(new TextDecoder().decode(bytes));
   }
 
   async #remove(name: string): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Log } from '@streambus/log';
+import { isJsonObject } from '@streambus/runtime';
 import { type AbortedBlock, readAbortedBlock } from './aborted-block.ts';
 import type { EndedTransaction } from './ended-transactions.ts';
 import type { EpochStart } from './leader-epochs.ts';
@@ -66,7 +67,7 @@ export function decodeAbortedBlocks(encoded: readonly string[]): readonly Aborte
 }
 
 function isSnapshot(value: unknown): value is StateSnapshot {
-  if (!isObject(value) || !isCount(value['endOffset'])) return false;
+  if (!isJsonObject(value) || !isCount(value['endOffset'])) return false;
   const { epochs, producers, highWatermark = 0, compactedOffset = 0 } = value;
   const { endedTransactions = [], lastAbortedOffset = 0, tombstonesFromOffset = 0 } = value;
   return (
@@ -75,16 +76,18 @@ function isSnapshot(value: unknown): value is StateSnapshot {
     isCount(tombstonesFromOffset) &&
     isCount(lastAbortedOffset) &&
     Array.isArray(endedTransactions) &&
-    endedTransactions.every((end) => isObject(end) && isCount(end['firstOffset']) && isCount(end['markerOffset'])) &&
+    endedTransactions.every(
+      (end) => isJsonObject(end) && isCount(end['firstOffset']) && isCount(end['markerOffset']),
+    ) &&
     Array.isArray(epochs) &&
-    epochs.every((start) => isObject(start) && isCount(start['epoch']) && isCount(start['startOffset'])) &&
+    epochs.every((start) => isJsonObject(start) && isCount(start['epoch']) && isCount(start['startOffset'])) &&
     Array.isArray(producers) &&
     producers.every(isProducer)
   );
 }
 
 function isProducer(value: unknown): boolean {
-  if (!isObject(value) || !isCount(value['producerId']) || !isCount(value['epoch'])) return false;
+  if (!isJsonObject(value) || !isCount(value['producerId']) || !isCount(value['epoch'])) return false;
   const { batches, lastTimestampMs = 0, coordinatorEpoch = 0, openSinceOffset = 0 } = value;
   const fields = ['firstSequence', 'lastSequence', 'firstOffset', 'lastOffset'];
   return (
@@ -94,13 +97,11 @@ function isProducer(value: unknown): boolean {
     Array.isArray(batches) &&
     batches.every(
       (batch) =>
-        isObject(batch) && fields.every((field) => isCount(batch[field])) && Number.isSafeInteger(batch['timestampMs']),
+        isJsonObject(batch) &&
+        fields.every((field) => isCount(batch[field])) &&
+        Number.isSafeInteger(batch['timestampMs']),
     )
   );
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
 }
 
 function isCount(value: unknown): boolean {

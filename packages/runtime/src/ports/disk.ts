@@ -266,3 +266,13 @@ export async function makeDurableDirectory(disk: Disk, path: string): Promise<bo
   unsynced.delete(path);
   return true;
 }
+
+/** Like {@link readWholeFile}, but returns undefined if the file does not exist. @throws DiskError */
+export async function readFileIfPresent(disk: Disk, path: string): Promise<Uint8Array | undefined> {
+  try {
+    return await readWholeFile(disk, path);
+  } catch (thrown) {
+    if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
+    throw thrown;
+  }
+}

@@ -1,4 +1,5 @@
 import type { Connection, ConnectionHandlers, NetworkError, SocketAddress } from '../ports/network.ts';
+import { joinBytes } from './values.ts';
 
 /**
  * Creates two connected ends within this process. What one writes is copied, and arrives at the other in a later
@@ -42,7 +43,7 @@ class PairedConnection implements Connection {
 
   write(chunks: readonly Uint8Array[], onSent?: () => void): boolean {
     if (this.#isClosed) return false;
-    const copy = joined(chunks);
+    const copy = joinBytes(chunks);
     queueMicrotask(() => {
       if (this.#isClosed) return;
       onSent?.();
@@ -98,14 +99,4 @@ class PairedConnection implements Connection {
     this.#otherEnded = true;
     this.#deliver();
   }
-}
-
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    bytes.set(chunk, at);
-    at += chunk.length;
-  }
-  return bytes;
 }

@@ -1,5 +1,5 @@
 import { defaultRoles } from '../base/incompatibility.ts';
-import { setOwn } from '../base/json.ts';
+import { own, setOwn } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
 import { withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
@@ -209,10 +209,6 @@ const primitives: Readonly<Record<string, Decode>> = {
   'string bytes': readBytes,
   'bytes string': readText,
 };
-
-function own(decoders: Readonly<Record<string, Decode>>, key: string): Decode | undefined {
-  return Object.hasOwn(decoders, key) ? decoders[key] : undefined;
-}
 
 function listDecoder(decode: Decode): Decode {
   return (input) => {

@@ -1,4 +1,4 @@
-import { parseExactly } from '@streambus/runtime';
+import { isJsonObject, parseExactly } from '@streambus/runtime';
 import { refuseData, SchemaError, type SchemaErrorCode } from './schema-error.ts';
 
 /** A parsed JSON value. Integers that a `number` would round are `bigint`. */
@@ -78,7 +78,7 @@ function describeSyntaxError(text: string, { message }: SyntaxError): string {
 
 /** Whether a value is an object other than an array or null. */
 export function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isJsonObject(value);
 }
 
 /** The digits of a number that `parseRecord` has kept as it was written; undefined for any other value. */

@@ -1,15 +1,13 @@
 import { BrokerError } from '@streambus/broker-api';
 import {
   type Disk,
-  DiskError,
   makeDurableDirectory,
   type Random,
-  readWholeFile,
+  readFileIfPresent,
   replaceFile,
   SerialQueue,
 } from '@streambus/runtime';
-import type { PeerAddress } from '@streambus/settings';
-import { formatPeerAddress, parsePeerAddress } from '@streambus/settings';
+import { formatPeerAddress, type PeerAddress, parsePeerAddress } from '@streambus/settings';
 import type { IncarnationRecord } from '../session/broker-session.ts';
 import { UnsyncedRecords } from './unsynced-records.ts';
 
@@ -187,13 +185,8 @@ function mismatch(path: string, key: string, found: string | number, wanted: str
 
 async function readIdentity(disk: Disk, path: string): Promise<FolderIdentity | undefined> {
   const file = `${path}/${identityFile}`;
-  let bytes: Uint8Array;
-  try {
-    bytes = await readWholeFile(disk, file);
-  } catch (thrown) {
-    if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
-    throw thrown;
-  }
+  const bytes = await readFileIfPresent(disk, file);
+  if (bytes === undefined) return undefined;
   const value = parse(new TextDecoder().decode(bytes));
   if (value === undefined) {
     throw new BrokerError(

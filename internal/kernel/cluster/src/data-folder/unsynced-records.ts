@@ -1,4 +1,4 @@
-import { type Disk, DiskError, parentDirectory, readWholeFile, replaceFile } from '@streambus/runtime';
+import { type Disk, parentDirectory, readFileIfPresent, replaceFile } from '@streambus/runtime';
 
 /**
  * Detects that a power failure may have cost acknowledged records. With a flush policy other than `acked`, the latest records are only in the page
@@ -69,10 +69,6 @@ export class UnsyncedRecords {
 }
 
 async function contentOf(disk: Disk, file: string): Promise<string | undefined> {
-  try {
-    return new TextDecoder().decode(await readWholeFile(disk, file));
-  } catch (thrown) {
-    if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
-    throw thrown;
-  }
+  const bytes = await readFileIfPresent(disk, file);
+  return bytes && new TextDecoder().decode(bytes);
 }

@@ -7,6 +7,7 @@ import {
   type StoredOffsetsRecord,
 } from '@streambus/coordinator';
 import {
+  batchesIn,
   batchIsControl,
   batchIsTransactional,
   batchLastOffset,
@@ -14,7 +15,6 @@ import {
   decodeRecords,
   decodeTransactionMarker,
   encodeRecordBatch,
-  nextBatch,
 } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import type { PartitionManager } from '@streambus/partitions';
@@ -164,14 +164,4 @@ async function* loadBatches(partition: Partition): AsyncIterable<OffsetsLogBatch
 interface Run extends OffsetsLogBatch {
   readonly records: StoredOffsetsRecord[];
   sizeBytes: number;
-}
-
-function* batchesIn(chunks: readonly Uint8Array[]): Generator<Uint8Array> {
-  for (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; ) {
-      const end = nextBatch(chunk, at);
-      yield chunk.subarray(at, end);
-      at = end;
-    }
-  }
 }

@@ -4,12 +4,12 @@ import {
   type CommandOf,
   type ConfigValues,
   isQueue,
-  MetadataError,
   type MetadataState,
   type MetadataStore,
   metadataLevel,
   queuesFromLevel,
 } from '@streambus/metadata';
+import { invalidConfig } from './config-resource.ts';
 
 /** Validates a change of a topic's settings: {@link requireQueueSettings}. */
 export async function requireQueueChange(
@@ -25,7 +25,9 @@ export async function requireQueueChange(
   if (after === undefined) return;
   // An ordinary share group would run finished and delayed jobs, and retention would remove unfinished ones.
   if (isQueue(before) && !isQueue(after))
-    throw refused(`${command.name} is a queue, so streambus.queue.enable must stay true; delete the topic instead`);
+    throw invalidConfig(
+      `${command.name} is a queue, so streambus.queue.enable must stay true; delete the topic instead`,
+    );
   if (!isQueue(before)) requireQueueName(command.name, after);
   requireQueueSettings(state, after);
 }
@@ -33,7 +35,7 @@ export async function requireQueueChange(
 /** Validates the name of a topic that becomes a job queue, or is created as one. @throws MetadataError `INVALID_CONFIG` */
 export function requireQueueName(name: string, configs: ConfigValues): void {
   if (isQueue(configs) && (isInternalTopic(name) || name === schemasTopicName))
-    throw refused(`${name} stores the state of the cluster, so it cannot be a queue`);
+    throw invalidConfig(`${name} stores the state of the cluster, so it cannot be a queue`);
 }
 
 /** Validates the settings of a topic that is a job queue. @throws MetadataError `INVALID_CONFIG` */
@@ -41,16 +43,12 @@ export function requireQueueSettings(state: MetadataState, configs: ConfigValues
   if (!isQueue(configs)) return;
   const level = metadataLevel(state);
   if (level < queuesFromLevel) {
-    throw refused(
+    throw invalidConfig(
       `streambus.queue.enable needs metadata level ${queuesFromLevel}, and the cluster is at level ${level}; finish its upgrade first`,
     );
   }
   if (configs.get('cleanup.policy')?.includes('compact'))
-    throw refused(`cleanup.policy is ${configs.get('cleanup.policy')}; for a queue it must be delete`);
+    throw invalidConfig(`cleanup.policy is ${configs.get('cleanup.policy')}; for a queue it must be delete`);
   if (configs.get('message.timestamp.type')?.trim() === 'CreateTime')
-    throw refused('message.timestamp.type is CreateTime; for a queue it must be LogAppendTime');
-}
-
-function refused(message: string): MetadataError {
-  return new MetadataError('INVALID_CONFIG', message);
+    throw invalidConfig('message.timestamp.type is CreateTime; for a queue it must be LogAppendTime');
 }

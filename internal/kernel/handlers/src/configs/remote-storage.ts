@@ -4,11 +4,11 @@ import {
   type ConfigValues,
   effectiveTopicConfig,
   hasRemoteStorage,
-  MetadataError,
   metadataLevel,
   remoteStorageFromLevel,
 } from '@streambus/metadata';
 import type { BrokerServices } from '../services/services.ts';
+import { invalidConfig } from './config-resource.ts';
 
 type Services = Pick<BrokerServices, 'config' | 'store' | 'topicConfigs'>;
 
@@ -38,7 +38,7 @@ export function requireRemoteDefaults({ store }: Pick<Services, 'store'>, comman
     if (!hasRemoteStorage(configs)) continue;
     const policy = effectiveTopicConfig(after, configs, 'cleanup.policy', layers);
     if (!Array.isArray(policy) || !policy.includes('compact')) continue;
-    throw refused(
+    throw invalidConfig(
       `log.cleanup.policy=${policy.join()} would apply to topic ${name}, which has remote.storage.enable=true and cannot be compacted; set cleanup.policy=delete on that topic first`,
     );
   }
@@ -55,26 +55,26 @@ export function requireRemoteSettings(services: Services, configs: ConfigValues,
   const values = valuesOf(services, configs);
   if (values.get('remote.storage.enable') !== 'true') {
     if (!wasEnabled || values.get('remote.log.delete.on.disable') === 'true') return;
-    throw refused(
+    throw invalidConfig(
       'remote.storage.enable becomes false, and old records are in the remote storage only; allowed: remote.log.delete.on.disable=true, which deletes them, or remote.storage.enable=true with remote.log.copy.disable=true, which keeps them',
     );
   }
   if (!wasEnabled) requireStorage(services);
   const policy = values.get('cleanup.policy') ?? '';
   if (policy !== '' && policy !== 'delete') {
-    throw refused(`cleanup.policy is ${policy}; with remote.storage.enable=true, it must be delete`);
+    throw invalidConfig(`cleanup.policy is ${policy}; with remote.storage.enable=true, it must be delete`);
   }
   for (const what of ['ms', 'bytes']) requireWithin(values, what);
 }
 
 function requireStorage({ config, store }: Services): void {
   if (!config.remoteLogStorageSystemEnable) {
-    throw refused(
+    throw invalidConfig(
       'remote.storage.enable is true; it must be false, because the brokers run without remote.log.storage.system.enable=true',
     );
   }
   if (metadataLevel(store.state) >= remoteStorageFromLevel) return;
-  throw refused(
+  throw invalidConfig(
     'remote.storage.enable is true; this will be allowed when every broker of the cluster runs this version',
   );
 }
@@ -84,18 +84,16 @@ function requireWithin(values: ReadonlyMap<string, string>, what: string): void 
   const [whole, local] = [Number(values.get(`retention.${what}`)), Number(values.get(`local.retention.${what}`))];
   if (local === -2) return;
   if (values.get('remote.log.copy.disable') === 'true' && local !== whole) {
-    throw refused(
+    throw invalidConfig(
       `local.retention.${what} is ${local}; with remote.log.copy.disable=true, it must be -2 or ${whole}, as in retention.${what}`,
     );
   }
   if (whole < 0 || (local >= 0 && local <= whole)) return;
-  throw refused(`local.retention.${what} is ${local}; it must be at most retention.${what}, which is ${whole}, or -2`);
+  throw invalidConfig(
+    `local.retention.${what} is ${local}; it must be at most retention.${what}, which is ${whole}, or -2`,
+  );
 }
 
 function valuesOf({ store, topicConfigs }: Services, configs: ConfigValues): ReadonlyMap<string, string> {
   return new Map(topicConfigs.effective(store.state, configs, keys).map(({ name, value }) => [name, value]));
-}
-
-function refused(message: string): MetadataError {
-  return new MetadataError('INVALID_CONFIG', message);
 }

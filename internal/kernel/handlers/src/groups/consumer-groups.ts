@@ -1,9 +1,8 @@
 import { apis, type ErrorName, errorCode } from '@streambus/kafka';
-import { mapInTurns } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
-import { authorizedOperations } from '../responses/authorized-operations.ts';
 import type { BrokerServices } from '../services/services.ts';
+import { describeManaged, invalidFirst } from './describe-managed.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'coordinator' | 'store'>;
 
@@ -52,59 +51,19 @@ const duringUpgrade = 'this protocol is available when all brokers of the cluste
 
 /** Describes groups whose partitions the coordinator assigns. */
 export function consumerGroupDescribeHandler(services: Services): Handler<typeof apis.consumerGroupDescribe> {
-  const { authorizer, clock, coordinator } = services;
+  const describe = (groupId: string) => services.coordinator.consumerGroups.describe(groupId);
   return {
     api: apis.consumerGroupDescribe,
-    handle: async (request, context) => ({
-      throttleTimeMs: 0,
-      groups: await mapInTurns(clock, invalidFirst(request.groupIds), (groupId) => {
-        const refused = (error: ErrorName, errorMessage: string) => ({
-          errorCode: errorCode(error),
-          errorMessage,
-          groupId,
-          groupState: '',
-          groupEpoch: 0,
-          assignmentEpoch: 0,
-          assignorName: '',
-          members: [],
-        });
-        if (!authorizer.allows(context, 'describe', 'group', groupId))
-          return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);
-        const { error, ...group } = coordinator.consumerGroups.describe(groupId);
-        const hidden = hiddenTopic(group, (name) => authorizer.allows(context, 'describe', 'topic', name));
-        if (hidden !== undefined)
-          return refused('TOPIC_AUTHORIZATION_FAILED', `the client may not describe topic ${hidden}`);
-        return {
-          ...group,
-          errorCode: errorCode(error),
-          ...(request.includeAuthorizedOperations &&
-            error === 'NONE' && { authorizedOperations: authorizedOperations(authorizer, context, 'group', groupId) }),
-        };
-      }),
-    }),
+    handle: (request, context) =>
+      describeManaged(services, context, invalidFirst(request), describe, topicsOf, { assignorName: '' }),
   };
-}
-
-/** Puts invalid group ids first, as Kafka's response does. */
-function invalidFirst(groupIds: readonly string[]): readonly string[] {
-  return groupIds.includes('')
-    ? [...groupIds].sort((left, right) => Math.sign(left.length) - Math.sign(right.length))
-    : groupIds;
 }
 
 type DescribedMembers = ReturnType<BrokerServices['coordinator']['consumerGroups']['describe']>['members'];
 
-/** A topic of the group that the client may not see. */
-function hiddenTopic(
-  { members }: { readonly members: DescribedMembers },
-  isVisible: (topicName: string) => boolean,
-): string | undefined {
-  const names = new Set<string>();
-  for (const { subscribedTopicNames, assignment, targetAssignment } of members) {
-    for (const name of subscribedTopicNames) names.add(name);
-    for (const { topicName } of [...assignment.topicPartitions, ...targetAssignment.topicPartitions])
-      names.add(topicName);
-  }
-  for (const name of names) if (!isVisible(name)) return name;
-  return undefined;
+function topicsOf({ members }: { readonly members: DescribedMembers }): readonly string[] {
+  return members.flatMap(({ subscribedTopicNames, assignment, targetAssignment }) => [
+    ...subscribedTopicNames,
+    ...[...assignment.topicPartitions, ...targetAssignment.topicPartitions].map(({ topicName }) => topicName),
+  ]);
 }

@@ -203,7 +203,7 @@ function returnWhenSent(pass: Pass, { onSent, signal }: RequestContext): void {
   });
 }
 
-function hurrySignal(context: RequestContext): AbortSignal {
+export function hurrySignal(context: RequestContext): AbortSignal {
   const controller = new AbortController();
   context.onHurry(() => controller.abort());
   return controller.signal;

@@ -2,6 +2,7 @@ import { type AcquiredRecords, acknowledgeTypes } from '@streambus/coordinator';
 import type { ErrorName, ShareFetchRequest } from '@streambus/kafka';
 import { createTurns, fallbackTo } from '@streambus/runtime';
 import type { RequestContext } from '@streambus/server';
+import { hurrySignal } from '../records/fetch.ts';
 import { storeChange } from './acknowledge.ts';
 import type { ShareServices } from './share-services.ts';
 import { partitionKey, type SessionPartition, type ShareSession } from './share-sessions.ts';
@@ -107,12 +108,6 @@ function forgetEnded({ held }: ShareSession): void {
 
 function addRemovals(readable: readonly Acquired[]): void {
   for (const one of readable) one.removedRecords = one.share.takeUnreportedRemovals();
-}
-
-function hurrySignal(context: RequestContext): AbortSignal {
-  const controller = new AbortController();
-  context.onHurry(() => controller.abort());
-  return controller.signal;
 }
 
 /** Whether the member has to wait for its quota. */

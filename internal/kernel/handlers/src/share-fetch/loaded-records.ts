@@ -8,6 +8,7 @@ import {
   type ErrorName,
 } from '@streambus/kafka';
 import type { AbortedTransaction, Partition, PartitionFetchAnswer } from '@streambus/replication';
+import { lowerBound } from '@streambus/runtime';
 
 /** The minimum read size. Records that the first member does not acquire are kept for other members. */
 const minLoadBytes = 64 * 1024;
@@ -66,13 +67,7 @@ export class LoadedRecords {
   /** Finds the batches from `offset` on that total at least `wantedBytes`, or else all batches. */
   #end(offset: number, wantedBytes: number): { readonly first: number; readonly last: number; readonly bytes: number } {
     if (!this.has(offset)) return { first: 0, last: 0, bytes: 0 };
-    let first = 0;
-    let high = this.#batches.length;
-    while (first < high) {
-      const middle = (first + high) >>> 1;
-      if ((this.#batches[middle]?.lastOffset ?? 0) < offset) first = middle + 1;
-      else high = middle;
-    }
+    const first = lowerBound(this.#batches, ({ lastOffset }) => lastOffset < offset);
     let last = first;
     let bytes = 0;
     for (; last < this.#batches.length && (bytes < wantedBytes || last === first); last++) {

@@ -1,8 +1,7 @@
 import { apis, type ErrorName, errorCode } from '@streambus/kafka';
-import { mapInTurns } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
-import { authorizedOperations } from '../responses/authorized-operations.ts';
+import { describeManaged, invalidFirst } from '../groups/describe-managed.ts';
 import type { BrokerServices } from '../services/services.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'coordinator' | 'store'>;
@@ -44,50 +43,19 @@ export function shareGroupHeartbeatHandler(services: Services): Handler<typeof a
 
 /** Describes share groups and their members. */
 export function shareGroupDescribeHandler(services: Services): Handler<typeof apis.shareGroupDescribe> {
-  const { authorizer, clock, coordinator } = services;
+  const describe = (groupId: string) => services.coordinator.shareGroups.describe(groupId);
   return {
     api: apis.shareGroupDescribe,
-    handle: async (request, context) => ({
-      throttleTimeMs: 0,
-      groups: await mapInTurns(clock, invalidFirst(request.groupIds), (groupId) => {
-        const refused = (error: ErrorName, errorMessage: string) => ({
-          errorCode: errorCode(error),
-          errorMessage,
-          groupId,
-          groupState: '',
-          groupEpoch: 0,
-          assignmentEpoch: 0,
-          assignorName: '',
-          members: [],
-        });
-        if (!authorizer.allows(context, 'describe', 'group', groupId))
-          return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);
-        const { error, ...group } = coordinator.shareGroups.describe(groupId);
-        const hidden = topicsOf(group).find((name) => !authorizer.allows(context, 'describe', 'topic', name));
-        if (hidden !== undefined)
-          return refused('TOPIC_AUTHORIZATION_FAILED', `the client may not describe topic ${hidden}`);
-        return {
-          ...group,
-          errorCode: errorCode(error),
-          ...(request.includeAuthorizedOperations &&
-            error === 'NONE' && { authorizedOperations: authorizedOperations(authorizer, context, 'group', groupId) }),
-        };
-      }),
-    }),
+    handle: (request, context) =>
+      describeManaged(services, context, invalidFirst(request), describe, topicsOf, { assignorName: '' }),
   };
-}
-
-/** Puts invalid group ids first, as Kafka's response does. */
-function invalidFirst(groupIds: readonly string[]): readonly string[] {
-  return [...groupIds.filter((groupId) => groupId === ''), ...groupIds.filter((groupId) => groupId !== '')];
 }
 
 type DescribedMembers = ReturnType<BrokerServices['coordinator']['shareGroups']['describe']>['members'];
 
 function topicsOf({ members }: { readonly members: DescribedMembers }): readonly string[] {
-  const names = members.flatMap(({ subscribedTopicNames, assignment }) => [
+  return members.flatMap(({ subscribedTopicNames, assignment }) => [
     ...subscribedTopicNames,
     ...assignment.topicPartitions.map(({ topicName }) => topicName),
   ]);
-  return [...new Set(names)];
 }

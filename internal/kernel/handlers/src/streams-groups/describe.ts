@@ -1,49 +1,30 @@
 import type { DescribedStreamsGroup } from '@streambus/coordinator';
-import { apis, type ErrorName, errorCode } from '@streambus/kafka';
-import { mapInTurns } from '@streambus/runtime';
+import { apis } from '@streambus/kafka';
 import type { Handler } from '@streambus/server';
-import { authorizedOperations } from '../responses/authorized-operations.ts';
+import { describeManaged } from '../groups/describe-managed.ts';
 import type { BrokerServices } from '../services/services.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'coordinator'>;
 
 /** Describes groups of Kafka Streams applications. */
 export function streamsGroupDescribeHandler(services: Services): Handler<typeof apis.streamsGroupDescribe> {
-  const { authorizer, clock, coordinator } = services;
+  const { authorizer, coordinator } = services;
   return {
     api: apis.streamsGroupDescribe,
-    handle: async (request, context) => ({
-      throttleTimeMs: 0,
-      groups: await mapInTurns(clock, request.groupIds, (groupId) => {
-        const refused = (error: ErrorName, errorMessage: string) => ({
-          errorCode: errorCode(error),
-          errorMessage,
-          groupId,
-          groupState: '',
-          groupEpoch: 0,
-          assignmentEpoch: 0,
-          members: [],
-        });
-        if (!authorizer.allows(context, 'describe', 'group', groupId))
-          return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);
-        const mayDescribe = (name: string): boolean => authorizer.allows(context, 'describe', 'topic', name);
-        const { error, topologyDescription, topologyDescriptionStatus, ...group } =
+    handle(request, context) {
+      const mayDescribe = (name: string): boolean => authorizer.allows(context, 'describe', 'topic', name);
+      const describe = (groupId: string) => {
+        const { topologyDescription, topologyDescriptionStatus, ...group } =
           coordinator.streamsGroups.describe(groupId);
-        const hidden = topicsOf(group).find((name) => !mayDescribe(name));
-        if (hidden !== undefined)
-          return refused('TOPIC_AUTHORIZATION_FAILED', `the client may not describe topic ${hidden}`);
+        if (!request.includeTopologyDescription) return group;
         return {
           ...group,
-          errorCode: errorCode(error),
-          ...(request.includeTopologyDescription && {
-            topologyDescription: visibleDescription(topologyDescription, mayDescribe),
-            topologyDescriptionStatus,
-          }),
-          ...(request.includeAuthorizedOperations &&
-            error === 'NONE' && { authorizedOperations: authorizedOperations(authorizer, context, 'group', groupId) }),
+          topologyDescription: visibleDescription(topologyDescription, mayDescribe),
+          topologyDescriptionStatus,
         };
-      }),
-    }),
+      };
+      return describeManaged(services, context, request, describe, topicsOf, {});
+    },
   };
 }
 

@@ -76,15 +76,11 @@ interface NamedTopic {
 
 /** Groups entries for the same topic, by name or by id. An entry with neither or both stands alone. */
 function groupedByTopic({ store }: TopicServices, wanted: readonly NamedTopic[]): readonly NamedTopic[][] {
-  const groups = new Map<string | NamedTopic, NamedTopic[]>();
-  for (const topic of wanted) {
+  const groups = Map.groupBy(wanted, (topic) => {
     const isValid = (topic.name === null) !== (topic.topicId === noTopicId);
     const name = topic.name ?? store.state.topicNamesById.get(topic.topicId) ?? topic.topicId;
-    const key = isValid ? name : topic;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [topic]);
-    else group.push(topic);
-  }
+    return isValid ? name : topic;
+  });
   return [...groups.values()];
 }
 

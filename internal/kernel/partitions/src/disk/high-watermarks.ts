@@ -10,6 +10,7 @@ import {
   delay,
   type Logger,
   mapInTurns,
+  partitionKey,
   readWholeFile,
   replaceFile,
   reportIfProgrammingError,
@@ -114,7 +115,7 @@ export class HighWatermarks {
 
   /** The saved high watermark of one replica. */
   of(topicId: string, partition: number): ReplicaMemory {
-    const key = `${topicId}/${partition}`;
+    const key = partitionKey(topicId, partition);
     const entries = this.#entries;
     return {
       get highWatermark() {
@@ -167,7 +168,7 @@ export class HighWatermarks {
 
   #replaceWith(known: Iterable<KnownReplica>): Promise<void> {
     for (const { topicId, partition, highWatermark } of known)
-      this.#entries.set(`${topicId}/${partition}`, { highWatermark });
+      this.#entries.set(partitionKey(topicId, partition), { highWatermark });
     return this.#rewrite();
   }
 

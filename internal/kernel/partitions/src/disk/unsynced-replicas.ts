@@ -1,6 +1,6 @@
 import { wasWrittenUnsynced } from '@streambus/log';
 import type { MetadataState } from '@streambus/metadata';
-import { type Clock, type Disk, fallbackTo, mapLimited } from '@streambus/runtime';
+import { type Clock, type Disk, fallbackTo, mapLimited, partitionKey } from '@streambus/runtime';
 import type { HighWatermarks } from './high-watermarks.ts';
 
 const maxConcurrentReads = 16;
@@ -17,12 +17,12 @@ export async function forgetUnsyncedReplicas(
 ): Promise<void> {
   const replicas = [...topics].flatMap(([name, { topicId, partitions }]) =>
     partitions.flatMap((_, partition) =>
-      memory.of(topicId, partition).highWatermark === undefined ? [] : { name, key: `${topicId}/${partition}` },
+      memory.of(topicId, partition).highWatermark === undefined ? [] : { name, key: partitionKey(topicId, partition) },
     ),
   );
   const unsynced = new Set<string>();
   await mapLimited(clock, replicas, maxConcurrentReads, async ({ name, key }) => {
     if (await wasWrittenUnsynced(disk, `${topicsFolder}/${name}/${key}`).catch(fallbackTo(false))) unsynced.add(key);
   });
-  await memory.forget((topicId, partition) => unsynced.has(`${topicId}/${partition}`));
+  await memory.forget((topicId, partition) => unsynced.has(partitionKey(topicId, partition)));
 }

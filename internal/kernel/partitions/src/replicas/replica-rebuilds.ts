@@ -1,10 +1,17 @@
-import type { PeerRpc } from '@streambus/broker-api';
-import { callPeer, type PeerHandler, readSurvivingRecords } from '@streambus/broker-api';
+import { callPeer, type PeerHandler, type PeerRpc, readSurvivingRecords } from '@streambus/broker-api';
 import { endOffsetOfBatches, type ResponseOf } from '@streambus/kafka';
 import type { Journal } from '@streambus/log';
 import type { MetadataState, MetadataStore, Partition as PartitionMetadata } from '@streambus/metadata';
 import { latestRecords, type Partition, survivingBatches } from '@streambus/replication';
-import { type Clock, type Disk, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Disk,
+  delay,
+  type Logger,
+  partitionKey,
+  reportIfProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { damagedFolderOf } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { LostReplica } from '../failures/replica-loss.ts';
@@ -57,7 +64,7 @@ export class ReplicaRebuilds {
 
   /** Adds a replica after its loss has been reported. */
   add(replica: LostReplica): void {
-    this.#lost.set(`${replica.topicId}/${replica.partition}`, replica);
+    this.#lost.set(partitionKey(replica.topicId, replica.partition), replica);
     this.#running ??= this.#run().finally(() => {
       this.#running = undefined;
     });

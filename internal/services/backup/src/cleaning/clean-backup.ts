@@ -1,6 +1,6 @@
 import type { MetadataState, Topic } from '@streambus/metadata';
 import { isStoreError, type ListedObject, type ObjectStore } from '@streambus/object-store';
-import { type Clock, createTurns } from '@streambus/runtime';
+import { type Clock, createTurns, partitionKey } from '@streambus/runtime';
 import {
   beforeTime,
   metadataPrefix,
@@ -15,13 +15,7 @@ import {
 import { listSegments, timedObjects } from '../format/listing.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { neededSegments, type StoredSegment } from '../format/needed-segments.ts';
-import {
-  mergePositions,
-  parsePartitionKey,
-  partitionKey,
-  type SavedPosition,
-  type SavedPositions,
-} from '../format/positions.ts';
+import { mergePositions, parsePartitionKey, type SavedPosition, type SavedPositions } from '../format/positions.ts';
 import { readRecentIndex } from '../format/recent-object.ts';
 
 export interface CleanBackupOptions {

@@ -1,3 +1,5 @@
+import { partitionKey } from '@streambus/runtime';
+
 /** Identifies a batch of a partition. */
 export interface EpochMark {
   readonly offset: number;
@@ -35,11 +37,6 @@ export const emptiedEpoch = -2;
 
 /** Positions by {@link partitionKey}. */
 export type SavedPositions = ReadonlyMap<string, SavedPosition>;
-
-/** The map key of a partition. */
-export function partitionKey(topicId: string, partition: number): string {
-  return `${topicId}/${partition}`;
-}
 
 /** The reverse of {@link partitionKey}. */
 export function parsePartitionKey(key: string): { readonly topicId: string; readonly partition: number } {

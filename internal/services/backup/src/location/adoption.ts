@@ -1,10 +1,10 @@
 import type { MetadataState } from '@streambus/metadata';
 import type { ObjectStore } from '@streambus/object-store';
-import { createLimiter } from '@streambus/runtime';
+import { createLimiter, partitionKey } from '@streambus/runtime';
 import { metadataPrefix, partitionPrefix } from '../format/keys.ts';
 import { gapsIn, listSegments, newestObject, type OffsetRange } from '../format/listing.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
-import { partitionKey, type SavedPositions } from '../format/positions.ts';
+import type { SavedPositions } from '../format/positions.ts';
 import { isSameCluster } from './same-cluster.ts';
 
 /** The cluster state against which a location is checked. */
@@ -48,12 +48,4 @@ export async function findLacking(store: ObjectStore, expected: Expected): Promi
 
 export function describeGap(partition: string, { fromOffset, toOffset }: OffsetRange): string {
   return `offsets ${fromOffset} to ${toOffset - 1} of ${partition}`;
-}
-
-const maxNamed = 5;
-
-/** The first few items, for a message. */
-export function summarize(items: readonly string[]): string {
-  const rest = items.length > maxNamed ? ` and ${items.length - maxNamed} more` : '';
-  return `${items.slice(0, maxNamed).join(', ')}${rest}`;
 }

@@ -1,3 +1,4 @@
+import { lowerBound } from '@streambus/runtime';
 import type { StoredSegment } from '../format/needed-segments.ts';
 
 /** Consecutive offsets of a partition, and the object that has their records. */
@@ -35,13 +36,7 @@ export function piecesOf(segments: readonly StoredSegment[]): readonly Piece[] {
 
 /** The index of the piece with an offset, or of the next one. */
 export function pieceIndexAt(pieces: readonly Piece[], offset: number): number {
-  let [low, high] = [0, pieces.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((pieces[middle]?.toOffset ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return lowerBound(pieces, ({ toOffset }) => toOffset <= offset);
 }
 
 function byLeader({ name: one }: StoredSegment, { name: other }: StoredSegment): number {

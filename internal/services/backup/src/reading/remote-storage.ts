@@ -7,6 +7,7 @@ import {
   type Disk,
   delay,
   type Logger,
+  partitionKey,
   reportIfProgrammingError,
   rethrowProgrammingError,
   toError,
@@ -96,7 +97,7 @@ export class RemoteStorage {
       onMissing: () => onMissing(topicId, partition),
       leaderEpoch: () => find()?.partition.leaderEpoch ?? -1,
     });
-    const name = `${topicId}/${partition}`;
+    const name = partitionKey(topicId, partition);
     return {
       get startOffset() {
         return find()?.partition.startOffset;

@@ -17,7 +17,7 @@ import {
   stampBatch,
   TransactionTracker,
 } from '@streambus/kafka';
-import { type Clock, createTurns } from '@streambus/runtime';
+import { type Clock, createTurns, lowerBound } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import type { StoredSegment } from '../format/needed-segments.ts';
 
@@ -153,11 +153,6 @@ export function isIntactBatch(batch: Uint8Array): boolean {
 
 /** The position of a batch at or before the one with an offset. */
 export function positionBefore({ places }: SegmentIndex, offset: number): number {
-  let [low, high] = [0, places.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((places[middle]?.firstOffset ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return places[Math.max(0, low - 1)]?.position ?? 0;
+  const next = lowerBound(places, ({ firstOffset }) => firstOffset <= offset);
+  return places[Math.max(0, next - 1)]?.position ?? 0;
 }

@@ -1,6 +1,7 @@
 import { delaysTopicName, isInternalTopic } from '@streambus/kafka';
 import { contentOf, emptySortedMap, idForOutside, type MetadataState, stateFromContent } from '@streambus/metadata';
 import type { ListedObject, ObjectStore } from '@streambus/object-store';
+import { partitionKey } from '@streambus/runtime';
 import { BackupError, isDamage } from '../format/backup-error.ts';
 import { readIdentity } from '../format/identity-object.ts';
 import { metadataPrefix, recentPrefix, segmentsPrefix, timeOf } from '../format/keys.ts';
@@ -10,14 +11,13 @@ import {
   isBefore,
   mergePositions,
   parsePartitionKey,
-  partitionKey,
   type SavedPosition,
   type SavedPositions,
 } from '../format/positions.ts';
 import { type RecentIndex, readRecentIndex } from '../format/recent-object.ts';
 import { lastUploadMs, type NewestIndex, useLeadersTimes } from './clock-errors.ts';
 import type { DamagedObject } from './damaged-object.ts';
-import { isoTime, nameSome } from './describe-losses.ts';
+import { isoTime, nameMany } from './describe-losses.ts';
 import { type FoundMetadata, findMetadata, type MetadataObject } from './find-metadata.ts';
 
 /** Selects a cluster and a point in time. */
@@ -171,7 +171,7 @@ function findUnknownPartitions(
   }
   if (names.length === 0) return [];
   return [
-    `the metadata of ${isoTime(timeMs)} lacks partitions that were created later, so their records cannot be restored: ${nameSome(names)}`,
+    `the metadata of ${isoTime(timeMs)} lacks partitions that were created later, so their records cannot be restored: ${nameMany(names)}`,
   ];
 }
 
@@ -191,7 +191,7 @@ function describeDiverged(
   }
   if (names.size === 0) return [];
   return [
-    `the data directories were reverted to an earlier state, and the backup lacks what was written since then: ${nameSome([...names])}`,
+    `the data directories were reverted to an earlier state, and the backup lacks what was written since then: ${nameMany([...names])}`,
   ];
 }
 
@@ -210,7 +210,7 @@ function describeUnreplicated(
   }
   if (names.size === 0) return [];
   return [
-    `the backup lacks records that were not replicated, but may have been acknowledged with acks=1: ${nameSome([...names])}`,
+    `the backup lacks records that were not replicated, but may have been acknowledged with acks=1: ${nameMany([...names])}`,
   ];
 }
 

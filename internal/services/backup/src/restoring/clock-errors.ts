@@ -1,5 +1,6 @@
 import type { MetadataState } from '@streambus/metadata';
-import { partitionKey, type SavedPosition } from '../format/positions.ts';
+import { partitionKey } from '@streambus/runtime';
+import type { SavedPosition } from '../format/positions.ts';
 import type { RecentIndex } from '../format/recent-object.ts';
 import type { FoundMetadata } from './find-metadata.ts';
 

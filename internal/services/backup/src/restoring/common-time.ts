@@ -1,6 +1,6 @@
 import type { MetadataState } from '@streambus/metadata';
+import { partitionKey } from '@streambus/runtime';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
-import { partitionKey } from '../format/positions.ts';
 import type { BackupContents } from './backup-contents.ts';
 import type { ObjectReader } from './object-reader.ts';
 import { staleAfterMs } from './saved-partitions.ts';

@@ -1,5 +1,5 @@
 import { markerEpoch, type StoredTransaction } from '@streambus/coordinator';
-import { nameSome } from './describe-losses.ts';
+import { nameMany } from './describe-losses.ts';
 import { type Decisions, keptEpoch, type SettledPartition } from './match-decisions.ts';
 import type { Settlement } from './settle-transactions.ts';
 import { isVersion2 } from './transaction-tail.ts';
@@ -48,6 +48,6 @@ export function describeUndecided(
   });
   if (offsets.length === 0) return [];
   return [
-    `${topic}-${partition}: an aborted transaction may not be atomic, because compaction may have removed the decision about the records from the offsets ${nameSome(offsets)}`,
+    `${topic}-${partition}: an aborted transaction may not be atomic, because compaction may have removed the decision about the records from the offsets ${nameMany(offsets)}`,
   ];
 }

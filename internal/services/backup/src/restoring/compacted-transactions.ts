@@ -1,6 +1,6 @@
 import { transactionsTopicName } from '@streambus/kafka';
 import type { BackupContents } from './backup-contents.ts';
-import { nameSome } from './describe-losses.ts';
+import { nameMany } from './describe-losses.ts';
 import type { SavedEnd } from './record-times.ts';
 import type { RestoredPartition } from './restore-records.ts';
 import { deleteRetentionMs } from './saved-settings.ts';
@@ -53,7 +53,7 @@ export function describeUnmarkedRecords(
   return Array.from(
     Map.groupBy(doubtful, ({ partition }) => partition),
     ([{ topic, partition }, own]) => {
-      const where = nameSome(own.map(({ producerId, fromOffset }) => `${producerId} from offset ${fromOffset}`));
+      const where = nameMany(own.map(({ producerId, fromOffset }) => `${producerId} from offset ${fromOffset}`));
       return `${topic}-${partition}: a transaction may not be atomic, because the backup may lack the marker of compacted records (producer ${where})`;
     },
   );

@@ -1,3 +1,5 @@
+import { nameSome } from '@streambus/runtime';
+
 /** Offsets whose records are missing from the backup. */
 export interface MissingRecords {
   readonly topic: string;
@@ -67,16 +69,15 @@ export function describeAborted(aborted: readonly AbortedTransaction[], transact
 
 export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
 
-/** Lists the first names, and counts the others. */
-export function nameSome(names: readonly string[]): string {
-  const others = names.length - maxNames;
-  return `${names.slice(0, maxNames).join(', ')}${others > 0 ? ` and ${others} more` : ''}`;
+/** Reports of missing records name more items than other messages do. */
+export function nameMany(names: readonly string[]): string {
+  return nameSome(names, maxNames);
 }
 
 /** Every topic is named, so that the many partitions of one topic do not hide other topics. */
 function describePartitions(partitions: readonly UnsavedPartition[]): string {
   const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
-  return Array.from(byTopic.values(), (own) => nameSome(own.map(nameOf))).join('; ');
+  return Array.from(byTopic.values(), (own) => nameMany(own.map(nameOf))).join('; ');
 }
 
 const nameOf = ({ topic, partition }: Pick<MissingRecords, 'partition' | 'topic'>): string => `${topic}-${partition}`;

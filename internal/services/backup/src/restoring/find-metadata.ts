@@ -6,7 +6,7 @@ import { metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { isSameCluster } from '../location/same-cluster.ts';
 import type { DamagedObject } from './damaged-object.ts';
-import { isoTime, nameSome } from './describe-losses.ts';
+import { isoTime, nameMany } from './describe-losses.ts';
 
 export interface MetadataObject {
   readonly key: string;
@@ -106,7 +106,7 @@ async function findPredecessors(clusterId: string, objects: readonly MetadataObj
     const topics = [...before.topics.keys()].filter((name) => !isInternalTopic(name));
     if (topics.length === 0) continue;
     problems.push(
-      `a new cluster with the same cluster id began to save at ${isoTime(newer.timeMs)}; the cluster before it had the topics ${nameSome(topics)}. Restore that one with --until ${isoTime(newer.timeMs - 1)}`,
+      `a new cluster with the same cluster id began to save at ${isoTime(newer.timeMs)}; the cluster before it had the topics ${nameMany(topics)}. Restore that one with --until ${isoTime(newer.timeMs - 1)}`,
     );
   }
   return problems;

@@ -2,7 +2,7 @@ import { encodeMetadataStatePieces } from '@streambus/codec';
 import { encodeRecordBatch, isInternalTopic, schemasTopicName, skipSchemaIdsRecord } from '@streambus/kafka';
 import { metadataLevel } from '@streambus/metadata';
 import { foundCluster } from '@streambus/raft-node';
-import type { Random } from '@streambus/runtime';
+import { partitionKey, type Random } from '@streambus/runtime';
 import { abortMarkers } from './abort-markers.ts';
 import { type BackupSelection, readContents } from './backup-contents.ts';
 import { commonTime } from './common-time.ts';
@@ -116,7 +116,7 @@ export async function restoreCluster(
   const settings = restoredSettings(contents);
   const state = restoredMetadata(metadata, target, {
     clusterConfigs: settings.clusterWide,
-    epochOf: (topicId, partition) => epochs.get(`${topicId}/${partition}`) ?? -1,
+    epochOf: (topicId, partition) => epochs.get(partitionKey(topicId, partition)) ?? -1,
     nextProducerId: lastProducerId + 1,
     losses: [...missing, ...uncopied, ...abortedTransactions],
   });

@@ -1,6 +1,7 @@
 import { type ConfigValues, isQueue } from '@streambus/metadata';
+import { partitionKey } from '@streambus/runtime';
 import { neededSegments, type StoredSegment, segmentBytes } from '../format/needed-segments.ts';
-import { partitionKey, type SavedPosition } from '../format/positions.ts';
+import type { SavedPosition } from '../format/positions.ts';
 import type { BackupContents, RecentObject } from './backup-contents.ts';
 import { isoTime, type UnsavedPartition } from './describe-losses.ts';
 import { mayBeCompacted } from './saved-settings.ts';

@@ -8,10 +8,10 @@ import {
 } from '@streambus/kafka';
 import { createLogResources } from '@streambus/log';
 import { emptyState } from '@streambus/metadata';
-import { silentLogger } from '@streambus/runtime';
+import { partitionKey, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { partitionKey, type SavedPosition } from '../format/positions.ts';
+import type { SavedPosition } from '../format/positions.ts';
 import type { DelayedRecordsFormat, RestoredPartition } from './restore-records.ts';
 import { RestoredLog } from './restored-log.ts';
 import { settleCluster } from './settle-cluster.ts';

@@ -16,7 +16,7 @@ import { copiedOffsetsOf, type MetadataState } from '@streambus/metadata';
 import { describeUndecided, mayReplaceDecision, recoverDecisions } from './compacted-decisions.ts';
 import { appendRecords, coordinatorBatches } from './coordinator-batches.ts';
 import { DecisionMatcher } from './decision-matcher.ts';
-import { type AbortedTransaction, nameSome } from './describe-losses.ts';
+import { type AbortedTransaction, nameMany } from './describe-losses.ts';
 import {
   type Decision,
   type Decisions,
@@ -130,7 +130,7 @@ export async function settleCluster(
 function describeCompacted({ partition: { topic, partition }, late }: Settlement<SettledPartition>): readonly string[] {
   const kept = late.filter(({ committed, compactedOffset }) => committed && compactedOffset !== undefined);
   if (kept.length === 0) return [];
-  const where = nameSome(kept.map(({ markerOffset }) => String(markerOffset)));
+  const where = nameMany(kept.map(({ markerOffset }) => String(markerOffset)));
   return [
     `${topic}-${partition}: an aborted transaction may not be atomic, because compacted records stay visible before the markers at the offsets ${where}`,
   ];
@@ -142,7 +142,7 @@ function describeGuessed({
 }: Settlement<SettledPartition>): readonly string[] {
   if (guessed.length === 0) return [];
   return [
-    `${topic}-${partition}: a transaction may not be atomic, because no marker identifies the decision about the records from the offsets ${nameSome(guessed.map(String))}`,
+    `${topic}-${partition}: a transaction may not be atomic, because no marker identifies the decision about the records from the offsets ${nameMany(guessed.map(String))}`,
   ];
 }
 

@@ -8,10 +8,9 @@ import {
 } from '@streambus/kafka';
 import { framesIn } from '@streambus/log';
 import { recordBatchFormat } from '@streambus/replication';
-import { assert } from '@streambus/runtime';
-import { partitionKey } from '../format/positions.ts';
+import { assert, partitionKey } from '@streambus/runtime';
 import { appendRecords, coordinatorBatches } from './coordinator-batches.ts';
-import { nameSome } from './describe-losses.ts';
+import { nameMany } from './describe-losses.ts';
 import type { SavedEnd } from './record-times.ts';
 import type {
   DelayedRecordsFormat,
@@ -167,7 +166,7 @@ async function describeDelivered(
   const batches = batchesOf(partition, fromOffset, endOffset);
   const delivered = await dependencies.findDeliveredRecords(batches, offsets, dependencies);
   if (delivered.length === 0) return [];
-  const where = nameSome(delivered.map(String));
+  const where = nameMany(delivered.map(String));
   return [
     `${partition.topic}-${partition.partition}: an aborted transaction is not atomic, because its delayed records were delivered already and stay at the offsets ${where}`,
   ];

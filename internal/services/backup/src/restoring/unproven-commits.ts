@@ -1,5 +1,5 @@
 import { markerEpoch } from '@streambus/coordinator';
-import { nameSome } from './describe-losses.ts';
+import { nameMany } from './describe-losses.ts';
 import { type Decisions, includes, type SavedTransaction, type SettledPartition } from './match-decisions.ts';
 import type { Settlement } from './settle-transactions.ts';
 import { type FoundMarker, identifiesDecision } from './transaction-tail.ts';
@@ -62,7 +62,7 @@ export function describeUnproven(
     Map.groupBy(places, ({ partition }) => partition),
     ([{ topic, partition }, own]) => {
       const offsets = [...new Set(own.map(({ offset }) => offset))].sort((one, other) => one - other);
-      return `${topic}-${partition}: a transaction may not be atomic, because no marker proves that all its partitions have the records from the offsets ${nameSome(offsets.map(String))}`;
+      return `${topic}-${partition}: a transaction may not be atomic, because no marker proves that all its partitions have the records from the offsets ${nameMany(offsets.map(String))}`;
     },
   );
 }

@@ -1,11 +1,10 @@
 import type { ConfigChange, MetadataState, TopicPartition } from '@streambus/metadata';
 import { isStoreError, type ObjectStore } from '@streambus/object-store';
-import type { Clock, Logger, Random } from '@streambus/runtime';
+import { type Clock, type Logger, nameSome, partitionKey, type Random } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import { encodeIdentity, readIdentity } from '../format/identity-object.ts';
 import { identityKey } from '../format/keys.ts';
-import { partitionKey } from '../format/positions.ts';
-import { findLacking, isForeign, summarize } from '../location/adoption.ts';
+import { findLacking, isForeign } from '../location/adoption.ts';
 import { recordedIdentity, recordIdentity } from '../location/recorded-identity.ts';
 import type { LedPartition } from './led-partition.ts';
 import { keyOf, SavedState, type SavedStateOptions } from './saved-state.ts';
@@ -103,7 +102,7 @@ export class BackupLocation {
     const lacking = await findLacking(store, { clusterId, metadata, positions: saved.positions, localOffset });
     if (lacking.length === 0) return;
     throw this.#wrong(
-      `lacks records that are only in the remote storage: ${summarize(lacking)}. Check the mount and backup.location`,
+      `lacks records that are only in the remote storage: ${nameSome(lacking)}. Check the mount and backup.location`,
     );
   }
 

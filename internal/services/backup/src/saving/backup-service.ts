@@ -1,13 +1,12 @@
 import { transactionsTopicName } from '@streambus/kafka';
 import { isQueue, type MetadataState, metadataLevel, safeguardsFromLevel } from '@streambus/metadata';
 import { type ObjectStore, requireConditions } from '@streambus/object-store';
-import { defer, delay, reportIfProgrammingError, SerialQueue, toError } from '@streambus/runtime';
+import { defer, delay, partitionKey, reportIfProgrammingError, SerialQueue, toError } from '@streambus/runtime';
 import { cleanBackup } from '../cleaning/clean-backup.ts';
 import { CleaningSchedule } from '../cleaning/cleaning-schedule.ts';
 import { BackupError } from '../format/backup-error.ts';
 import { conditionsKey, partitionPrefix } from '../format/keys.ts';
 import { gapsIn, listSegments, type OffsetRange } from '../format/listing.ts';
-import { partitionKey } from '../format/positions.ts';
 import { guardStore } from '../location/guarded-store.ts';
 import { WriterClaim } from '../location/writer-claim.ts';
 import { BackupLocation, type BackupLocationDependencies } from './backup-location.ts';

@@ -1,9 +1,9 @@
 import type { ObjectStore } from '@streambus/object-store';
-import { type Clock, createLimiter } from '@streambus/runtime';
+import { type Clock, createLimiter, nameSome } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import { partitionPrefix } from '../format/keys.ts';
 import { gapsIn, listSegments } from '../format/listing.ts';
-import { describeGap, summarize } from '../location/adoption.ts';
+import { describeGap } from '../location/adoption.ts';
 import type { LedPartition } from './led-partition.ts';
 import { keyOf, type SavedState } from './saved-state.ts';
 
@@ -63,7 +63,7 @@ export class RemoteAudit {
     await Promise.all(due.map(([, partition]) => limited(() => this.#audit(partition))));
     const lacking = [...this.#findings.values()].flatMap((finding) => finding.lacking);
     if (lacking.length === 0) return;
-    const message = `${store.location} lacks ${summarize(lacking)}. Copy their objects back, or accept the loss with DeleteRecords`;
+    const message = `${store.location} lacks ${nameSome(lacking)}. Copy their objects back, or accept the loss with DeleteRecords`;
     throw new BackupError('BACKUP_DAMAGED', message);
   }
 

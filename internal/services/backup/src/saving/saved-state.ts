@@ -1,5 +1,5 @@
 import type { ObjectStore } from '@streambus/object-store';
-import type { Clock } from '@streambus/runtime';
+import { type Clock, partitionKey } from '@streambus/runtime';
 import { type BackupError, isDamage } from '../format/backup-error.ts';
 import { partitionPrefix, recentPrefix, timeOf } from '../format/keys.ts';
 import { gapsIn, listSegments, type OffsetRange, timedObjects } from '../format/listing.ts';
@@ -8,7 +8,6 @@ import {
   type LogEnd,
   mergePositions,
   parsePartitionKey,
-  partitionKey,
   type SavedPosition,
   type SavedPositions,
 } from '../format/positions.ts';

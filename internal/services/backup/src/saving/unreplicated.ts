@@ -1,5 +1,5 @@
 import type { MetadataState } from '@streambus/metadata';
-import { nameSome } from '../restoring/describe-losses.ts';
+import { nameMany } from '../restoring/describe-losses.ts';
 import type { LedPartition } from './led-partition.ts';
 
 // Only records below the high watermark are saved. Those with acks=1 are acknowledged earlier, and stay above it for as
@@ -20,6 +20,6 @@ export function requireReplicated(led: readonly LedPartition[], maxDelayMs: numb
   );
   if (names.length === 0) return;
   throw new Error(
-    `records of ${nameSome(names)} are not replicated, and are saved only then; check the in-sync replicas and min.insync.replicas`,
+    `records of ${nameMany(names)} are not replicated, and are saved only then; check the in-sync replicas and min.insync.replicas`,
   );
 }

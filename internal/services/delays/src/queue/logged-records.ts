@@ -1,4 +1,4 @@
-import { batchBaseOffset, createRecordCursor, decodeMessage, nextBatch, recordSection } from '@streambus/kafka';
+import { batchBaseOffset, createRecordCursor, decodeMessage, recordSection } from '@streambus/kafka';
 import { partitionKey, recordTypes } from '../records/schemas.ts';
 import {
   decodeStoredRecord,
@@ -98,17 +98,6 @@ export function* recordsOf(
     if (wanted?.has(loggedAt) === false) continue;
     const record = decodeAt(section, cursor);
     if (record !== undefined) yield { ...record, loggedAt };
-  }
-}
-
-/** Returns the batches in what was read. */
-export function* batchesIn(chunks: readonly Uint8Array[]): Generator<Uint8Array> {
-  for (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; ) {
-      const end = nextBatch(chunk, at);
-      yield chunk.subarray(at, end);
-      at = end;
-    }
   }
 }
 

@@ -1,7 +1,7 @@
-import { batchBaseOffset, type ErrorName, encodeRecordBatch, type RecordInput } from '@streambus/kafka';
+import { batchBaseOffset, batchesIn, type ErrorName, encodeRecordBatch, type RecordInput } from '@streambus/kafka';
 import { type AppendResult, type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, createTurns, delay, returnMemory } from '@streambus/runtime';
-import { batchesIn, type LoggedRecord, type LogVisitor, LogWalk, recordsOf } from './logged-records.ts';
+import { type LoggedRecord, type LogVisitor, LogWalk, recordsOf } from './logged-records.ts';
 import { RecentRecords } from './recent-records.ts';
 
 /** Bytes read at once while the records are loaded. */

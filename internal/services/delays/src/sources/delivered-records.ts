@@ -2,6 +2,7 @@ import { crc32 } from 'node:zlib';
 import {
   batchBaseOffset,
   batchCompression,
+  batchesIn,
   batchIsControl,
   batchIsTransactional,
   batchProducerId,
@@ -16,7 +17,6 @@ import type { Partition } from '@streambus/replication';
 import { type Clock, createTurns, type Random } from '@streambus/runtime';
 import { deduplicateHeader, deduplicateTimeHeader } from '../headers/deduplication.ts';
 import { deliverAtHeader } from '../headers/due-time.ts';
-import { batchesIn } from '../queue/logged-records.ts';
 import { decodeHeldBack } from '../records/held-back.ts';
 import { detachedOffset, type WaitingRecord } from '../records/stored-records.ts';
 import { scheduleHeader } from '../schedules/schedules.ts';

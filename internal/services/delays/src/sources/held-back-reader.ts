@@ -1,6 +1,7 @@
 import {
   batchBaseOffset,
   batchBaseSequence,
+  batchesIn,
   batchIsControl,
   batchIsTransactional,
   batchLastOffset,
@@ -15,7 +16,6 @@ import {
 import type { Partition } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import { findDelayed, noRules } from '../headers/find-delayed.ts';
-import { batchesIn } from '../queue/logged-records.ts';
 import { decodeHeldBack, type HeldBackRecords } from '../records/held-back.ts';
 import type { WaitingRecord } from '../records/stored-records.ts';
 

@@ -5,6 +5,7 @@ import {
   type MetadataState,
   type Topic,
 } from '@streambus/metadata';
+import { nameSome } from '@streambus/runtime';
 import { copiedRulesKey, type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
 import { uncoveredPatterns } from '../definition/name-patterns.ts';
 import type { MirrorDependencies, Missing, ReportedPartition } from '../ports/dependencies.ts';
@@ -12,7 +13,6 @@ import { unsharedLosses } from '../returning/find-returning.ts';
 import { createRuleFilter, planRules } from '../rights/rule-copier.ts';
 import { describeOtherSource, needsAcceptance } from '../rights/source-marks.ts';
 import type { SourceTopic } from '../source/source-cluster.ts';
-import { nameSome } from '../topics/name-some.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
 import { keepingMore } from '../topics/retention.ts';
 import { topicMarks, unknownTopicId } from '../topics/topic-marks.ts';

@@ -2,6 +2,7 @@ import { listGroups } from '@streambus/client/admin';
 import { ClientError } from '@streambus/client/parts';
 import { isInternalTopic } from '@streambus/kafka';
 import type { MetadataState } from '@streambus/metadata';
+import { nameSome } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createTopicFilter, literalNames } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
@@ -10,7 +11,6 @@ import { findReturning, type ReturningTopic } from '../returning/find-returning.
 import { findOlderBroker } from '../returning/older-broker.ts';
 import { openSource } from '../source/open-link.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
-import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { Refusal } from './refusal.ts';
 

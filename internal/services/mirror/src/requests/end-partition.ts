@@ -1,8 +1,8 @@
 import { encodeRecordBatch, schemasTopicName, skipSchemaIdsRecord } from '@streambus/kafka';
 import { type Partition, PartitionError } from '@streambus/replication';
+import { nameSome } from '@streambus/runtime';
 import { type NotesStore, PartitionNotes } from '../copying/partition-notes.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
-import { nameSome } from '../topics/name-some.ts';
 
 /** The stop request asks again after this timeout. */
 const acknowledgedWithinMs = 10_000;

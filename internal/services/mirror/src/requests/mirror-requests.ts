@@ -1,6 +1,7 @@
 import { checkRemoteOption, mirrorActions, readMirrorSettings } from '@streambus/broker-api';
 import { type ErrorName, errorCode } from '@streambus/kafka';
 import { MetadataError, metadataLevel, mirrorsFromLevel, submitEach, type Topic } from '@streambus/metadata';
+import { nameSome } from '@streambus/runtime';
 import {
   changesOf,
   copiedRulesKey,
@@ -17,7 +18,6 @@ import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports
 import { returnCommands } from '../returning/begin-return.ts';
 import { adoptRules, keepRules } from '../rights/existing-rules.ts';
 import { isOtherSource, isSourceMark } from '../rights/source-marks.ts';
-import { nameSome } from '../topics/name-some.ts';
 import {
   describeUnmatchedNames,
   requireAbsent,

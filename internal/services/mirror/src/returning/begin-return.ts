@@ -4,8 +4,8 @@ import {
   formatRestoreLoss,
   restoreLossesKey,
 } from '@streambus/metadata';
+import { nameSome } from '@streambus/runtime';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
-import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import type { ReturningTopic } from './find-returning.ts';
 

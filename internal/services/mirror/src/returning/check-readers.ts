@@ -1,6 +1,6 @@
 import { copiedOffsetsOf, type Topic } from '@streambus/metadata';
+import { nameSome } from '@streambus/runtime';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
-import { nameSome } from '../topics/name-some.ts';
 
 export const uncoordinatedProblem = 'groups cannot be rewound: a group coordinator of this cluster is not available';
 

@@ -7,9 +7,8 @@ import {
   submitEach,
   type Topic,
 } from '@streambus/metadata';
-import { delay } from '@streambus/runtime';
+import { delay, nameSome } from '@streambus/runtime';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
-import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { truncationProblemOf } from './find-returning.ts';
 import { findOlderBroker } from './older-broker.ts';

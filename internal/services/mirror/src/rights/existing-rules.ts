@@ -1,8 +1,8 @@
 import { ClientError } from '@streambus/client/parts';
 import { type AccessRule, accessRuleKey, type MetadataState } from '@streambus/metadata';
+import { nameSome } from '@streambus/runtime';
 import { copiedRulesKey, type MirrorDefinition } from '../definition/mirror-definition.ts';
 import { copiedResources, type SourceCluster } from '../source/source-cluster.ts';
-import { nameSome } from '../topics/name-some.ts';
 import { createRuleFilter, isMarkedAsCopy, markOf, maxRules } from './rule-copier.ts';
 import { sourceMarks } from './source-marks.ts';
 

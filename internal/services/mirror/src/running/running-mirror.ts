@@ -1,7 +1,7 @@
 import { ClientError } from '@streambus/client/parts';
 import { copiedOffsetsOf, isBeforeTruncation, MetadataError, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import { delay, reportIfProgrammingError } from '@streambus/runtime';
+import { delay, nameSome, reportIfProgrammingError } from '@streambus/runtime';
 import type { CatchUpLimit } from '../copying/catch-up-limit.ts';
 import { Copier } from '../copying/copier.ts';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
@@ -15,7 +15,6 @@ import { KeyCheck } from '../returning/key-check.ts';
 import { endsOf } from '../returning/return-topics.ts';
 import { openSource } from '../source/open-link.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
-import { nameSome } from '../topics/name-some.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { ClusterWork, type ClusterWorkDependencies } from './cluster-work.ts';
 

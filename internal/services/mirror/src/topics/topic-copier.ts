@@ -10,12 +10,11 @@ import {
   submitEach,
   type Topic,
 } from '@streambus/metadata';
-import { mapLimited } from '@streambus/runtime';
+import { mapLimited, nameSome } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import type { SourceCluster, SourceSettings, SourceTopic } from '../source/source-cluster.ts';
-import { nameSome } from './name-some.ts';
 import { changedSettings, copiedSettings, identityProblem, planTopics, withoutLowerMinIsr } from './plan-topics.ts';
 import { keepingMore } from './retention.ts';
 import {

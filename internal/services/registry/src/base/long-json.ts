@@ -1,5 +1,4 @@
-import { type Clock, createTurns } from '@streambus/runtime';
-import { isObject } from './json.ts';
+import { type Clock, createTurns, isJsonObject } from '@streambus/runtime';
 import { encodeInTurns, longCharacters, yieldIfLong } from './long-text.ts';
 
 /* JSON.parse and JSON.stringify take over 10 ms for a schema with many escapes, so its string is handled in slices. */
@@ -17,7 +16,7 @@ export async function parseInTurns(clock: Clock, text: string): Promise<unknown>
   const { outline, strings } = await runSteps(clock, takeStrings(text));
   await yieldIfLong(clock, outline);
   const value = parsePart(outline);
-  if (isObject(value))
+  if (isJsonObject(value))
     for (const [name, member] of Object.entries(value))
       if (typeof member === 'string') (value as Record<string, unknown>)[name] = strings[Number(member)];
   return value;
@@ -113,14 +112,14 @@ function* stringify(value: unknown): Generator<void, string> {
   }
   let text = '';
   // An array of names or numbers is faster in one piece.
-  if (Array.isArray(value) && isObject(value[0])) {
+  if (Array.isArray(value) && isJsonObject(value[0])) {
     for (const item of value) {
       text += `${text && ','}${yield* stringify(item)}`;
       yield;
     }
     return `[${text}]`;
   }
-  if (!isObject(value) || !Object.values(value).some(isLong)) return JSON.stringify(value);
+  if (!isJsonObject(value) || !Object.values(value).some(isLong)) return JSON.stringify(value);
   for (const [name, member] of Object.entries(value))
     if (member !== undefined) text += `${text && ','}${JSON.stringify(name)}:${yield* stringify(member)}`;
   return `{${text}}`;

@@ -1,5 +1,4 @@
-import type { Clock } from '@streambus/runtime';
-import { isObject } from '../base/json.ts';
+import { type Clock, isJsonObject } from '@streambus/runtime';
 import { parseInTurns } from '../base/long-json.ts';
 import { refuse } from '../base/registry-error.ts';
 
@@ -9,7 +8,7 @@ export class Body {
 
   /** @throws RegistryError BAD_REQUEST */
   constructor(fields: unknown, place: string = 'the body') {
-    this.#fields = isObject(fields) ? fields : refuse('BAD_REQUEST', `${place} must be a JSON object`);
+    this.#fields = isJsonObject(fields) ? fields : refuse('BAD_REQUEST', `${place} must be a JSON object`);
   }
 
   static async parse(clock: Clock, text: string): Promise<Body> {

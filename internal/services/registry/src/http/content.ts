@@ -1,9 +1,15 @@
+import { isJsonObject } from '@streambus/runtime';
 import type { SchemaType } from '@streambus/schemas';
-import { isObject } from '../base/json.ts';
 import { refuse } from '../base/registry-error.ts';
 import { versionProperty } from '../state/extras.ts';
-import type { Metadata, Rule, RuleSet, SchemaContent, VersionReference } from '../state/model.ts';
-import { ruleKinds } from '../state/model.ts';
+import {
+  type Metadata,
+  type Rule,
+  type RuleSet,
+  ruleKinds,
+  type SchemaContent,
+  type VersionReference,
+} from '../state/model.ts';
 import { Body, readText } from './body.ts';
 
 const types: readonly SchemaType[] = ['AVRO', 'JSON', 'PROTOBUF'];
@@ -86,7 +92,7 @@ export function readRuleSet(body: Body | undefined): RuleSet | undefined {
 }
 
 function readRule(value: unknown): Rule {
-  if (!isObject(value)) refuse('BAD_REQUEST', 'a rule must be a JSON object');
+  if (!isJsonObject(value)) refuse('BAD_REQUEST', 'a rule must be a JSON object');
   const rule = Object.fromEntries(Object.entries(value).filter(([, item]) => item !== null));
   const { name } = rule;
   return typeof name === 'string' && name !== ''

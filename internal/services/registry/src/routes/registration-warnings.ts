@@ -1,4 +1,4 @@
-import { isObject } from '../base/json.ts';
+import { isJsonObject } from '@streambus/runtime';
 import { shorten } from '../base/shorten.ts';
 import type { Body } from '../http/body.ts';
 import { withRuleDefaults } from '../state/extras.ts';
@@ -42,13 +42,13 @@ export function findUnknownFields(body: Body, known: readonly string[]): string[
         warnings.push(shorten(`the field "${path}${name}" is unknown, and has no effect`));
   };
   const checkPart = (path: string, part: unknown, fields: readonly string[]): void => {
-    if (isObject(part)) check(`${path}.`, Object.keys(part), (name) => part[name], fields);
+    if (isJsonObject(part)) check(`${path}.`, Object.keys(part), (name) => part[name], fields);
   };
   check('', body.names, (name) => body.value(name), known);
   for (const name of known) {
     const part = body.value(name);
     if (/metadata$/i.test(name)) checkPart(name, part, metadataFields);
-    if (!/ruleSet$/i.test(name) || !isObject(part)) continue;
+    if (!/ruleSet$/i.test(name) || !isJsonObject(part)) continue;
     checkPart(name, part, ruleSetFields);
     for (const kind of ruleKinds)
       for (const [at, rule] of [part[kind]].flat().entries()) checkPart(`${name}.${kind}[${at}]`, rule, ruleFields);

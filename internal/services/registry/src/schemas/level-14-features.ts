@@ -1,5 +1,5 @@
+import { isJsonObject } from '@streambus/runtime';
 import type { Schema, SchemaReference } from '@streambus/schemas';
-import { isObject } from '../base/json.ts';
 import { shorten } from '../base/shorten.ts';
 
 /** The files that all releases have built in. */
@@ -43,12 +43,12 @@ function findInAvro(root: unknown): string | undefined {
   for (const part of open) {
     if (typeof part !== 'object' || part === null) continue;
     for (const inner of Object.values(part)) open.push(inner);
-    if (!isObject(part)) continue;
+    if (!isJsonObject(part)) continue;
     const aliases = 'name' in part && 'type' in part && Array.isArray(part['aliases']) ? part['aliases'] : [];
     const alias = aliases.find((one) => typeof one === 'string' && !olderAlias.test(one));
     if (alias !== undefined) return `the alias ${shorten(JSON.stringify(alias))}`;
     if (typeof part['default'] !== 'string' || !/^(?:NaN|-?Infinity)$/.test(part['default'])) continue;
-    const kinds = [part['type']].flat().map((type) => (isObject(type) ? type['type'] : type));
+    const kinds = [part['type']].flat().map((type) => (isJsonObject(type) ? type['type'] : type));
     if (!kinds.includes('string') && (kinds.includes('float') || kinds.includes('double')))
       return `the default "${part['default']}"`;
   }
@@ -59,14 +59,14 @@ function findInAvro(root: unknown): string | undefined {
 function findInJsonSchema(root: unknown): string | undefined {
   const open = [root];
   for (const schema of open) {
-    if (!isObject(schema)) continue;
+    if (!isJsonObject(schema)) continue;
     const { pattern, patternProperties } = schema;
-    const patterns = [pattern, ...(isObject(patternProperties) ? Object.keys(patternProperties) : [])];
+    const patterns = [pattern, ...(isJsonObject(patternProperties) ? Object.keys(patternProperties) : [])];
     const foreign = patterns.find((source) => typeof source === 'string' && !isUnicodePattern(source));
     if (foreign !== undefined) return `the pattern ${shorten(JSON.stringify(foreign))}`;
     for (const [keyword, value] of Object.entries(schema)) {
       if (dataKeywords.has(keyword)) continue;
-      for (const inner of mapKeywords.has(keyword) && isObject(value) ? Object.values(value) : [value].flat())
+      for (const inner of mapKeywords.has(keyword) && isJsonObject(value) ? Object.values(value) : [value].flat())
         open.push(inner);
     }
   }

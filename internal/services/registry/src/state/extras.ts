@@ -1,4 +1,5 @@
-import { isObject, stableText } from '../base/json.ts';
+import { isJsonObject } from '@streambus/runtime';
+import { stableText } from '../base/json.ts';
 import { type Metadata, type Rule, type RuleSet, ruleKinds } from './model.ts';
 
 /*
@@ -86,7 +87,7 @@ function canonicalRule(rule: Rule): object {
 
 function isEmpty(value: unknown): boolean {
   if (Array.isArray(value)) return value.length === 0;
-  return isObject(value) ? Object.keys(value).length === 0 : value === false || value === '';
+  return isJsonObject(value) ? Object.keys(value).length === 0 : value === false || value === '';
 }
 
 function sortSet(values: unknown): unknown {

@@ -1,5 +1,5 @@
 import { skippedSchemaIdsSubject } from '@streambus/kafka';
-import { isObject } from '../base/json.ts';
+import { isJsonObject } from '@streambus/runtime';
 import type { SchemaRecord } from '../ports/schema-log.ts';
 import { formatGuid } from './confluent-guid.ts';
 import type { Config, Mode, SchemaContent, Version } from './model.ts';
@@ -125,7 +125,7 @@ function parseSkippedIds({ skip = 0, above = 0 }: Readonly<Record<string, unknow
 
 function parse(bytes: Uint8Array, parsed?: unknown): Readonly<Record<string, unknown>> {
   const value: unknown = parsed ?? JSON.parse(decoder.decode(bytes));
-  if (!isObject(value)) throw new Error('the record is not a JSON object');
+  if (!isJsonObject(value)) throw new Error('the record is not a JSON object');
   return value;
 }
 
@@ -151,8 +151,8 @@ function parseVersion(
       type: (schemaType ?? 'AVRO') as SchemaContent['type'],
       text: schema,
       references: Array.isArray(references) ? references : noReferences,
-      ...(isObject(metadata) ? { metadata } : {}),
-      ...(isObject(ruleSet) ? { ruleSet } : {}),
+      ...(isJsonObject(metadata) ? { metadata } : {}),
+      ...(isJsonObject(ruleSet) ? { ruleSet } : {}),
     },
   };
 }

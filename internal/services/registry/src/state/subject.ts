@@ -1,3 +1,4 @@
+import { lowerBound } from '@streambus/runtime';
 import type { Version } from './model.ts';
 
 /** The versions of a subject, in the order of their numbers. */
@@ -43,14 +44,8 @@ export class Subject {
   }
 
   #place(version: number): number {
-    let [from, to] = [0, this.versions.length];
     // New versions come last, so look there first.
-    if ((this.versions.at(-1)?.version ?? 0) < version) return to;
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((this.versions[middle] as Version).version < version) from = middle + 1;
-      else to = middle;
-    }
-    return from;
+    if ((this.versions.at(-1)?.version ?? 0) < version) return this.versions.length;
+    return lowerBound(this.versions, (one) => one.version < version);
   }
 }

@@ -1,7 +1,6 @@
-import { apis, errorCodes } from '@streambus/kafka';
+import { apis, errorCodes, errorNameOf } from '@streambus/kafka';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
-import { errorNameOf } from './error-name.ts';
 import type { ClusterBrokers, OpenProducer } from './open-producers.ts';
 import type { OpenTransaction } from './transactions.ts';
 

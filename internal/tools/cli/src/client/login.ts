@@ -1,9 +1,8 @@
-import { apis, errorCodes, type ProtocolClient } from '@streambus/kafka';
+import { apis, errorCodes, errorNameOf, type ProtocolClient } from '@streambus/kafka';
 import { randomUuid } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { exchangeClientMessages, type SaslCredentials, type SaslMechanism } from '@streambus/security';
 import { AccessError } from './access-error.ts';
-import { errorNameOf } from './error-name.ts';
 
 /** The broker refused the authentication, but another mechanism may work. */
 export class MechanismError extends AccessError {

@@ -1,9 +1,8 @@
 import { findCoordinator, kafkaErrorOf, readMetadata } from '@streambus/client/admin';
-import { apis, errorCodes, transactionsTopicName } from '@streambus/kafka';
+import { apis, errorCodes, errorNameOf, transactionsTopicName } from '@streambus/kafka';
 import { toError } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
-import { errorNameOf } from './error-name.ts';
 import {
   type ClusterBrokers,
   findOpenProducers,

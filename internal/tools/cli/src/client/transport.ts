@@ -1,6 +1,6 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
 import { type AdminTransport, findCoordinator, readMetadata, type Target } from '@streambus/client/admin';
-import { type Api, apis, errorCodes, type MetadataResponse } from '@streambus/kafka';
+import { type Api, apis, errorCodes, errorNameOf, type MetadataResponse } from '@streambus/kafka';
 import { delay, type Network, rethrowProgrammingError } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock } from '@streambus/runtime/node';
 import { formatSocketAddress } from '@streambus/settings';
@@ -8,7 +8,6 @@ import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
 import { Endpoint } from './endpoint.ts';
-import { errorNameOf } from './error-name.ts';
 import { exchange } from './exchange.ts';
 import { describeMissingRight, type NeededRight, userOf } from './missing-right.ts';
 

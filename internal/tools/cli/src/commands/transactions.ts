@@ -1,5 +1,5 @@
 import { listOffsets, logEnd, partitionName, readMetadata } from '@streambus/client/admin';
-import { countedPartitions } from '@streambus/runtime';
+import { countedPartitions, nameSome } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -87,9 +87,8 @@ function formatTransactions(transactions: readonly AgedTransaction[]): string {
 const namedPartitions = 3;
 
 function formatPartitions(partitions: OpenTransaction['partitions']): string {
-  const names = partitions.slice(0, namedPartitions).map(({ topic, partition }) => `${topic}-${partition}`);
-  const others = partitions.length - names.length;
-  return others > 0 ? `${names.join(', ')} and ${others} more` : names.join(', ');
+  const names = partitions.map(({ topic, partition }) => `${topic}-${partition}`);
+  return nameSome(names, namedPartitions);
 }
 
 function addTarget(command: Command): void {

@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline/promises';
+import { nameSome } from '@streambus/runtime';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { toCell } from './table.ts';
@@ -41,9 +42,7 @@ export async function confirmOnTerminal(
   question: (what: string) => string,
 ): Promise<void> {
   if (yes === true || names.length === 0 || context.stdin.isTTY !== true) return;
-  const shown = names.slice(0, shownNames).map(toCell).join(', ');
-  const others = names.length - shownNames;
-  await confirm(context, question(others > 0 ? `${shown} and ${others} more` : shown), 'this deletes data');
+  await confirm(context, question(nameSome(names.map(toCell), shownNames)), 'this deletes data');
 }
 
 const shownNames = 20;

@@ -1,4 +1,4 @@
-import { toError } from '@streambus/runtime';
+import { isJsonObject, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
 import type { ConsumedRecord, RecordContent, RecordHeader } from './record.ts';
 
@@ -92,7 +92,7 @@ function parseObject(line: Buffer): Readonly<Record<string, unknown>> {
   } catch (thrown) {
     throw new Error(`is not valid JSON (${toError(thrown).message}); allowed: ${example}`);
   }
-  if (isObject(value)) return value;
+  if (isJsonObject(value)) return value;
   throw new Error(`is not a JSON object; allowed: ${example}`);
 }
 
@@ -103,14 +103,10 @@ function show(value: unknown): string {
   return text.length > maxShown ? `${text.slice(0, maxShown)}…` : text;
 }
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 function toBytes(name: string, value: unknown): Buffer | null {
   if (value === null) return null;
   if (typeof value === 'string' && value.isWellFormed()) return Buffer.from(value);
-  const base64 = isObject(value) && Object.keys(value).length === 1 ? value['base64'] : undefined;
+  const base64 = isJsonObject(value) && Object.keys(value).length === 1 ? value['base64'] : undefined;
   if (typeof base64 === 'string' && isBase64(base64)) return Buffer.from(base64, 'base64');
   throw new Error(`has ${show(value)} as its ${name}; allowed: a string, {"base64":"…"}, or null`);
 }
@@ -124,11 +120,11 @@ function isBase64(text: string): boolean {
 function toHeaders(value: unknown): readonly RecordHeader[] {
   const refuse = (): Error =>
     new Error(`has ${show(value)} as its headers; allowed: [{"key":"h","value":"1"}], or {"h":"1"}`);
-  if (isObject(value)) return Object.entries(value).map(([name, of]) => [Buffer.from(name), toBytes(name, of)]);
+  if (isJsonObject(value)) return Object.entries(value).map(([name, of]) => [Buffer.from(name), toBytes(name, of)]);
   if (!Array.isArray(value)) throw refuse();
   return value.map((header: unknown) => {
-    const name = isObject(header) ? toBytes('header key', header['key'] ?? null) : null;
-    if (!isObject(header) || name === null) throw refuse();
+    const name = isJsonObject(header) ? toBytes('header key', header['key'] ?? null) : null;
+    if (!isJsonObject(header) || name === null) throw refuse();
     // A misspelled `value` would be sent as null.
     if (header['value'] === undefined && Object.keys(header).length > 1) throw refuse();
     return [name, toBytes('header value', header['value'] ?? null)];

@@ -2,10 +2,9 @@ import type { Compression } from '@streambus/kafka';
 import {
   type Clock,
   type Disk,
-  DiskError,
   type Logger,
   type Random,
-  readWholeFile,
+  readFileIfPresent,
   type SocketAddress,
 } from '@streambus/runtime';
 import {
@@ -68,17 +67,8 @@ export async function openConsole(dependencies: OpenConsoleDependencies): Promis
       isSecure: config.adminTls,
       forwarded: config.brokerMachine === undefined ? () => undefined : readForwarded,
     },
-    readPageFile: (name) => readIfPresent(dependencies.files, `${dependencies.pageDirectory}${name}`),
+    readPageFile: (name) => readFileIfPresent(dependencies.files, `${dependencies.pageDirectory}${name}`),
   });
-}
-
-async function readIfPresent(disk: Disk, path: string): Promise<Uint8Array | undefined> {
-  try {
-    return await readWholeFile(disk, path);
-  } catch (thrown) {
-    if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return undefined;
-    throw thrown;
-  }
 }
 
 /**

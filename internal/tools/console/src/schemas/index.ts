@@ -4,15 +4,7 @@
  * @packageDocumentation
  */
 
-export type {
-  AccessRule,
-  AccessRuleList,
-  NewPassword,
-  Quota,
-  QuotaChange,
-  QuotaList,
-  UserList,
-} from './access.ts';
+export type { AccessRule, AccessRuleList, Quota, QuotaChange, QuotaList, UserList } from './access.ts';
 export type {
   Balance,
   BrokerDescription,
@@ -24,7 +16,7 @@ export type {
   ProblemPage,
   SnippetList,
 } from './cluster.ts';
-export { type Failure, failure, type Login, login, type Session, session } from './common.ts';
+export type { Failure, Session } from './common.ts';
 export type { DelayedList, DelayedRecord } from './delayed.ts';
 export type {
   GroupDescription,
@@ -35,7 +27,7 @@ export type {
   ResetRequest,
   ResetResult,
 } from './groups.ts';
-export type { BrokerHealth, History, HistoryChart, MirrorHealth, Overview, Problem } from './overview.ts';
+export type { BrokerHealth, History, HistoryChart, Overview, Problem } from './overview.ts';
 export type {
   ChangedJobs,
   JobDescription,

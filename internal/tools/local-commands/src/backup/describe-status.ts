@@ -11,6 +11,7 @@ import {
   runningBrokers,
 } from '@streambus/cli';
 import { partitionName, readMetadata } from '@streambus/client/admin';
+import { nameSome } from '@streambus/runtime';
 
 /** The backup status of the partitions that one broker leads. */
 export interface BrokerBackupStatus {
@@ -71,14 +72,13 @@ export function whyNotSaved({ brokers, leaderless, hidden }: ClusterBackupStatus
   if (brokers.length === 0) return 'the cluster is not backed up: no broker is active';
   if (without.length === brokers.length) return 'the cluster is not backed up: its brokers have no backup.location';
   const named = (ids: readonly number[]): string => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
-  const rest = leaderless.length > maxNamed ? ` and ${leaderless.length - maxNamed} more` : '';
   // A copy of the location has its identity too, so each broker's own check passes.
   const locations = new Set(brokers.flatMap(({ location }) => location ?? []));
   const reasons = [
     failing.length > 0 && `the backup fails on ${named(failing)}`,
     without.length > 0 && `backup.location is not set on ${named(without)}`,
     locations.size > 1 && `brokers upload to different locations: ${[...locations].join(', ')}`,
-    leaderless.length > 0 && `there is no leader to back up ${leaderless.slice(0, maxNamed).join(', ')}${rest}`,
+    leaderless.length > 0 && `there is no leader to back up ${nameSome(leaderless, maxNamed)}`,
   ].filter((reason) => reason !== false);
   if (reasons.length > 0) return `the cluster is not backed up completely: ${reasons.join('; ')}`;
   return hidden && `a broker is down, so some partitions may have no leader to back them up: ${hidden}`;

@@ -1,5 +1,6 @@
 import type { BackupSelection, RestoreReport } from '@streambus/backup';
 import { CliError, type ClientConnection } from '@streambus/cli';
+import { requestProducerId } from '@streambus/client/tools';
 import { createCompression, isInternalTopic } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
 import { type Clock, createLimiter, rethrowProgrammingError, toError } from '@streambus/runtime';
@@ -8,7 +9,7 @@ import { createTemporaryDirectory } from '@streambus/supervisor';
 import type { BrokerLauncher } from '../base/context.ts';
 import { type ClusterAccess, openSaved, openTarget } from './cluster-access.ts';
 import { type GroupPositions, readGroups, writeGroup } from './copy-groups.ts';
-import { type CopiedPartition, copyPartition, requestProducer } from './copy-records.ts';
+import { type CopiedPartition, copyPartition } from './copy-records.ts';
 import { NewTopic } from './new-topic.ts';
 import { planTopic, type TopicPlan } from './plan-topic.ts';
 import { type RestoreContext, restoreDirectory } from './restore-directory.ts';
@@ -198,7 +199,7 @@ async function copyPartitions(
 ): Promise<ReadonlyMap<number, CopiedPartition>> {
   const failed = new AbortController();
   const signal = AbortSignal.any([interrupted, failed.signal]);
-  const producer = await requestProducer(target.link);
+  const producer = await requestProducerId(target.link);
   const expiredBeforeMs = clock.wallTimeMs() - plan.retention.ms;
   const copy = {
     plan,

@@ -56,16 +56,6 @@ const byName = { maxVersion: 12 };
 /** An upper bound for the lengths and deltas of a record or a header. */
 const overheadBytes = 32;
 
-/** @throws ClientError */
-export function requestProducer(target: ClusterLink): Promise<Producer> {
-  return target.retry('get a producer id', async () => {
-    const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
-    const { errorCode, producerId, producerEpoch } = await target.call('any', apis.initProducerId, request);
-    if (errorCode !== 0) throw protocolError('cannot get a producer id', errorCode);
-    return { producerId, producerEpoch };
-  });
-}
-
 /**
  * Copies the committed records of a partition with their timestamps and headers. It works below the producer API, which cannot express every header. One
  * batch is in flight at a time, so a failure leaves no hole.

@@ -1,4 +1,5 @@
 import type { CliContext } from '@streambus/cli';
+import { nameSome } from '@streambus/runtime';
 import { type BrokerConfig, parseSocketAddress, registryUrlOf } from '@streambus/settings';
 import type { StoredData } from './stored-data.ts';
 
@@ -12,7 +13,6 @@ export interface DevMessages {
 }
 
 const defaultPort = 9092;
-const namedTopics = 5;
 
 /** @param brokers - how many this start has */
 export function createDevMessages(
@@ -73,8 +73,5 @@ function describeUnused(
 }
 
 function describeTopics(topics: readonly string[]): string {
-  const others = topics.length - namedTopics;
-  const named = topics.slice(0, namedTopics).join(', ');
-  if (topics.length === 1) return `topic ${named} is`;
-  return `topics ${named}${others > 0 ? ` and ${others} more` : ''} are`;
+  return topics.length === 1 ? `topic ${topics[0]} is` : `topics ${nameSome(topics)} are`;
 }

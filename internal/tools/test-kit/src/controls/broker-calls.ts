@@ -5,7 +5,6 @@ import {
   apis,
   decodeResponse,
   decodeResponseHeader,
-  type ErrorName,
   encodeRequest,
   errorByCode,
   errorCodes,
@@ -139,11 +138,6 @@ async function callAgent<A extends Api>(
   const frame = await agent.exchange(Buffer.concat(chunks).subarray(4)).catch(() => undefined);
   if (frame === undefined) return undefined;
   return decodeResponse(api, version, frame, decodeResponseHeader(api, version, frame).bodyStart);
-}
-
-/** Returns the name of an error in a response. */
-export function errorNameOf(code: number): ErrorName | `error ${number}` {
-  return errorByCode(code)?.name ?? `error ${code}`;
 }
 
 /** Whether the same request can succeed when a leader or coordinator has been elected. */

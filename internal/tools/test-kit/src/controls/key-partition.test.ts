@@ -1,6 +1,6 @@
 import { murmur2 } from '@platformatic/kafka';
+import { partitionOfKey } from '@streambus/kafka';
 import { expect, it } from 'vitest';
-import { partitionOfKey } from './key-partition.ts';
 
 it('sends a key to the partition that clients choose', () => {
   // Lengths with every rest of the division by 4, and letters of several bytes.

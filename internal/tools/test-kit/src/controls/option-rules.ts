@@ -1,3 +1,4 @@
+import { isJsonObject } from '@streambus/runtime';
 import { ConfigError } from '@streambus/settings';
 import { checkValues, type OptionRule, refuseProblems } from '../options/start-options.ts';
 
@@ -28,7 +29,7 @@ const recordRules = {
   value: contentRule,
   headers: {
     allowed: "an object of strings, such as { source: 'web' }",
-    isAllowed: (value: unknown) => isObject(value) && Object.values(value).every(isContent),
+    isAllowed: (value: unknown) => isOptions(value) && Object.values(value).every(isContent),
   },
   partition: countRule,
   timestamp: { allowed: 'an integer, Unix time in milliseconds', isAllowed: Number.isInteger },
@@ -37,7 +38,7 @@ const recordRules = {
 /** Refuses a value that is not a record: it would be written as one without a value. @throws ConfigError */
 export function checkRecord(record: unknown): void {
   if (typeof record === 'string') return;
-  if (!isObject(record)) {
+  if (!isOptions(record)) {
     const message = `send was given ${JSON.stringify(record)}; allowed: a string, or { key, value, headers }`;
     throw new ConfigError({ code: 'CONFIG_BAD_VALUE', message });
   }
@@ -60,6 +61,6 @@ function isContent(value: unknown): boolean {
   return value === null || typeof value === 'string' || value instanceof Uint8Array;
 }
 
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
+function isOptions(value: unknown): value is object {
+  return isJsonObject(value) && !ArrayBuffer.isView(value);
 }

@@ -14,11 +14,12 @@ import {
   type Compression,
   decodeRecords,
   errorCodes,
+  errorNameOf,
   type FetchResponse,
   type KafkaRecord,
   nextBatch,
 } from '@streambus/kafka';
-import { type BrokerCalls, errorNameOf, isPassing } from './broker-calls.ts';
+import { type BrokerCalls, isPassing } from './broker-calls.ts';
 
 const maxFetchBytes = 16 * 1024 * 1024;
 const readCommitted = 1;

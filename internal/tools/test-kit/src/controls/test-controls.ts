@@ -1,6 +1,6 @@
 import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apiList, type ErrorName, errorTable } from '@streambus/kafka';
-import type { Clock, Random } from '@streambus/runtime';
+import { type Clock, isJsonObject, type Random } from '@streambus/runtime';
 import { ConfigError, didYouMean } from '@streambus/settings';
 import type { Fault, FaultLedger } from '../faults/fault-ledger.ts';
 import type { FaultEffect } from '../faults/fault-rule.ts';
@@ -105,7 +105,7 @@ const topicRules = {
   },
   settings: {
     allowed: "an object of topic settings, such as { 'retention.ms': 1000 }",
-    isAllowed: (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value),
+    isAllowed: isJsonObject,
   },
 };
 

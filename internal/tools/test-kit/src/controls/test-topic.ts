@@ -13,12 +13,13 @@ import {
   createCompression,
   encodeRecordBatch,
   errorCodes,
+  errorNameOf,
   type KafkaRecord,
+  partitionOfKey,
   type RecordInput,
 } from '@streambus/kafka';
 import { type Random, randomUuid } from '@streambus/runtime';
-import { type BrokerCalls, errorNameOf, isPassing, type TopicMetadata } from './broker-calls.ts';
-import { partitionOfKey } from './key-partition.ts';
+import { type BrokerCalls, isPassing, type TopicMetadata } from './broker-calls.ts';
 import { checkGroup, checkReadOptions, checkRecord } from './option-rules.ts';
 import { readPartition } from './read-partition.ts';
 

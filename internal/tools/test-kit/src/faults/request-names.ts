@@ -1,4 +1,5 @@
 import type { Api, Fields } from '@streambus/kafka';
+import { isObject } from '@streambus/runtime';
 
 /** The kinds of resource that a request can name. */
 export type NamedThing = 'topic' | 'group';
@@ -53,10 +54,6 @@ function collect(fields: Fields, values: object, list: string, names: Record<Nam
       }
     }
   }
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }
 
 function asList(value: unknown): readonly unknown[] {

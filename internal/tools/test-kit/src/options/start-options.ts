@@ -1,3 +1,4 @@
+import { isJsonObject } from '@streambus/runtime';
 import {
   type BrokerConfig,
   ConfigError,
@@ -32,7 +33,7 @@ export function isDirectoryChoice(value: unknown): boolean {
 /** An object of settings, whose values are checked like those of the command line. */
 export const configRule: OptionRule = {
   allowed: 'an object of settings, such as { numPartitions: 6 }',
-  isAllowed: (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
+  isAllowed: isJsonObject,
 };
 
 /**

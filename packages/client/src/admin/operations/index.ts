@@ -8,8 +8,8 @@ export type { Target } from '../../cluster/cluster-link.ts';
 export type { CallLimits, RequestFor } from '../../connection/broker-connection.ts';
 export { type OfferedVersions, offeredVersions } from '../../connection/versions.ts';
 export { ClientError } from '../../errors/client-error.ts';
+export { byTopic } from '../../records/by-topic.ts';
 export type { TopicPartition } from '../../records/topic-partition.ts';
-export { byTopic } from '../../transactions/by-topic.ts';
 export { deleteGroupWithRetries } from '../repeated-changes.ts';
 export { creationAttempt, deletionAttempt, growthAttempt, type TopicAttempt } from '../topic-attempts.ts';
 export { withRetries } from '../with-retries.ts';
@@ -25,10 +25,7 @@ export * from './partitions.ts';
 export * from './progress.ts';
 export {
   describeQueue,
-  ensureQueue,
-  type JobCounts,
   listQueues,
-  type NewQueue,
   type QueueDescription,
   type RateLimit,
   setQueuePaused,
@@ -37,16 +34,7 @@ export {
 export * from './quotas.ts';
 export * from './reassignments.ts';
 export * from './reset.ts';
-export {
-  type Errors,
-  inBatches,
-  kafkaErrorOf,
-  type Results,
-  requireSuccess,
-  throwIfAny,
-  valueAt,
-  valuesOf,
-} from './results.ts';
+export { type Errors, inBatches, kafkaErrorOf, requireSuccess, throwIfAny, valueAt, valuesOf } from './results.ts';
 export * from './schedules.ts';
 export * from './topics.ts';
 export { type AdminTransport, requestAt } from './transport.ts';

@@ -1,5 +1,5 @@
 import { apis } from '@streambus/kafka';
-import { byTopic } from '../../transactions/by-topic.ts';
+import { byTopic } from '../../records/by-topic.ts';
 import { callLeaders, indexPartitions, type LedPartition, partitionName } from './partitions.ts';
 import { type Errors, indexBy, type Results, valueAt } from './results.ts';
 import { type AdminTransport, type ChangeOptions, defaultTimeoutMs } from './transport.ts';

@@ -1,5 +1,6 @@
+import { compareStrings } from '../../state/group.ts';
 import type { AssignmentMember, Assignor } from './assignor.ts';
-import { AssignmentBuilder, compareStrings, subscriptionsOf } from './subscriptions.ts';
+import { AssignmentBuilder, subscriptionsOf } from './subscriptions.ts';
 
 /**
  * Gives each subscriber of a topic a contiguous range of its partitions, in the order of the members; the first members

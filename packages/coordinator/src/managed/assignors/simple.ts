@@ -52,12 +52,7 @@ class Seats {
     const seats = this.#seatsPerPartition * this.#partitions.length;
     const share = Math.floor(seats / this.#subscribers.length);
     let remainder = seats % this.#subscribers.length;
-    const byTopic = new Map<string, Shared[]>();
-    for (const shared of this.#partitions) {
-      const others = byTopic.get(shared.topicId);
-      if (others === undefined) byTopic.set(shared.topicId, [shared]);
-      else others.push(shared);
-    }
+    const byTopic = Map.groupBy(this.#partitions, ({ topicId }) => topicId);
     for (const member of this.#subscribers) {
       const assigned = this.#members[member]?.assigned ?? new Map<string, readonly number[]>();
       let kept = 0;

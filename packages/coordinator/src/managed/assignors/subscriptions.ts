@@ -1,3 +1,4 @@
+import { compareStrings } from '../../state/group.ts';
 import type { AssignmentMember, PartitionsByTopic } from './assignor.ts';
 
 /** A topic with at least one partition and at least one subscriber. */
@@ -100,10 +101,4 @@ export class AssignmentBuilder {
   finish(): ReadonlyMap<string, PartitionsByTopic> {
     return new Map(this.#members.map(({ memberId }, index) => [memberId, this.#assignments[index] ?? new Map()]));
   }
-}
-
-/** Compares by UTF-16 code units, which is the same on every machine. */
-export function compareStrings(one: string, other: string): number {
-  if (one === other) return 0;
-  return one < other ? -1 : 1;
 }

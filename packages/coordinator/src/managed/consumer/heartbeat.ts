@@ -4,7 +4,7 @@ import type { CallToken } from '../../state/effects.ts';
 import { isStorable } from '../../state/member-checks.ts';
 import { mayWait, type Turn } from '../../state/partition-state.ts';
 import { invalidRequest, Refusal } from '../refusal.ts';
-import { findManaged } from '../take-over.ts';
+import { findManaged, knownMember } from '../take-over.ts';
 import { waitForAssignment } from '../target-assignment.ts';
 import { type Change, type ChangeWithResponse, nextEpoch, storeChange } from './change.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
@@ -86,21 +86,6 @@ function heartbeat(turn: Turn, request: ConsumerGroupHeartbeatRequest): ChangeWi
     checkSubscription(turn.state, found.group, request, member.subscription) ??
     continueMember(change, member, request)
   );
-}
-
-/** Finds the existing member that sent the request. */
-function knownMember(
-  { groupId, members, staticMembers }: ConsumerGroup,
-  { memberId, instanceId }: ConsumerGroupHeartbeatRequest,
-): ConsumerMember | Refusal {
-  if (instanceId !== null) {
-    const holder = staticMembers.get(instanceId);
-    if (holder === undefined)
-      return new Refusal('UNKNOWN_MEMBER_ID', `group ${groupId} has no member with instance id ${instanceId}`);
-    if (holder !== memberId)
-      return new Refusal('FENCED_INSTANCE_ID', `another member of group ${groupId} has instance id ${instanceId}`);
-  }
-  return members.get(memberId) ?? new Refusal('UNKNOWN_MEMBER_ID', `group ${groupId} has no member ${memberId}`);
 }
 
 /**

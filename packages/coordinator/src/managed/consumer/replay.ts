@@ -1,6 +1,6 @@
 import type { MessageOf } from '@streambus/kafka';
-import { createGroup, type PartitionState } from '../../state/partition-state.ts';
-import { type ReplayRecord, replayOf } from '../replay-record.ts';
+import type { PartitionState } from '../../state/partition-state.ts';
+import { type InGroup, type OfMember, type ReplayRecord, replayOf, replaySteps } from '../replay-record.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import { createMember, unassigned } from './create-member.ts';
 import type { ConsumerMember, CurrentAssignment } from './member.ts';
@@ -22,6 +22,12 @@ import {
   consumerGroupTargetAssignmentMetadataValue,
 } from './schemas.ts';
 
+const { find, findOrCreate, findOrAddMember, replayTargetEpoch } = replaySteps(
+  'consumer',
+  (state, { groupId }) => new ConsumerGroup(groupId, state.surroundings.topics),
+  createMember,
+);
+
 /** Replays one record, by the type of its key. */
 export const replayByType: ReadonlyMap<number, ReplayRecord> = new Map([
   replayOf(consumerGroupMetadataKey, consumerGroupMetadataValue, replayEpoch),
@@ -35,38 +41,6 @@ export const replayByType: ReadonlyMap<number, ReplayRecord> = new Map([
 ]);
 
 type StoredPartitions = MessageOf<typeof consumerGroupCurrentMemberAssignmentValue>['assignedPartitions'];
-
-interface InGroup {
-  readonly groupId: string;
-}
-
-interface OfMember extends InGroup {
-  readonly memberId: string;
-}
-
-function find(state: PartitionState, groupId: string): ConsumerGroup | undefined {
-  const managed = state.groups.get(groupId)?.managed;
-  return managed instanceof ConsumerGroup ? managed : undefined;
-}
-
-/** The records of a group can be in any order after a compaction. */
-function findOrCreate(state: PartitionState, groupId: string): ConsumerGroup {
-  const group = state.groups.get(groupId) ?? createGroup(state, groupId);
-  if (group.managed instanceof ConsumerGroup) return group.managed;
-  const created = new ConsumerGroup(groupId, state.surroundings.topics);
-  group.managed = created;
-  return created;
-}
-
-function findOrAddMember(state: PartitionState, { groupId, memberId }: OfMember): [ConsumerGroup, ConsumerMember] {
-  const consumers = findOrCreate(state, groupId);
-  const present = consumers.members.get(memberId);
-  if (present !== undefined) return [consumers, present];
-  const group = state.groups.get(groupId) ?? createGroup(state, groupId);
-  const member = createMember(group, consumers, memberId);
-  consumers.insert(member);
-  return [consumers, member];
-}
 
 function replayEpoch(
   state: PartitionState,
@@ -99,17 +73,6 @@ function replayMember(
   const { subscribedTopicNames, subscribedTopicRegex, classicMemberMetadata: classic, ...details } = value;
   consumers.subscribe(member, subscribedTopicNames, subscribedTopicRegex ?? '');
   consumers.setDetails(member, { ...details, classic });
-}
-
-function replayTargetEpoch(
-  state: PartitionState,
-  { groupId }: InGroup,
-  value: MessageOf<typeof consumerGroupTargetAssignmentMetadataValue> | null,
-): void {
-  if (value === null) return;
-  const consumers = findOrCreate(state, groupId);
-  consumers.assignmentEpoch = value.assignmentEpoch;
-  consumers.assignedAtMs = value.assignmentTimestamp;
 }
 
 function replayTarget(

@@ -4,9 +4,8 @@ import type { PartitionState } from '../../state/partition-state.ts';
 import type { PartitionsByTopic } from '../assignors/assignor.ts';
 import { Refusal } from '../refusal.ts';
 import { findManaged } from '../take-over.ts';
-import { listPartitions } from './records.ts';
+import { listPartitions, listTopics } from './records.ts';
 import type { ShareGroup } from './share-group.ts';
-import type { PartitionsOfTopics } from './started-partitions.ts';
 
 /** The only assignor. */
 const assignorName = 'simple';
@@ -54,15 +53,6 @@ export function topicsOf(
   if (found instanceof Refusal) return none;
   const { started, topics } = found.managed;
   return { ...none, topics: listTopics(started.all()).filter(({ topicId }) => topics.byId(topicId) !== undefined) };
-}
-
-/** Converts topics to the response format. */
-export function listTopics(topics: PartitionsOfTopics): ShareGroupTopic[] {
-  return Array.from(topics, ([topicId, { topicName, partitions }]) => ({
-    topicId,
-    topicName,
-    partitions: [...partitions].sort((left, right) => left - right),
-  }));
 }
 
 /** Adds topic names. Deleted topics are omitted, because their names are unknown. */

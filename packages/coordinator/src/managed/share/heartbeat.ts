@@ -4,6 +4,7 @@ import type { CallToken } from '../../state/effects.ts';
 import { isStorable } from '../../state/member-checks.ts';
 import { mayHold, mayWait, type PartitionState, type Turn } from '../../state/partition-state.ts';
 import { appendChange } from '../changes.ts';
+import { subscriptionBytes } from '../consumer/subscriptions.ts';
 import { invalidRequest, Refusal } from '../refusal.ts';
 import { findManaged } from '../take-over.ts';
 import { waitForAssignment } from '../target-assignment.ts';
@@ -11,7 +12,7 @@ import { type Change, nextEpoch, removeMember } from './change.ts';
 import { joinGroup } from './join.ts';
 import type { ShareMember } from './member.ts';
 import { listPartitions, memberRecord, startedRecord } from './records.ts';
-import { type ShareGroup, subscriptionBytes } from './share-group.ts';
+import type { ShareGroup } from './share-group.ts';
 import type { ToStart } from './started-partitions.ts';
 import { allPartitions, assignMember, updateTarget } from './target-assignment.ts';
 

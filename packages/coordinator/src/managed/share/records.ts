@@ -1,5 +1,6 @@
 import { encodeMessage } from '@streambus/kafka';
 import type { OffsetsRecord } from '../../api/offsets-log.ts';
+import type { ShareGroupTopic } from '../../api/share-groups.ts';
 import type { PartitionsByTopic } from '../assignors/assignor.ts';
 import { lateRecord } from '../late-record.ts';
 import type { ShareMember } from './member.ts';
@@ -81,8 +82,8 @@ export function memberTombstones({ groupId }: ShareGroupState, memberId: string)
 export function startedRecord({ groupId, started }: ShareGroupState): OffsetsRecord {
   const { pending, started: present } = started;
   return lateRecord(encodeMessage(shareGroupStatePartitionMetadataKey, 0, { groupId }), () => {
-    const initializingTopics = storedTopics(pending);
-    const value = { initializingTopics, initializedTopics: storedTopics(present), deletingTopics: [] };
+    const initializingTopics = listTopics(pending);
+    const value = { initializingTopics, initializedTopics: listTopics(present), deletingTopics: [] };
     return encodeMessage(shareGroupStatePartitionMetadataValue, 0, value, true);
   });
 }
@@ -104,7 +105,7 @@ export function listPartitions(
   return Array.from(assignment, ([topicId, partitions]) => ({ topicId, partitions }));
 }
 
-function storedTopics(topics: PartitionsOfTopics) {
+export function listTopics(topics: PartitionsOfTopics): ShareGroupTopic[] {
   return Array.from(topics, ([topicId, { topicName, partitions }]) => ({
     topicId,
     topicName,

@@ -1,9 +1,8 @@
 import type { MessageOf } from '@streambus/kafka';
-import { createGroup, type PartitionState } from '../../state/partition-state.ts';
+import type { PartitionState } from '../../state/partition-state.ts';
 import type { PartitionsByTopic } from '../assignors/assignor.ts';
-import { type ReplayRecord, replayOf } from '../replay-record.ts';
+import { type InGroup, type OfMember, type ReplayRecord, replayOf, replaySteps } from '../replay-record.ts';
 import { createMember } from './create-member.ts';
-import type { ShareMember } from './member.ts';
 import {
   shareGroupCurrentMemberAssignmentKey,
   shareGroupCurrentMemberAssignmentValue,
@@ -21,6 +20,12 @@ import {
 import { ShareGroup } from './share-group.ts';
 import type { PartitionsOfTopics } from './started-partitions.ts';
 
+const { find, findOrCreate, findOrAddMember, replayTargetEpoch } = replaySteps(
+  'share',
+  (state, { groupId }) => new ShareGroup(groupId, state.surroundings.topics),
+  createMember,
+);
+
 /** Replays one record, by the type of its key. */
 export const replayByType: ReadonlyMap<number, ReplayRecord> = new Map([
   replayOf(shareGroupMetadataKey, shareGroupMetadataValue, replayEpoch),
@@ -30,38 +35,6 @@ export const replayByType: ReadonlyMap<number, ReplayRecord> = new Map([
   replayOf(shareGroupCurrentMemberAssignmentKey, shareGroupCurrentMemberAssignmentValue, replayCurrent),
   replayOf(shareGroupStatePartitionMetadataKey, shareGroupStatePartitionMetadataValue, replayStarted),
 ]);
-
-interface InGroup {
-  readonly groupId: string;
-}
-
-interface OfMember extends InGroup {
-  readonly memberId: string;
-}
-
-function find(state: PartitionState, groupId: string): ShareGroup | undefined {
-  const managed = state.groups.get(groupId)?.managed;
-  return managed instanceof ShareGroup ? managed : undefined;
-}
-
-/** The records of a group can be in any order after a compaction. */
-function findOrCreate(state: PartitionState, groupId: string): ShareGroup {
-  const group = state.groups.get(groupId) ?? createGroup(state, groupId);
-  if (group.managed instanceof ShareGroup) return group.managed;
-  const created = new ShareGroup(groupId, state.surroundings.topics);
-  group.managed = created;
-  return created;
-}
-
-function findOrAddMember(state: PartitionState, { groupId, memberId }: OfMember): [ShareGroup, ShareMember] {
-  const shares = findOrCreate(state, groupId);
-  const present = shares.members.get(memberId);
-  if (present !== undefined) return [shares, present];
-  const group = state.groups.get(groupId) ?? createGroup(state, groupId);
-  const member = createMember(group, shares, memberId);
-  shares.insert(member);
-  return [shares, member];
-}
 
 function replayEpoch(
   state: PartitionState,
@@ -94,17 +67,6 @@ function replayMember(
   const { subscribedTopicNames, ...details } = value;
   shares.subscribe(member, subscribedTopicNames);
   shares.update(member, { details });
-}
-
-function replayTargetEpoch(
-  state: PartitionState,
-  { groupId }: InGroup,
-  value: MessageOf<typeof shareGroupTargetAssignmentMetadataValue> | null,
-): void {
-  if (value === null) return;
-  const shares = findOrCreate(state, groupId);
-  shares.assignmentEpoch = value.assignmentEpoch;
-  shares.assignedAtMs = value.assignmentTimestamp;
 }
 
 function replayTarget(

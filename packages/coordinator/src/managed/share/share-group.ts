@@ -3,7 +3,7 @@ import type { GroupErrorName } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
 import type { OffsetsRecord } from '../../api/offsets-log.ts';
 import type { ManagedGroup } from '../../state/managed-group.ts';
-import { Subscriptions } from '../consumer/subscriptions.ts';
+import { Subscriptions, subscriptionBytes } from '../consumer/subscriptions.ts';
 import type { ShareMember } from './member.ts';
 import { groupRecords } from './records.ts';
 import type { ShareGroupState } from './share-group-state.ts';
@@ -107,12 +107,5 @@ function bytesOf({ memberId, details, subscription, assigned, target }: ShareMem
     memberOverheadBytes + memberId.length + details.clientId.length + subscriptionBytes(subscription.topicNames);
   for (const partitions of [...assigned.values(), ...target.values()])
     bytes += partitionBytes * (2 + partitions.length);
-  return bytes;
-}
-
-/** Size of a subscription in memory. */
-export function subscriptionBytes(topicNames: readonly string[]): number {
-  let bytes = 0;
-  for (const name of topicNames) bytes += name.length + 8;
   return bytes;
 }

@@ -24,8 +24,9 @@ import {
   suspendForNewOffsets,
   suspendTopics,
 } from './delivery-states.ts';
-import { describeGroup, listTopics, refusedDescription, topicsOf } from './describe.ts';
+import { describeGroup, refusedDescription, topicsOf } from './describe.ts';
 import { handleHeartbeat, refusedHeartbeat } from './heartbeat.ts';
+import { listTopics } from './records.ts';
 import { ShareGroup } from './share-group.ts';
 import type { PartitionsOfTopics, TopicPartitions, ToStart } from './started-partitions.ts';
 

@@ -4,7 +4,7 @@ import type { CallToken } from '../../state/effects.ts';
 import { mayWait, type Turn } from '../../state/partition-state.ts';
 import { appendChange } from '../changes.ts';
 import { Refusal } from '../refusal.ts';
-import { findManaged } from '../take-over.ts';
+import { findManaged, knownMember } from '../take-over.ts';
 import { waitForAssignment } from '../target-assignment.ts';
 import { type Change, nextEpoch } from './change.ts';
 import { checkHeartbeat } from './check-heartbeat.ts';
@@ -80,21 +80,6 @@ function heartbeat(turn: Turn, request: StreamsGroupHeartbeatRequest): ChangeWit
     checkTasks(found.managed, request) ??
     continueMember(change, member, request)
   );
-}
-
-/** Finds the existing member that sent the request. */
-function knownMember(
-  { groupId, members, staticMembers }: StreamsGroup,
-  { memberId, instanceId }: StreamsGroupHeartbeatRequest,
-): StreamsMember | Refusal {
-  if (instanceId !== null) {
-    const holder = staticMembers.get(instanceId);
-    if (holder === undefined)
-      return new Refusal('UNKNOWN_MEMBER_ID', `group ${groupId} has no member with instance id ${instanceId}`);
-    if (holder !== memberId)
-      return new Refusal('FENCED_INSTANCE_ID', `another member of group ${groupId} has instance id ${instanceId}`);
-  }
-  return members.get(memberId) ?? new Refusal('UNKNOWN_MEMBER_ID', `group ${groupId} has no member ${memberId}`);
 }
 
 /** Only a member that has missed the last response may have the previous epoch, and it must still have its tasks. */

@@ -1,6 +1,6 @@
 import type { MessageOf } from '@streambus/kafka';
-import { createGroup, type PartitionState } from '../../state/partition-state.ts';
-import { type ReplayRecord, replayOf } from '../replay-record.ts';
+import type { PartitionState } from '../../state/partition-state.ts';
+import { type InGroup, type OfMember, type ReplayRecord, replayOf, replaySteps } from '../replay-record.ts';
 import { createMember, unassigned } from './create-member.ts';
 import { createStreamsGroup } from './create-streams-group.ts';
 import { type CurrentTasks, firstStoredState, memberStates, type StreamsMember } from './member.ts';
@@ -22,6 +22,12 @@ import { StreamsGroup } from './streams-group.ts';
 import { eachTask, noTasksOfAnyRole, type TasksByRole, tasksFrom, withoutTasks } from './tasks/tasks.ts';
 import { normalizedTopology } from './topology/topology.ts';
 
+const { find, findOrCreate, findOrAddMember, replayTargetEpoch } = replaySteps<StreamsGroup, StreamsMember>(
+  'streams',
+  createStreamsGroup,
+  (group, _streams, memberId) => createMember(group, memberId),
+);
+
 /** Replays one record, by the type of its key. */
 export const replayByType: ReadonlyMap<number, ReplayRecord> = new Map([
   replayOf(streamsGroupMetadataKey, streamsGroupMetadataValue, replayEpoch),
@@ -31,37 +37,6 @@ export const replayByType: ReadonlyMap<number, ReplayRecord> = new Map([
   replayOf(streamsGroupTargetAssignmentMemberKey, streamsGroupTargetAssignmentMemberValue, replayTarget),
   replayOf(streamsGroupCurrentMemberAssignmentKey, streamsGroupCurrentMemberAssignmentValue, replayCurrent),
 ]);
-
-interface InGroup {
-  readonly groupId: string;
-}
-
-interface OfMember extends InGroup {
-  readonly memberId: string;
-}
-
-function find(state: PartitionState, groupId: string): StreamsGroup | undefined {
-  const managed = state.groups.get(groupId)?.managed;
-  return managed instanceof StreamsGroup ? managed : undefined;
-}
-
-/** The records of a group can be in any order after a compaction. */
-function findOrCreate(state: PartitionState, groupId: string): StreamsGroup {
-  const group = state.groups.get(groupId) ?? createGroup(state, groupId);
-  if (group.managed instanceof StreamsGroup) return group.managed;
-  const created = createStreamsGroup(state, group);
-  group.managed = created;
-  return created;
-}
-
-function findOrAddMember(state: PartitionState, { groupId, memberId }: OfMember): [StreamsGroup, StreamsMember] {
-  const streams = findOrCreate(state, groupId);
-  const present = streams.members.get(memberId);
-  if (present !== undefined) return [streams, present];
-  const member = createMember(state.groups.get(groupId) ?? createGroup(state, groupId), memberId);
-  streams.insert(member);
-  return [streams, member];
-}
 
 function replayEpoch(
   state: PartitionState,
@@ -101,17 +76,6 @@ function replayMember(
   }
   const [streams, member] = findOrAddMember(state, key);
   streams.setDetails(member, value);
-}
-
-function replayTargetEpoch(
-  state: PartitionState,
-  { groupId }: InGroup,
-  value: MessageOf<typeof streamsGroupTargetAssignmentMetadataValue> | null,
-): void {
-  if (value === null) return;
-  const streams = findOrCreate(state, groupId);
-  streams.assignmentEpoch = value.assignmentEpoch;
-  streams.assignedAtMs = value.assignmentTimestamp;
 }
 
 function replayTarget(

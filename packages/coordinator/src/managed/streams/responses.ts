@@ -1,18 +1,11 @@
 import { optionalStreamsDefaults } from '../../api/group-settings.ts';
 import type { StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse } from '../../api/streams-groups.ts';
+import { samePartitions } from '../consumer/owned-partitions.ts';
 import type { Refusal } from '../refusal.ts';
 import type { Change } from './change.ts';
 import type { MemberDetails, StreamsMember } from './member.ts';
 import type { StreamsGroup } from './streams-group.ts';
-import {
-  listTasks,
-  sameTasks,
-  sameTasksByRole,
-  type Tasks,
-  type TasksByRole,
-  taskRoles,
-  tasksFrom,
-} from './tasks/tasks.ts';
+import { listTasks, sameTasksByRole, type Tasks, type TasksByRole, taskRoles, tasksFrom } from './tasks/tasks.ts';
 import type { GroupStatus } from './topology/configure-topology.ts';
 import { sourceTopicsOf } from './topology/topology.ts';
 
@@ -108,7 +101,7 @@ function mayHaveMissedTasks(assigned: TasksByRole, request: StreamsGroupHeartbea
   const reported = reportedTasks(request);
   if (reported === undefined) return false;
   const isComplete = request.taskOffsets !== null && request.taskEndOffsets !== null;
-  return isComplete || taskRoles.some((role) => !sameTasks(reported[role], assigned[role]));
+  return isComplete || taskRoles.some((role) => !samePartitions(reported[role], assigned[role]));
 }
 
 function statusOf(

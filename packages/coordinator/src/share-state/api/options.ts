@@ -1,4 +1,4 @@
-import { CoordinatorError } from '../../api/errors.ts';
+import { type OptionRules, resolveOptions } from '../../api/option-rules.ts';
 
 /** Options of a share state coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface ShareStateCoordinatorOptions {
@@ -30,8 +30,7 @@ const maxCount = 2 ** 31 - 1;
 
 type OptionName = keyof ShareStateCoordinatorOptions;
 
-/** The default and the range of each option. */
-const rules: Readonly<Record<OptionName, readonly [fallback: number, lowest: number, highest: number]>> = {
+const rules: OptionRules<OptionName> = {
   partitionCount: [50, 1, 100_000],
   maxUpdatesPerSnapshot: [500, 0, maxCount],
   appendTimeoutMs: [5000, 1, maxCount],
@@ -45,16 +44,5 @@ const rules: Readonly<Record<OptionName, readonly [fallback: number, lowest: num
  * @throws CoordinatorError `COORDINATOR_OPTION_INVALID`
  */
 export function resolveShareStateOptions(options: ShareStateCoordinatorOptions): ResolvedShareStateOptions {
-  const names = Object.keys(rules) as OptionName[];
-  const resolved = names.map((name) => [name, checkOption(name, options[name] ?? rules[name][0])] as const);
-  return Object.fromEntries(resolved) as ResolvedShareStateOptions;
-}
-
-function checkOption(name: OptionName, value: number): number {
-  const [, lowest, highest] = rules[name];
-  if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
-  throw new CoordinatorError(
-    'COORDINATOR_OPTION_INVALID',
-    `${name} is ${value}; it must be an integer from ${lowest} to ${highest}`,
-  );
+  return resolveOptions(rules, options);
 }

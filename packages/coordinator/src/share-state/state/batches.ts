@@ -1,3 +1,4 @@
+import { lowerBound } from '@streambus/runtime';
 import type { ShareStateBatch } from '../../api/share-state.ts';
 
 /**
@@ -31,14 +32,7 @@ export function dropBefore(list: BatchList, offset: number): void {
 
 /** The first batch that ends at or after an offset. */
 function indexOf(list: BatchList, offset: number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((list[middle]?.lastOffset ?? offset) < offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return lowerBound(list, ({ lastOffset }) => lastOffset < offset);
 }
 
 /** Decoders set every field, but few batches need the optional ones. */

@@ -1,4 +1,4 @@
-import { CoordinatorError } from '../../api/errors.ts';
+import { type OptionRules, resolveOptions } from '../../api/option-rules.ts';
 
 /** Options of a transaction coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface TransactionCoordinatorOptions {
@@ -47,8 +47,7 @@ const dayMs = 24 * 3_600_000;
 
 type OptionName = keyof TransactionCoordinatorOptions;
 
-/** The default and the range of each option. */
-const rules: Readonly<Record<OptionName, readonly [fallback: number, lowest: number, highest: number]>> = {
+const rules: OptionRules<OptionName> = {
   partitionCount: [50, 1, 100_000],
   maxTransactionTimeoutMs: [900_000, 1, maxTimeMs],
   transactionalIdExpirationMs: [7 * dayMs, 1, maxTimeMs],
@@ -68,16 +67,5 @@ const rules: Readonly<Record<OptionName, readonly [fallback: number, lowest: num
 export function resolveTransactionCoordinatorOptions(
   options: TransactionCoordinatorOptions,
 ): ResolvedTransactionCoordinatorOptions {
-  const names = Object.keys(rules) as OptionName[];
-  const resolved = names.map((name) => [name, checkOption(name, options[name] ?? rules[name][0])] as const);
-  return Object.fromEntries(resolved) as ResolvedTransactionCoordinatorOptions;
-}
-
-function checkOption(name: OptionName, value: number): number {
-  const [, lowest, highest] = rules[name];
-  if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
-  throw new CoordinatorError(
-    'COORDINATOR_OPTION_INVALID',
-    `${name} is ${value}; it must be an integer from ${lowest} to ${highest}`,
-  );
+  return resolveOptions(rules, options);
 }

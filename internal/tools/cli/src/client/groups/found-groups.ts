@@ -7,7 +7,7 @@ import {
   type ListedGroup,
   listGroups,
 } from '@streambus/client/admin';
-import { rethrowProgrammingError, toError } from '@streambus/runtime';
+import { nameSome, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
 import { CliError } from '../../base/errors.ts';
 import { describeFailure, describeFailures } from '../refusals.ts';
@@ -75,7 +75,6 @@ const namedMembers = 3;
 /** `it has 4 members: billing-1 at 10.0.0.7, …`; undefined for a group without members. */
 export function describeMembers({ members }: DescribedGroup): string | undefined {
   if (members.length === 0) return undefined;
-  const names = members.slice(0, namedMembers).map(({ clientId, host }) => `${clientId} at ${host}`);
-  const others = members.length > namedMembers ? ` and ${members.length - namedMembers} more` : '';
-  return `it has ${members.length === 1 ? 'a member' : `${members.length} members`}: ${names.join(', ')}${others}`;
+  const names = members.map(({ clientId, host }) => `${clientId} at ${host}`);
+  return `it has ${members.length === 1 ? 'a member' : `${members.length} members`}: ${nameSome(names, namedMembers)}`;
 }

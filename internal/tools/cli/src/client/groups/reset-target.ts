@@ -1,4 +1,5 @@
 import { type OffsetTarget, partitionName, type TopicPartition } from '@streambus/client/admin';
+import { isJsonObject } from '@streambus/runtime';
 import { InvalidArgumentError } from 'commander';
 import { CliError } from '../../base/errors.ts';
 import { readDuration } from '../start-position.ts';
@@ -47,10 +48,12 @@ function fromJson(text: string, group: string, refuse: Refuse): readonly ListedO
   } catch {
     throw refuse('is not valid JSON');
   }
-  const groups = (Array.isArray(value) ? value : [value]).filter((each) => isRecord(each) && each['group'] === group);
+  const groups = (Array.isArray(value) ? value : [value]).filter(
+    (each) => isJsonObject(each) && each['group'] === group,
+  );
   const partitions = groups.flatMap((each: Readonly<Record<string, unknown>>) => each['partitions'] ?? []);
   return partitions.flatMap((each) => {
-    const { topic, partition, committedOffset: offset } = isRecord(each) ? each : {};
+    const { topic, partition, committedOffset: offset } = isJsonObject(each) ? each : {};
     if (offset === null) return [];
     if (typeof topic === 'string' && isCount(partition) && isCount(offset)) return { topic, partition, offset };
     throw refuse(`has the partition ${JSON.stringify(each)}`);
@@ -71,10 +74,6 @@ function fromLines(text: string, group: string, refuse: Refuse): readonly Listed
       throw refuse(`has ${JSON.stringify(line)} in line ${number}`);
     return fields.length > 0 && fields.join(',') !== group ? [] : { topic, partition, offset };
   });
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 function isCount(value: unknown): value is number {

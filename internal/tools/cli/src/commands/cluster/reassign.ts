@@ -1,6 +1,6 @@
 import { listReassignments, type Reassignment } from '@streambus/client/admin';
 import type { PartitionReplicas } from '@streambus/metadata';
-import { countedPartitions, delay, toError } from '@streambus/runtime';
+import { countedPartitions, delay, isJsonObject, toError } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
@@ -231,12 +231,12 @@ function parseReassignment(text: string, source: string): readonly PartitionRepl
   } catch (thrown) {
     throw refuse(`is not valid JSON (${toError(thrown).message.replaceAll('\n', ' ')})`);
   }
-  const { version = 1, partitions } = isRecord(plan) ? plan : {};
+  const { version = 1, partitions } = isJsonObject(plan) ? plan : {};
   if (version !== 1) throw refuse(`has version ${JSON.stringify(version)}`);
   if (!Array.isArray(partitions)) throw refuse('has no array of partitions');
   const seen = new Set<string>();
   return partitions.map((each: unknown, index) => {
-    const { topic, partition, replicas } = isRecord(each) ? each : {};
+    const { topic, partition, replicas } = isJsonObject(each) ? each : {};
     const isRight = typeof topic === 'string' && isId(partition) && Array.isArray(replicas) && replicas.every(isId);
     if (!isRight) throw refuse(`has ${JSON.stringify(each)} as partition ${index} of its list`);
     if (seen.has(`${topic}-${partition}`)) throw refuse(`has ${topic}-${partition} twice`);
@@ -249,10 +249,6 @@ function parseReassignment(text: string, source: string): readonly PartitionRepl
 function formatReassignment(moves: readonly PlannedMove[]): string {
   const partitions = moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }));
   return `${JSON.stringify({ version: 1, partitions })}\n`;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 function isId(value: unknown): value is number {

@@ -1,3 +1,4 @@
+import { popHeap, pushHeap } from '../../../state/heap.ts';
 import type { AssignorMember } from './assignor.ts';
 
 /** A process with the tasks that it has been given so far. */
@@ -71,59 +72,25 @@ export class LeastLoaded {
   readonly #heap: Entry[] = [];
 
   constructor(loads: readonly MemberLoad[]) {
-    for (const load of loads) this.#push(entryOf(load));
+    for (const load of loads) pushHeap(this.#heap, entryOf(load), isLess);
   }
 
   /** Calls `accept` with the members in order of load until it returns true. No member is removed. */
   find(accept: (load: MemberLoad) => boolean): boolean {
     const refused: Entry[] = [];
     let found = false;
-    for (let entry = this.#pop(); entry !== undefined; entry = this.#pop()) {
+    for (let entry = popHeap(this.#heap, isLess); entry !== undefined; entry = popHeap(this.#heap, isLess)) {
       const present = entryOf(entry.load);
       if (isLess(entry, present)) {
-        this.#push(present);
+        pushHeap(this.#heap, present, isLess);
         continue;
       }
       found = accept(entry.load);
       refused.push(found ? entryOf(entry.load) : entry);
       if (found) break;
     }
-    for (const entry of refused) this.#push(entry);
+    for (const entry of refused) pushHeap(this.#heap, entry, isLess);
     return found;
-  }
-
-  #push(entry: Entry): void {
-    const heap = this.#heap;
-    let index = heap.length;
-    heap.push(entry);
-    while (index > 0) {
-      const parentIndex = (index - 1) >> 1;
-      const parent = heap[parentIndex];
-      if (parent === undefined || !isLess(entry, parent)) break;
-      heap[index] = parent;
-      index = parentIndex;
-    }
-    heap[index] = entry;
-  }
-
-  #pop(): Entry | undefined {
-    const heap = this.#heap;
-    const [least] = heap;
-    const last = heap.pop();
-    if (last === undefined || heap.length === 0) return least;
-    let index = 0;
-    for (;;) {
-      let childIndex = 2 * index + 1;
-      const left = heap[childIndex];
-      const right = heap[childIndex + 1];
-      if (left !== undefined && right !== undefined && isLess(right, left)) childIndex++;
-      const child = heap[childIndex];
-      if (child === undefined || !isLess(child, last)) break;
-      heap[index] = child;
-      index = childIndex;
-    }
-    heap[index] = last;
-    return least;
   }
 }
 

@@ -62,13 +62,7 @@ function give(task: number, load: MemberLoad, having: ProcessLoad[]): void {
 }
 
 function createRacks(loads: readonly MemberLoad[]): Rack[] {
-  const groups = new Map<string, MemberLoad[]>();
-  for (const load of loads) {
-    const key = JSON.stringify(load.process.tagValues.map((value) => value ?? null));
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [load]);
-    else group.push(load);
-  }
+  const groups = Map.groupBy(loads, (load) => JSON.stringify(load.process.tagValues.map((value) => value ?? null)));
   return Array.from(groups.values(), (group) => ({
     tagValues: group[0]?.process.tagValues ?? [],
     members: new LeastLoaded(group),

@@ -1,3 +1,5 @@
+import { samePartitions } from '../../consumer/owned-partitions.ts';
+
 /**
  * Tasks of one role: partitions by subtopology, each with the epoch in which the member got it. A task is numbered
  * after the partitions that it reads. Subtopologies without partitions are omitted.
@@ -80,21 +82,9 @@ export function countTasks(tasks: Tasks): number {
   return count;
 }
 
-/** Whether the two have the same tasks, whatever their epochs. */
-export function sameTasks(one: Tasks, other: Tasks): boolean {
-  if (one === other) return true;
-  if (one.size !== other.size) return false;
-  for (const [subtopologyId, partitions] of one) {
-    const others = other.get(subtopologyId);
-    if (others?.size !== partitions.size) return false;
-    for (const partition of partitions.keys()) if (!others.has(partition)) return false;
-  }
-  return true;
-}
-
 /** Whether the two have the same tasks in each role. */
 export function sameTasksByRole(one: TasksByRole, other: TasksByRole): boolean {
-  return one === other || taskRoles.every((role) => sameTasks(one[role], other[role]));
+  return one === other || taskRoles.every((role) => samePartitions(one[role], other[role]));
 }
 
 /** Whether there is no task of any role. */

@@ -1,1 +1,0 @@
-export { murmur2, partitionOfKey } from '@streambus/kafka';
