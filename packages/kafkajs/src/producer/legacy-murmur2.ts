@@ -1,3 +1,5 @@
+// Serves topics that were partitioned by kafkajs 1.
+
 const seed = 0x9747b28c;
 const multiplier = 0x5bd1e995;
 

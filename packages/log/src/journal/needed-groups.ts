@@ -1,5 +1,6 @@
 import { journalIdOf } from './journal-files.ts';
-import { type FoundGroup, type JournalGroup, journalGroupsIn } from './journal-format.ts';
+import { type JournalGroup, journalGroupsIn } from './journal-format.ts';
+import { groupsWithoutSecret } from './legacy-groups.ts';
 
 /**
  * The groups of a journal that are not released, oldest first.
@@ -15,15 +16,4 @@ export function neededGroups(id: string, files: readonly Uint8Array[]): JournalG
   const groups = authentic.length > 0 ? authentic : files.flatMap(groupsWithoutSecret);
   const releasedUpTo = groups.reduce((latest, group) => Math.max(latest, group.releasedUpTo), 0);
   return groups.filter(({ sequence }) => sequence > releasedUpTo).sort((one, other) => one.sequence - other.sequence);
-}
-
-/**
- * Reads a file of an earlier version. Only its first block cannot be part of a record. `releasedUpTo` changes only when
- * a file is begun, so a group with another value than the first one is either released or forged.
- */
-function groupsWithoutSecret(file: Uint8Array): FoundGroup[] {
-  const groups = [...journalGroupsIn(file)];
-  const [first] = groups;
-  if (first?.position !== 0) return groups.map((group) => ({ ...group, releasedUpTo: 0 }));
-  return groups.filter(({ releasedUpTo }) => releasedUpTo === first.releasedUpTo);
 }

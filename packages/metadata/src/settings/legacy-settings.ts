@@ -1,10 +1,9 @@
+// Serves clusters below metadata level 2, whose state machine validates settings.
+
 import { MetadataError } from '../errors/errors.ts';
 import type { ConfigValues } from '../state/state.ts';
 
-/**
- * The rules for settings below metadata level 2, where the state machine validates them. All versions must refuse the
- * same settings, so nothing here may change: no key, no range, no trimming.
- */
+/** All versions must refuse the same settings, so nothing here may change: no key, no range, no trimming. */
 interface FormerRule {
   readonly type: 'boolean' | 'integer' | 'ratio' | 'choice' | 'list';
   readonly minimum?: bigint;

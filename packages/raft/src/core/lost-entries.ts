@@ -62,16 +62,3 @@ export function isRefused(core: Core, { type }: Message): boolean {
       return false;
   }
 }
-
-/**
- * Handles a follower that acknowledges more entries than this leader has, as earlier versions do instead of refusing
- * it.
- */
-export function noteLonger(core: Core, { from, index }: Message): void {
-  if (core.refusedTerm === core.term) return;
-  core.refusedTerm = core.term;
-  core.logger.error(
-    { follower: from, committed: index, lastIndex: core.log.lastIndex, term: core.term },
-    'raft leader lacks entries that a follower has committed, because a voter has lost the end of its log. Remove the follower, and add it again on an empty directory',
-  );
-}

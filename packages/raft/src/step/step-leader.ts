@@ -1,5 +1,5 @@
 import type { Core } from '../core/core.ts';
-import { noteLonger } from '../core/lost-entries.ts';
+import { noteLonger } from '../core/legacy-followers.ts';
 import { becomeFollower } from '../core/transitions.ts';
 import { handleTransfer } from '../leader/leadership-transfer.ts';
 import { proposeAsLeader } from '../leader/proposals.ts';

@@ -3,13 +3,12 @@ import {
   batchMaxTimestamp,
   batchPartitionLeaderEpoch,
   batchRecordCount,
-  batchTimestampType,
   type Compression,
   createRecordProcessor,
-  KafkaError,
   type RecordProcessor,
 } from '@streambus/kafka';
 import { type FrameView, framesIn, type Log } from '@streambus/log';
+import { latestOf, orUnreadable } from './legacy-timestamps.ts';
 
 /** A record that was found by its timestamp. */
 export interface TimestampedOffset {
@@ -64,13 +63,6 @@ async function readBatch(log: Log, fromOffset: number, endOffset: number): Promi
   return undefined;
 }
 
-/** Earlier versions stored the timestamp from the producer's header, which some clients set wrongly. */
-async function latestOf(batch: Uint8Array, processor: RecordProcessor): Promise<number> {
-  const said = batchMaxTimestamp(batch);
-  if (batchTimestampType(batch) === 'append') return said;
-  return orUnreadable(async () => (await processor.inspect(batch)).maxTimestamp, said);
-}
-
 async function firstRecord(
   { bytes }: FrameView,
   processor: RecordProcessor,
@@ -82,17 +74,4 @@ async function firstRecord(
   const found = await orUnreadable(async () => processor.findTimestamp(bytes, { timestamp, fromOffset }), whole);
   const leaderEpoch = batchPartitionLeaderEpoch(bytes);
   return found && { offset: found.offset, timestampMs: found.timestamp, leaderEpoch };
-}
-
-/**
- * Earlier versions also stored batches that cannot be decompressed, or that exceed the size limit. The result is then
- * the start of the batch, so that a reader misses no record.
- */
-async function orUnreadable<Found>(look: () => Promise<Found>, otherwise: Found): Promise<Found> {
-  try {
-    return await look();
-  } catch (thrown) {
-    if (thrown instanceof KafkaError && thrown.code !== 'KAFKA_OVERLOADED') return otherwise;
-    throw thrown;
-  }
 }

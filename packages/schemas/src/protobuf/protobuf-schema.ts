@@ -9,9 +9,9 @@ import { type CompiledFile, compile, formatSource, serialize } from './compile.t
 import { decodeMessage, defaultOf } from './decode.ts';
 import { encodeMessage } from './encode.ts';
 import { formatProto } from './format.ts';
+import { reducedFormsOf, sortOptionStatements } from './legacy-forms.ts';
 import { findByIndexes, indexesOf } from './message-indexes.ts';
 import { type Field, isMessage, type Message, messageOf } from './model.ts';
-import { reducedFormsOf, sortOptionStatements } from './reduced-forms.ts';
 import { checkRequiredFields } from './required-fields.ts';
 import { formatMessageTypes } from './types.ts';
 import { validateMessage } from './validate.ts';

@@ -1,12 +1,10 @@
 import { type MetadataStore, metadataLevel } from '@streambus/metadata';
-import { type Disk, type Logger, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
+import type { Disk, Logger, Random } from '@streambus/runtime';
 import { scramMechanisms } from '@streambus/security';
 import { type BrokerConfig, ConfigError, clientListenersOf } from '@streambus/settings';
+import { createAfterUpgrade, usersFromLevel } from './legacy-administrator.ts';
 import { readPasswordFile } from './password-file.ts';
 import { createCredential } from './password-hashing.ts';
-
-/** The first metadata level that supports users. */
-const usersFromLevel = 4;
 
 const iterations = 8192;
 const saltBytes = 24;
@@ -57,20 +55,8 @@ export async function createFirstAdministrator(
     await store.changeScramCredentials({ set, remove: [] }, { signal });
     logger.info({ user }, 'created the first administrator');
   };
-  if (metadataLevel(store.state) >= usersFromLevel) {
-    await create();
-    return;
-  }
-  logger.info({ user }, 'the first administrator will be created when every broker runs this version');
-  const unsubscribe = store.subscribe(() => {
-    if (metadataLevel(store.state) < usersFromLevel) return;
-    // Unsubscribe later, because the listener runs while a change is being applied.
-    queueMicrotask(unsubscribe);
-    create().catch((thrown: unknown) => {
-      reportIfProgrammingError(thrown);
-      if (!signal.aborted) logger.error({ err: toError(thrown), user }, 'cannot create the first administrator');
-    });
-  });
+  if (metadataLevel(store.state) >= usersFromLevel) await create();
+  else createAfterUpgrade(user, create, { store, logger, signal });
 }
 
 /** Whether clients can do nothing until a user exists in the metadata. */

@@ -1,10 +1,4 @@
-import {
-  delayedRecordActions,
-  describeReplicas,
-  manageDelayedRecords,
-  manageSchedules,
-  scheduleActions,
-} from '@streambus/broker-api';
+import { delayedRecordActions, manageDelayedRecords, manageSchedules, scheduleActions } from '@streambus/broker-api';
 import { type LedPartition, listOffsets, logEnd } from '@streambus/client/admin';
 import { protocolError } from '@streambus/client/parts';
 import { errorCodes, isInternalTopic } from '@streambus/kafka';
@@ -15,6 +9,7 @@ import { literalNames } from '../definition/name-patterns.ts';
 import type { SettingsResult, SourceCluster, SourceIdentity, SourceTopic } from '../source/source-cluster.ts';
 import { retentionSettings } from '../topics/retention.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
+import { correctLogEnds } from './legacy-log-ends.ts';
 
 /** The state of the source cluster for some topics of a mirror. */
 export interface SourceState extends SettingsResult {
@@ -40,8 +35,6 @@ export interface SourceState extends SettingsResult {
 
 const delaySetting = 'streambus.delay.enable';
 const maxConcurrent = 50;
-/** The limit of one DescribeReplicas request. */
-const maxDescribedPartitions = 1000;
 
 /** @throws ClientError */
 export async function readSource(
@@ -118,27 +111,7 @@ export async function readLogEnds(
 ): Promise<ReadonlyMap<string, number>> {
   const { values } = await listOffsets(source.link, partitionsOf(source, topics), logEnd, { unreplicated: true });
   const ends = new Map([...values].filter(([, offset]) => offset >= 0));
-  // Earlier versions of StreamBus respond with the high watermark, but describe their replicas.
-  const degraded = isStreamBus ? source.underReplicated((name) => topics.has(name)) : [];
-  for (let at = 0; at < degraded.length; at += maxDescribedPartitions) {
-    const some = degraded.slice(at, at + maxDescribedPartitions);
-    const request = { topics: some.map(({ name, partition }) => ({ name, partitions: [partition] })) };
-    const { errorCode, replicas } = await source.link.call('any', describeReplicas, request, { version: 0 });
-    if (errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) break;
-    if (errorCode !== 0) throw protocolError('cannot describe replicas', errorCode);
-    const ofLeaders = new Map(
-      replicas
-        .filter(({ topic, partition, brokerId }) => brokerId === source.leaderOf(topic, partition))
-        .map(({ topic, partition, logEndOffset }) => [`${topic}-${partition}`, logEndOffset]),
-    );
-    for (const { name, partition } of some) {
-      const key = `${name}-${partition}`;
-      const [listed, described = -1] = [ends.get(key), ofLeaders.get(key)];
-      // The offset is -1 if the leader has not responded to the describing broker in time.
-      if (listed === undefined || described < 0) ends.delete(key);
-      else ends.set(key, Math.max(listed, described));
-    }
-  }
+  if (isStreamBus) await correctLogEnds(source, topics, ends);
   return ends;
 }
 

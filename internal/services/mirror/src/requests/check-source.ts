@@ -8,7 +8,7 @@ import { createTopicFilter, literalNames } from '../definition/name-patterns.ts'
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import { describeUncopied } from '../returning/begin-return.ts';
 import { findReturning, type ReturningTopic } from '../returning/find-returning.ts';
-import { findOlderBroker } from '../returning/older-broker.ts';
+import { findOlderBroker } from '../returning/legacy-brokers.ts';
 import { openSource } from '../source/open-link.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { topicMarks } from '../topics/topic-marks.ts';

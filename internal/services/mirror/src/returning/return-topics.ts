@@ -11,7 +11,7 @@ import { delay, nameSome } from '@streambus/runtime';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 import { truncationProblemOf } from './find-returning.ts';
-import { findOlderBroker } from './older-broker.ts';
+import { findOlderBroker } from './legacy-brokers.ts';
 import { onlyMarkersState } from './only-markers.ts';
 
 /** How long one call waits for leaders that are truncating. */

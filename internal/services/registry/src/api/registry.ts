@@ -32,7 +32,7 @@ import { countCharacters } from '../schemas/count-characters.ts';
 import { findRecordSchema, type RecordSchema } from '../schemas/record-schema.ts';
 import { SchemaTools } from '../schemas/schema-tools.ts';
 import type { SchemaSource } from '../schemas/schema-work.ts';
-import { resolvePathContext, resolveSubjectOrContext } from '../state/context-notation.ts';
+import { resolvePathContext, resolveSubjectOrContext } from '../state/legacy-contexts.ts';
 import {
   completeContext,
   defaultContext,

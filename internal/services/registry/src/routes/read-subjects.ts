@@ -3,7 +3,7 @@ import { refuse } from '../base/registry-error.ts';
 import type { Query } from '../http/query.ts';
 import type { Route, RouteRequest } from '../http/router.ts';
 import type { RegistryOperation } from '../ports/request.ts';
-import { resolveSubjectOrContext } from '../state/context-notation.ts';
+import { resolveSubjectOrContext } from '../state/legacy-contexts.ts';
 import type { Version } from '../state/model.ts';
 import type { Subject } from '../state/subject.ts';
 import { contextOf, defaultContext, parseSubject, subjectInContext } from '../state/subject-name.ts';

@@ -10,6 +10,7 @@ import type { Commit } from '../log/log-reader.ts';
 import type { RegistryCaller } from '../ports/request.ts';
 import { maxSchemaRecordBytes, type SchemaRecord } from '../ports/schema-log.ts';
 import { checkFaultless, extrasOf, type GivenSchema, normalize, type Scope } from '../schemas/catalog.ts';
+import { findIncomplete } from '../schemas/legacy-versions.ts';
 import { metadataIdentity, rulesIdentity, versionProperty } from '../state/extras.ts';
 import { findByGuid, guidOf } from '../state/guid.ts';
 import { extrasNames, type SchemaContent, type StoredSchema, type Version } from '../state/model.ts';
@@ -100,7 +101,7 @@ class Registrations {
     const scope = scopeOf(this.#services, subject);
     const found = await catalog.findVersions(scope, subject, given, isNormalized);
     if (!mayBeIncomplete || found.some(({ isDeleted }) => !isDeleted)) return found;
-    return [...found, ...(await catalog.findIncomplete(scope, subject, given, isNormalized))];
+    return [...found, ...(await findIncomplete(catalog, scope, subject, given, isNormalized))];
   }
 
   /** Like {@link find}, but also finds a version that was registered with `normalize=true`. */

@@ -5,7 +5,7 @@ import type { RouteRequest } from '../http/router.ts';
 import type { LogReader } from '../log/log-reader.ts';
 import type { RegistryCaller, RegistryOperation } from '../ports/request.ts';
 import type { Catalog, Scope } from '../schemas/catalog.ts';
-import { hidesContext } from '../state/context-notation.ts';
+import { hidesContext } from '../state/legacy-contexts.ts';
 import type { Version } from '../state/model.ts';
 import { isReservation } from '../state/records.ts';
 import { resolveAlias } from '../state/settings.ts';

@@ -147,21 +147,6 @@ export class Catalog {
     return exact === undefined ? found : [exact, ...found.filter((version) => version !== exact)];
   }
 
-  /** Like {@link findVersions}, for versions that lack the parts of the schema that earlier releases did not store. */
-  async findIncomplete(
-    scope: Scope,
-    subject: string,
-    given: GivenSchema,
-    isNormalized: boolean,
-  ): Promise<readonly Version[]> {
-    for (const reduced of given.forms.reduced) {
-      const forms = { ...given.forms, ...reduced };
-      const found = await this.findVersions(scope, subject, { ...given, forms }, isNormalized, true);
-      if (found.length > 0) return found;
-    }
-    return [];
-  }
-
   /** The schema of a context with exactly this content, unless its metadata ties it to a version number. */
   async findSchema(scope: Scope, given: GivenSchema): Promise<StoredSchema | undefined> {
     const context = await this.#indexed(scope);

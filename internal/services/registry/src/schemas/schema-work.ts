@@ -19,7 +19,7 @@ import { guidOfContent } from '../state/guid.ts';
 import { sumOfWords } from '../state/word-sum.ts';
 import type { CheckRequest, CheckResult } from './check-messages.ts';
 import type { DecodedRecord, DecodeRequest } from './decode-messages.ts';
-import { findLevel14Feature } from './level-14-features.ts';
+import { findLevel14Feature } from './legacy-features.ts';
 
 /** Limits the work of matching wildcards to well under a second. */
 const maxSteps = 50_000_000;

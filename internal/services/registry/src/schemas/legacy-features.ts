@@ -1,3 +1,5 @@
+// Serves clusters below metadata level 14, whose brokers cannot parse every schema.
+
 import { isJsonObject } from '@streambus/runtime';
 import type { Schema, SchemaReference } from '@streambus/schemas';
 import { shorten } from '../base/shorten.ts';

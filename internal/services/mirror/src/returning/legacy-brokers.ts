@@ -1,3 +1,5 @@
+// Serves failbacks in clusters with a broker that does not support metadata level 14.
+
 import { highestLevelOf, type MetadataState, queuesFromLevel } from '@streambus/metadata';
 
 /**

@@ -1,3 +1,5 @@
+// Serves Protobuf schemas that earlier releases stored without some parts, or with sorted options.
+
 import type { DescriptorProto, FileDescriptorProto, UninterpretedOption } from '@bufbuild/protobuf/wkt';
 import { allMessages, defaultJsonName, has, Type } from './descriptors.ts';
 import { compareText, formatProto } from './format.ts';

@@ -1,8 +1,8 @@
+// Serves subjects in whose names earlier releases stored an alternative notation of a context.
+
 import { refuse } from '../base/registry-error.ts';
 import type { RegistryState } from './state.ts';
 import { completeContext, normalizeContext, pseudoContextOf } from './subject-name.ts';
-
-/* Earlier releases read the alternative notations of a context as parts of subject names. Those subjects keep them. */
 
 /** The context that `/contexts/NAME` selects. @throws RegistryError BAD_REQUEST */
 export function resolvePathContext(state: RegistryState, name: string): string {
