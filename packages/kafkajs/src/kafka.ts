@@ -1,7 +1,6 @@
 import { nodeClock } from '@streambus/runtime/node';
-import { adminEvents } from './admin/admin-events.ts';
 import type { Admin, AdminConfig } from './admin/admin-types.ts';
-import { createAdmin } from './admin/create-admin.ts';
+import { adminEvents, createAdmin } from './admin/create-admin.ts';
 import { checkString, invalid } from './arguments/check.ts';
 import { copyConsumerConfig, copyKafkaConfig, copyProducerConfig, copyRunConfig } from './arguments/copy-options.ts';
 import { withDefaults } from './arguments/with-defaults.ts';

@@ -15,9 +15,9 @@ import {
 import { checkMember } from '../state/member-checks.ts';
 import { append, createGroup, mayHold, mayWait, type Turn } from '../state/partition-state.ts';
 import { renewSession } from '../state/sessions.ts';
-import { checkJoinRequest } from './check-join.ts';
 import {
   changeProtocols,
+  checkJoinRequest,
   createMember,
   extractMember,
   insertMember,

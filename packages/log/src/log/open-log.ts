@@ -1,4 +1,4 @@
-import { assert, type Disk, DiskError, type DiskLock, silentLogger } from '@streambus/runtime';
+import { assert, type Disk, DiskError, type DiskFile, type DiskLock, silentLogger } from '@streambus/runtime';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { createCounters } from '../context/log-counters.ts';
@@ -9,7 +9,6 @@ import { restoreClosedLog } from '../recovery/restore-journal.ts';
 import { createLogResources, type LogResources, SharedResources } from '../resources/log-resources.ts';
 import type { LogRewrite } from '../rewrite/log-rewrite.ts';
 import type { LogDependencies, OpenedLog } from './log.ts';
-import { readOnlyDisk } from './read-only-disk.ts';
 import { SegmentedLog } from './segmented-log.ts';
 
 /** Limits of a log that does not share resources. */
@@ -145,4 +144,50 @@ class ReadOnlyLog extends SegmentedLog {
   #refusal(): LogError {
     return new LogError('LOG_READ_ONLY', `the log in ${this.folder} was opened with readOnly; it cannot be changed`);
   }
+}
+
+const nothing = async (): Promise<void> => {};
+
+/**
+ * A disk that ignores all writes. A read-only log uses it to recover in memory while another process may be writing
+ * the same files.
+ */
+export function readOnlyDisk(disk: Disk): Disk {
+  return {
+    async open(path, mode) {
+      try {
+        return unchangeable(await disk.open(path, 'read'));
+      } catch (thrown) {
+        const isMissing = thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND';
+        if (isMissing && mode !== 'read') return emptyFile(path);
+        throw thrown;
+      }
+    },
+    list: (path) => disk.list(path),
+    stat: (path) => disk.stat(path),
+    makeDirectory: nothing,
+    rename: nothing,
+    remove: nothing,
+    syncDirectory: nothing,
+    lock: async () => ({ release: nothing }),
+    freeBytes: (path) => disk.freeBytes(path),
+    bootId: () => disk.bootId(),
+  };
+}
+
+function unchangeable(file: DiskFile): DiskFile {
+  return {
+    path: file.path,
+    read: (target, position) => file.read(target, position),
+    size: () => file.size(),
+    close: () => file.close(),
+    write: nothing,
+    sync: nothing,
+    truncate: nothing,
+  };
+}
+
+function emptyFile(path: string): DiskFile {
+  const zero = async (): Promise<number> => 0;
+  return { path, read: zero, size: zero, write: nothing, sync: nothing, truncate: nothing, close: nothing };
 }

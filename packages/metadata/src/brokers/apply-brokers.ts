@@ -7,10 +7,8 @@ import type {
   UnregisterBrokerCommand,
   UpdateBrokerCommand,
 } from '../commands/commands.ts';
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
-import { isLevel, supportsLevel } from '../features/feature-levels.ts';
-import { metadataFeature, metadataLevel } from '../features/metadata-level.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
+import { isLevel, metadataFeature, metadataLevel, supportsLevel } from '../features/metadata-level.ts';
 import { type ElectionRules, electionRules } from '../partitions/election-rules.ts';
 import { firstActive, type Lack, ledBy, settled, type WantedPartition } from '../partitions/elections.ts';
 import { type Brokers, only } from '../partitions/partition-transitions.ts';

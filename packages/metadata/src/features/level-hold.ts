@@ -1,6 +1,5 @@
 import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts';
-import { supportsLevel } from './feature-levels.ts';
-import { highestLevelOf, latestMetadataLevel, metadataLevel } from './metadata-level.ts';
+import { highestLevelOf, latestMetadataLevel, metadataLevel, supportsLevel } from './metadata-level.ts';
 
 type State = Pick<MetadataState, 'brokers' | 'featureLevels'>;
 

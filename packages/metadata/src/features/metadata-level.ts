@@ -1,5 +1,4 @@
 import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts';
-import { supportsLevel } from './feature-levels.ts';
 
 /**
  * The feature whose level selects the rules by which every replica applies commands, and the content of commands and
@@ -90,4 +89,14 @@ export function resumesSessions(broker: Pick<Broker, 'supportedFeatures'> | unde
 /** The metadata level in force. */
 export function metadataLevel({ featureLevels }: Pick<MetadataState, 'featureLevels'>): number {
   return featureLevels.get(metadataFeature) ?? 0;
+}
+
+/** Whether a broker supports a feature level. */
+export function supportsLevel(features: readonly SupportedFeature[], name: string, level: number): boolean {
+  return features.some((feature) => feature.name === name && feature.minLevel <= level && level <= feature.maxLevel);
+}
+
+/** Whether a number is a valid feature level. */
+export function isLevel(level: number): boolean {
+  return Number.isInteger(level) && level >= 0 && level <= 32767;
 }

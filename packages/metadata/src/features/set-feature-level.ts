@@ -1,11 +1,9 @@
 import type { PlainResult } from '../commands/answers.ts';
 import type { SetFeatureLevelCommand } from '../commands/commands.ts';
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Partition, partitionEpoch } from '../state/state.ts';
-import { isLevel, supportsLevel } from './feature-levels.ts';
-import { metadataFeature, metadataLevel } from './metadata-level.ts';
+import { isLevel, metadataFeature, metadataLevel, supportsLevel } from './metadata-level.ts';
 
 export function setFeatureLevel(draft: Draft, { name, level }: SetFeatureLevelCommand): PlainResult {
   if (name.length < 1 || name.length > 249 || !isLevel(level)) {

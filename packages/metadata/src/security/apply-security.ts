@@ -7,8 +7,7 @@ import type {
   ExpireDelegationTokenCommand,
   RenewDelegationTokenCommand,
 } from '../commands/security-commands.ts';
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel, passwordsFromLevel } from '../features/metadata-level.ts';
 import type { Draft } from '../state/draft.ts';
 import {

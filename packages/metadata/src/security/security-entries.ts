@@ -1,5 +1,4 @@
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
 import type { AccessRule, ClientQuota, DelegationToken, UserCredentials } from '../state/security.ts';
 
 /** The maximum length of names, principals and addresses. */

@@ -1,5 +1,4 @@
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
 import type { ConfigDefinition } from './config-definition.ts';
 import { type BrokerConfigDefinition, brokerConfigs, topicConfigs } from './definitions.ts';
 

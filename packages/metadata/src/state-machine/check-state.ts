@@ -1,7 +1,6 @@
 import { assert } from '@streambus/runtime';
 import { MetadataError } from '../errors/errors.ts';
-import { supportsLevel } from '../features/feature-levels.ts';
-import { metadataLevel, mirrorsFromLevel, remoteStorageFromLevel } from '../features/metadata-level.ts';
+import { metadataLevel, mirrorsFromLevel, remoteStorageFromLevel, supportsLevel } from '../features/metadata-level.ts';
 import { minInsyncReplicas } from '../partitions/election-rules.ts';
 import { isFenced } from '../partitions/partition-transitions.ts';
 import { targetReplicas } from '../partitions/reassignment.ts';

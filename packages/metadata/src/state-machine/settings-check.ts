@@ -1,7 +1,6 @@
 import type { CommandAnswer, Refusal } from '../commands/answers.ts';
 import type { ConfigChange, MetadataCommand, SingleCommand } from '../commands/commands.ts';
-import { isRefusalCode, MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { isRefusalCode, MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
 import { requireKnownResources, requireSecurity } from '../security/security-limits.ts';
 import { requireResourceConfigs } from '../settings/apply-resources.ts';

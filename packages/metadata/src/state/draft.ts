@@ -1,6 +1,5 @@
 import { assert } from '@streambus/runtime';
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
 import { deltaOf, type MetadataDelta } from './delta.ts';
 import { DraftTopics } from './draft-topics.ts';
 import { type PartitionFilter, visitMatching } from './partition-filters.ts';

@@ -7,8 +7,7 @@ import type {
   DeleteTopicCommand,
   PartitionPlacement,
 } from '../commands/commands.ts';
-import { MetadataError } from '../errors/errors.ts';
-import { quoted } from '../errors/quoted.ts';
+import { MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
 import { allowCuts, endCuts, settleTopic } from '../partitions/elections.ts';
 import { newPartition, withFields } from '../partitions/partition-transitions.ts';

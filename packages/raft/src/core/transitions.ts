@@ -1,5 +1,8 @@
 import { assert } from '@streambus/runtime';
 import type { Role } from '../api/ready.ts';
+import { toConfState } from '../membership/configuration.ts';
+import type { ChangeResult } from '../membership/configuration-change.ts';
+import type { ConfState } from '../types/conf-state.ts';
 import { asIndex, type NodeId, nextTerm, noNode, type Term } from '../types/identifiers.ts';
 import type { Core } from './core.ts';
 
@@ -66,4 +69,13 @@ export function enterRole(core: Core, role: Role): void {
   if (from !== role || role === 'candidate') {
     core.logger.debug({ term: core.term, from, to: role, leader: core.leader }, 'raft role changed');
   }
+}
+
+/** Makes `result` the current membership. For a leader, {@link applyConfChange} does more. */
+export function switchConfiguration(core: Core, result: ChangeResult): ConfState {
+  core.tracker.switchTo(result.configuration, result.fresh, core.log.lastIndex);
+  const state = toConfState(result.configuration);
+  core.logger.info({ ...state }, 'raft membership changed');
+  core.lease.lapse();
+  return state;
 }

@@ -1,7 +1,6 @@
 import type { Core } from '../core/core.ts';
 import { lacksCommitted, refuseLeader } from '../core/lost-entries.ts';
-import { switchConfiguration } from '../core/switch-configuration.ts';
-import { becomeFollower } from '../core/transitions.ts';
+import { becomeFollower, switchConfiguration } from '../core/transitions.ts';
 import { fromConfState, memberIds } from '../membership/configuration.ts';
 import { namesMember } from '../types/conf-state.ts';
 import { minIndex, nextTerm, noNode } from '../types/identifiers.ts';

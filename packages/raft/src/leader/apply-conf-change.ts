@@ -1,6 +1,5 @@
 import type { Core } from '../core/core.ts';
-import { switchConfiguration } from '../core/switch-configuration.ts';
-import { abortLeaderTransfer } from '../core/transitions.ts';
+import { abortLeaderTransfer, switchConfiguration } from '../core/transitions.ts';
 import { isVoter } from '../membership/configuration.ts';
 import {
   applySimpleChange,

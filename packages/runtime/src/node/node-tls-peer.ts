@@ -1,8 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import type * as tls from 'node:tls';
 import type { TlsPeer, TlsRole } from '../ports/tls.ts';
-import { describeCertificate } from '../ports/tls-certificates.ts';
-import { tlsProblems } from '../ports/tls-problems.ts';
+import { describeCertificate, tlsProblems } from '../ports/tls-certificates.ts';
 import { nodeClock } from './node-clock.ts';
 
 /** OpenSSL's error codes for a certificate whose issuer is not among the trusted CAs. */

@@ -1,7 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import type { TlsRole } from '../ports/tls.ts';
-import { type CertificateChain, mayServeAs } from '../ports/tls-certificates.ts';
-import { tlsProblems } from '../ports/tls-problems.ts';
+import { type CertificateChain, mayServeAs, tlsProblems } from '../ports/tls-certificates.ts';
 
 /** Maximum number of intermediate certificates; OpenSSL allows 100. */
 const pathLengthMax = 10;

@@ -1,10 +1,9 @@
 import { type Acknowledgement, acknowledgeTypes } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { RequestContext } from '@streambus/server';
-import { shareErrorName } from './share-errors.ts';
 import type { ShareServices } from './share-services.ts';
 import type { SessionPartition } from './share-sessions.ts';
-import type { SharedPartition } from './shared-partition.ts';
+import { type SharedPartition, shareErrorName } from './shared-partition.ts';
 
 /** The longest time for which an acknowledgement waits to be stored. */
 const maxStoreMs = 10_000;

@@ -10,8 +10,7 @@ import type { Partition } from '@streambus/replication';
 import { type Clock, fallbackTo, type Random, type Timer } from '@streambus/runtime';
 import { DeliveryWriter, type DeliveryWriterDependencies } from './delivery-writer.ts';
 import { batchesWith, LoadedRecords } from './loaded-records.ts';
-import { shareErrorName } from './share-errors.ts';
-import type { AcquireLimits, SharedPartition, WaitingFetch } from './shared-partition.ts';
+import { type AcquireLimits, type SharedPartition, shareErrorName, type WaitingFetch } from './shared-partition.ts';
 
 /** Maximum number of reads that one fetch waits for. */
 const maxLoads = 4;

@@ -6,9 +6,8 @@ import type { Partition } from '@streambus/replication';
 import { fallbackTo, type Timer } from '@streambus/runtime';
 import type { BrokerServices } from '../services/services.ts';
 import type { DeadLetters } from './dead-letters/dead-letters.ts';
-import { shareErrorName } from './share-errors.ts';
 import { SharePartition } from './share-partition.ts';
-import type { FoundPartition, ShareHooks } from './shared-partition.ts';
+import { type FoundPartition, type ShareHooks, shareErrorName } from './shared-partition.ts';
 
 const secondMs = 1000;
 const unitMs = [24 * 60 * 60 * secondMs, 60 * 60 * secondMs, 60 * secondMs, secondMs] as const;

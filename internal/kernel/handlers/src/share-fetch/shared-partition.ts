@@ -1,7 +1,9 @@
-import type { AcquiredRecords, AcquireRequest, Deliveries } from '@streambus/coordinator';
+import { type AcquiredRecords, type AcquireRequest, CoordinatorError, type Deliveries } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
-import type { Partition } from '@streambus/replication';
+import { partitionErrorName } from '@streambus/partitions';
+import { type Partition, PartitionError } from '@streambus/replication';
+import { reportIfProgrammingError } from '@streambus/runtime';
 
 /** A fetch that waits for records. */
 export interface WaitingFetch {
@@ -54,4 +56,23 @@ export type FoundPartition = SharedPartition | ErrorName | Promise<SharedPartiti
 export interface ShareHooks {
   /** @returns undefined if the group reads the partition as usual */
   find(groupId: string, topic: Topic, partition: Partition): FoundPartition | undefined;
+}
+
+/** Translates the error of a partition or of a {@link ShareStateStore}. */
+export function shareErrorName(thrown: unknown): ErrorName {
+  reportIfProgrammingError(thrown);
+  if (thrown instanceof PartitionError) return partitionErrorName(thrown);
+  if (!(thrown instanceof CoordinatorError)) return 'UNKNOWN_SERVER_ERROR';
+  switch (thrown.code) {
+    case 'NOT_COORDINATOR':
+    case 'COORDINATOR_NOT_AVAILABLE':
+    case 'COORDINATOR_LOAD_IN_PROGRESS':
+      return thrown.code;
+    // The client looks up the leader, and asks again.
+    case 'FENCED_LEADER_EPOCH':
+    case 'FENCED_STATE_EPOCH':
+      return 'NOT_LEADER_OR_FOLLOWER';
+    default:
+      return 'UNKNOWN_SERVER_ERROR';
+  }
 }

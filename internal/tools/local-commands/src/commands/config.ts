@@ -1,7 +1,8 @@
-import type { CliContext, DynamicSetting } from '@streambus/cli';
 import {
   addBootstrapAliases,
   addSecurityOptions,
+  type CliContext,
+  type DynamicSetting,
   formatTable,
   printResult,
   type ResultOptions,
@@ -9,8 +10,7 @@ import {
 } from '@streambus/cli';
 import { type ConfigEntry, developerCommandPreset } from '@streambus/settings';
 import type { Command } from 'commander';
-import { addConfigOptions, configHelp, readEffectiveConfig } from '../serve/config-options.ts';
-import { formatNotes } from '../serve/settings-notes.ts';
+import { addConfigOptions, configHelp, formatNotes, readEffectiveConfig } from '../serve/config-options.ts';
 
 const examples = `
 Dynamic settings ("streambus cluster settings") override all of these.

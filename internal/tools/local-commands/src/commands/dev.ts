@@ -3,11 +3,10 @@ import { type ConfigKey, developerCommandPreset } from '@streambus/settings';
 import { maxLocalBrokers } from '@streambus/supervisor';
 import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
-import { addConfigOptions, configHelp, readEffectiveConfig } from '../serve/config-options.ts';
+import { addConfigOptions, configHelp, readEffectiveConfig, reportNotes } from '../serve/config-options.ts';
 import { createDevMessages } from '../serve/dev-messages.ts';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
 import { serveConfigured } from '../serve/serve-configured.ts';
-import { reportNotes } from '../serve/settings-notes.ts';
 import { readStoredData } from '../serve/stored-data.ts';
 
 const examples = `

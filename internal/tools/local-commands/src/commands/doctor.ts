@@ -27,8 +27,7 @@ import { checkPorts } from '../doctor/check-ports.ts';
 import { type Finding, ok } from '../doctor/finding.ts';
 import { readMachineFacts } from '../doctor/machine-facts.ts';
 import { brokersOf, configFilesIn } from '../serve/config-directory.ts';
-import { addConfigOptions, readEffectiveConfig } from '../serve/config-options.ts';
-import { formatNotes } from '../serve/settings-notes.ts';
+import { addConfigOptions, formatNotes, readEffectiveConfig } from '../serve/config-options.ts';
 
 const help = `
 Run it with the options of "streambus start", before the first start or beside a

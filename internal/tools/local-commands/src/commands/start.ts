@@ -1,10 +1,9 @@
 import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
 import { brokersOf, configFilesIn } from '../serve/config-directory.ts';
-import { addConfigOptions, configHelp, readEffectiveConfig } from '../serve/config-options.ts';
+import { addConfigOptions, configHelp, readEffectiveConfig, reportNotes } from '../serve/config-options.ts';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
 import { serveConfigured } from '../serve/serve-configured.ts';
-import { reportNotes } from '../serve/settings-notes.ts';
 
 const examples = `
 Examples:

@@ -1,8 +1,7 @@
 import { randomUuid } from '@streambus/runtime';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../api/requests.ts';
-import { checkJoinRequest } from '../../groups/check-join.ts';
-import { joinError, protocolBytes } from '../../groups/members.ts';
+import { checkJoinRequest, joinError, protocolBytes } from '../../groups/members.ts';
 import type { CallToken } from '../../state/effects.ts';
 import type { Group } from '../../state/group.ts';
 import { mayHold, mayWait, type Turn } from '../../state/partition-state.ts';

@@ -3,13 +3,15 @@ import type { GroupErrorName } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
 import type { OffsetsRecord } from '../../api/offsets-log.ts';
 import { protocolBytes } from '../../groups/members.ts';
+import type { Deadline } from '../../state/deadlines.ts';
+import type { DeadlineEvent } from '../../state/group.ts';
 import type { CommittedTopic, ManagedGroup, OffsetsCaller } from '../../state/managed-group.ts';
+import type { TopicPattern } from '../assignors/topic-pattern.ts';
 import type { ConsumerState } from './consumer-state.ts';
 import type { ConsumerMember, CurrentAssignment, MemberDetails } from './member.ts';
 import { checkCommit, checkFetch } from './offset-checks.ts';
 import { countPartitions, type OwnedPartitions } from './owned-partitions.ts';
 import { groupRecords } from './records.ts';
-import type { RegexSearch } from './regex-search.ts';
 import { Subscriptions } from './subscriptions.ts';
 
 /** The states of a consumer group, with Kafka's names. */
@@ -197,4 +199,21 @@ function detailsBytes({ memberId, details }: ConsumerMember): number {
 
 function ownedBytes({ assigned, revoking }: CurrentAssignment): number {
   return partitionBytes * (countPartitions(assigned) + countPartitions(revoking));
+}
+
+/** A search for the topics that the regular expressions of a group match. */
+export interface RegexSearch {
+  readonly topicNames: readonly string[];
+  readonly topicsVersion: number;
+  readonly maySee: (topicName: string) => boolean;
+  readonly patterns: readonly {
+    readonly topicRegex: string;
+    readonly pattern: TopicPattern | undefined;
+    readonly matches: Set<string>;
+  }[];
+  readonly timer: Deadline<DeadlineEvent>;
+  /** The next topic to match. */
+  position: number;
+  /** Names to match in the next step. */
+  stepSize: number;
 }

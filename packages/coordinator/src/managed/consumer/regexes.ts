@@ -3,9 +3,8 @@ import type { DeadlineEvent, Group } from '../../state/group.ts';
 import type { PartitionState, Turn } from '../../state/partition-state.ts';
 import { compileTopicPattern } from '../assignors/topic-pattern.ts';
 import { type Change, nextEpoch, storeChange } from './change.ts';
-import { ConsumerGroup } from './consumer-group.ts';
+import { ConsumerGroup, type RegexSearch } from './consumer-group.ts';
 import { regexRecord } from './records.ts';
-import type { RegexSearch } from './regex-search.ts';
 
 /** The shortest time between two searches for the topics of a group's regular expressions, as in Kafka. */
 const minIntervalMs = 10_000;

@@ -4,9 +4,8 @@ import { countPartitions, hasPartition, withPartitions } from '../state/partitio
 import type { Turn } from '../state/partition-state.ts';
 import { matchProducer } from '../state/producer-epochs.ts';
 import { type Call, isDecided, type Transaction } from '../state/transaction.ts';
-import { failure, respond, respondWhenStored, waitForMarkers } from './calls.ts';
+import { failure, producerError, respond, respondWhenStored, waitForMarkers } from './calls.ts';
 import { change, store } from './changes.ts';
-import { producerError } from './producer-errors.ts';
 
 /** From this version on, brokers send the request on behalf of clients that use transaction version 2. */
 const firstVersionOfBrokers = 4;

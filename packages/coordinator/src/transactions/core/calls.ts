@@ -3,7 +3,10 @@ import type { CallToken } from '../../state/effects.ts';
 import type { TransactionErrorName } from '../api/errors.ts';
 import type { Outcome } from '../state/effects.ts';
 import type { PartitionState, Turn } from '../state/partition-state.ts';
-import type { Call, CallRequest, Transaction } from '../state/transaction.ts';
+import type { Call, CallRequest, StoredTransaction, Transaction } from '../state/transaction.ts';
+
+/** Later versions distinguish a fenced producer from a producer with a wrong epoch. */
+const fencedSince = { InitProducerId: 4, AddPartitionsToTxn: 2, EndTxn: 2 } as const;
 
 export function failure(error: TransactionErrorName): Outcome {
   return { error, producerId: -1, producerEpoch: -1 };
@@ -91,4 +94,13 @@ export function onCallDeadline(turn: Turn, token: CallToken): void {
   if (call === undefined) return;
   const waitsForMarkers = call.outcome === undefined;
   respond(turn, call, failure(waitsForMarkers ? 'CONCURRENT_TRANSACTIONS' : 'COORDINATOR_NOT_AVAILABLE'));
+}
+
+/** The error for a producer that is not the registered one. */
+export function producerError(
+  { api, apiVersion, producerId }: CallRequest,
+  registered: StoredTransaction,
+): TransactionErrorName {
+  if (producerId !== registered.producerId && api !== 'InitProducerId') return 'INVALID_PRODUCER_ID_MAPPING';
+  return apiVersion < fencedSince[api] ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED';
 }

@@ -2,11 +2,10 @@ import type { EndTransactionRequest } from '../api/requests.ts';
 import type { Turn } from '../state/partition-state.ts';
 import { lastProducerEpoch, matchProducer, type ProducerMatch } from '../state/producer-epochs.ts';
 import { type Call, isDecided, type Transaction } from '../state/transaction.ts';
-import { failure, respond, waitForMarkers } from './calls.ts';
+import { failure, producerError, respond, waitForMarkers } from './calls.ts';
 import { change, store } from './changes.ts';
 import { decide } from './decisions.ts';
 import { respondWithProducer } from './init-producer.ts';
-import { producerError } from './producer-errors.ts';
 import { nextProducer } from './producer-ids.ts';
 
 /** From this version on, the producer gets a new epoch with each transaction (KIP-890). */

@@ -2,10 +2,9 @@ import type { InitProducerRequest } from '../api/requests.ts';
 import type { Turn } from '../state/partition-state.ts';
 import { lastProducerEpoch, matchProducer } from '../state/producer-epochs.ts';
 import { type Call, createTransaction, isDecided, type Transaction } from '../state/transaction.ts';
-import { failure, respond, respondWhenStored, waitForMarkers } from './calls.ts';
+import { failure, producerError, respond, respondWhenStored, waitForMarkers } from './calls.ts';
 import { change, store } from './changes.ts';
 import { fence } from './decisions.ts';
-import { producerError } from './producer-errors.ts';
 import { nextProducer, takeProducerId } from './producer-ids.ts';
 
 /**

@@ -1,8 +1,10 @@
 import { toError } from '@streambus/runtime';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
+import { toCell } from '../../output/table.ts';
 import { type ConnectionOptions, readConnection } from '../connection.ts';
 import { openRegistry } from './open-registry.ts';
+import { resolveAlias } from './registered-versions.ts';
 import type { RegistryClient } from './registry-client.ts';
 
 /** Options of commands that ask a schema registry. */
@@ -30,4 +32,12 @@ export async function withRegistry<Result>(
   } finally {
     registry.close();
   }
+}
+
+/** Finds the subject that a name stands for, and warns if it is another one. */
+export async function followAlias(registry: RegistryClient, subject: string, { stderr }: CliContext): Promise<string> {
+  const target = await resolveAlias(registry, subject);
+  if (target !== subject)
+    stderr.write(`streambus: warning: ${subject} is an alias, so this applies to ${toCell(target)}\n`);
+  return target;
 }

@@ -1,10 +1,9 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
-import { followAlias } from '../../client/schemas/follow-alias.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
 import { RefusedRequest } from '../../client/schemas/registry-client.ts';
-import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
+import { followAlias, type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
 import { type ConfirmOption, confirmOnTerminal } from '../../output/confirm.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { versionOption } from './version-option.ts';

@@ -2,8 +2,7 @@ import { type Command, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
-import { followAlias } from '../../client/schemas/follow-alias.ts';
-import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
+import { followAlias, type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 
 const help = `
