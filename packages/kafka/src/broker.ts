@@ -44,3 +44,4 @@ export {
 } from './records/retain-records.ts';
 export { maxUnpackedBytes } from './records/size-limit.ts';
 export { encodeTransactionMarker } from './records/transaction-marker.ts';
+export { defaultOf } from './schema/field.ts';

@@ -95,7 +95,8 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     },
     async add(transaction, queue, data, addOptions = {}) {
       return await insert(checkQueryable('add', transaction), (id) => {
-        const { name, schema } = isObject(queue) ? queue : { name: queue, schema: undefined };
+        const { name, schema } =
+          typeof queue === 'object' && queue !== null ? queue : { name: queue, schema: undefined };
         checkAddOptions(addOptions);
         // The caller may change the options while an asynchronous schema runs.
         const row = toJobRow(id, checkTopicName(name), addOptions);

@@ -83,3 +83,11 @@ export function asNeverSent(error: ClientError): ClientError {
   const kafkaCode = kafkaError && errorCodes[kafkaError];
   return new ClientError(code, message, { cause: error, outcome: 'rejected', retriable, kafkaCode });
 }
+
+export function invalid(message: string): ClientError {
+  return new ClientError('CLIENT_INVALID', message);
+}
+
+export function isTopicMissing(thrown: unknown): thrown is ClientError & { readonly code: 'CLIENT_TOPIC_MISSING' } {
+  return thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
+}

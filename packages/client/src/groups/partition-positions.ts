@@ -1,7 +1,7 @@
 import { backoffMs, delay, fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError, isTopicMissing } from '../errors/client-error.ts';
 import type { StartAt } from '../fetching/core/partition-fetch.ts';
 import type { Subscription } from '../topics/subscription.ts';
 import { FirstStart } from './first-start.ts';
@@ -111,8 +111,4 @@ export class PartitionPositions {
     if (isTopicMissing(thrown) && !subscription.isRequired(topic)) return true;
     return thrown.retriable || isMembershipError(thrown, sent, membership()?.identity);
   }
-}
-
-function isTopicMissing(thrown: unknown): boolean {
-  return thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
 }

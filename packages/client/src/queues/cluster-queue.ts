@@ -16,7 +16,7 @@ import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operatio
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError, isTopicMissing } from '../errors/client-error.ts';
 import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
 import { show } from '../options/option-rules.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
@@ -26,7 +26,7 @@ import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
 import { defaultAttempts, headersOf, scheduleOf } from './job-headers.ts';
 import { JobProcessor } from './job-processor.ts';
-import { isMissing, type JobSender } from './job-sender.ts';
+import type { JobSender } from './job-sender.ts';
 import type { JobTransport } from './job-transport.ts';
 import type {
   AddedJob,
@@ -332,7 +332,7 @@ export class ClusterQueue implements Queue {
     try {
       return await attempt();
     } catch (thrown) {
-      if (!isMissing(thrown)) throw thrown;
+      if (!isTopicMissing(thrown)) throw thrown;
       forceLookup();
       return await attempt();
     }

@@ -1,6 +1,6 @@
 import { jobRef } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError, isTopicMissing } from '../errors/client-error.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import type { AddedJob } from './queue.ts';
 
@@ -45,7 +45,7 @@ export class JobSender {
       sent = await this.#send(record);
     } catch (thrown) {
       // Whatever an earlier attempt has written was deleted with the queue.
-      if (!isMissing(thrown)) throw thrown;
+      if (!isTopicMissing(thrown)) throw thrown;
       this.#dependencies.forceLookup();
       sent = await this.#send(record);
     } finally {
@@ -88,8 +88,4 @@ export class JobSender {
     this.#preparing = preparing;
     return promise;
   }
-}
-
-export function isMissing(thrown: unknown): thrown is ClientError {
-  return thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
 }

@@ -1,5 +1,5 @@
 import { isObject } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
+import { invalid } from '../errors/client-error.ts';
 import { countRule, functionRule, millisecondsRule } from '../handlers/handler-options.ts';
 import { checkOptions, hasMethods, type OptionRule, show, signalRule } from '../options/option-rules.ts';
 import type {
@@ -141,8 +141,4 @@ function checkStrictly(
       throw invalid(`${what} has no option ${name}; its options are ${Object.keys(rules).join(', ')}`);
   }
   checkOptions(what, options, rules, required);
-}
-
-function invalid(message: string): ClientError {
-  return new ClientError('CLIENT_INVALID', message);
 }

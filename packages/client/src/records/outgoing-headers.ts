@@ -1,6 +1,6 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
 import { isObject } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
+import { invalid } from '../errors/client-error.ts';
 import { isThenable } from '../options/callbacks.ts';
 import { show } from '../options/option-rules.ts';
 
@@ -36,8 +36,4 @@ function add(listed: RecordHeaderInput[], key: string, value: unknown): void {
   if (value !== null && typeof value !== 'string' && !ArrayBuffer.isView(value))
     throw invalid(`the header ${key} is of type ${typeof value}; it must be a string, a Uint8Array or null`);
   listed.push({ key, value: value as RecordHeaderInput['value'] });
-}
-
-function invalid(message: string): ClientError {
-  return new ClientError('CLIENT_INVALID', message);
 }

@@ -258,7 +258,7 @@ class DrivenGroupCoordinator implements GroupCoordinator {
   ): Promise<OffsetCommitResponse> {
     const { clock, onCommitLatency } = this.#dependencies;
     const beganMs = clock.monotonicMs();
-    const refusal = (error: Unserved): OffsetCommitResponse => unservedCommit(request, error);
+    const refusal = (error: Unserved): OffsetCommitResponse => commitError(request, error);
     const response = await this.#call(request.groupId, this.#responses.commits, call, input, refusal);
     onCommitLatency?.(clock.monotonicMs() - beganMs);
     return response;
@@ -325,11 +325,6 @@ function unservedSync(error: Unserved): SyncGroupResponse {
 /** The response to Heartbeat. A member loses nothing by waiting while its group is loaded. */
 function unservedHeartbeat(error: Unserved): HeartbeatResponse {
   return { error: error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'NONE' : error };
-}
-
-/** The response to OffsetCommit and TxnOffsetCommit. */
-function unservedCommit(request: OffsetCommitRequest | TxnOffsetCommitRequest, error: Unserved): OffsetCommitResponse {
-  return commitError(request, error);
 }
 
 /** The response to DescribeGroups. */

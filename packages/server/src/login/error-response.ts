@@ -1,27 +1,7 @@
-import {
-  type Api,
-  type Field,
-  type Fields,
-  type PrimitiveType,
-  type ResponseInputOf,
-  zeroUuid,
-} from '@streambus/kafka';
+import type { Api, Field, Fields, ResponseInputOf } from '@streambus/kafka';
+import { defaultOf } from '@streambus/kafka/broker';
 
 type Values = Readonly<Record<string, unknown>>;
-
-const emptyValues: Readonly<Record<PrimitiveType, unknown>> = {
-  boolean: false,
-  int8: 0,
-  int16: 0,
-  uint16: 0,
-  int32: 0,
-  int64: 0,
-  float64: 0,
-  uuid: zeroUuid,
-  string: '',
-  bytes: new Uint8Array(),
-  records: new Uint8Array(),
-};
 
 /**
  * Builds the response to a request of any API that fails as a whole, such as one from an unauthenticated client:
@@ -50,7 +30,7 @@ function fieldValue(name: string, field: Field, request: Values, code: number): 
   }
   if (field.type === 'struct') return field.default === undefined ? failed(field.fields, {}, code) : undefined;
   if (Object.hasOwn(request, name)) return request[name];
-  return field.default === undefined ? emptyValues[field.type] : undefined;
+  return field.default === undefined ? defaultOf(field) : undefined;
 }
 
 function hasErrorCode(fields: Fields): boolean {

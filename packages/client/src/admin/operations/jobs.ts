@@ -8,7 +8,7 @@ import {
   type QueueAction,
   type RecordHeader,
 } from '@streambus/kafka';
-import { ClientError } from '../../errors/client-error.ts';
+import { ClientError, invalid } from '../../errors/client-error.ts';
 import type { PartitionMetadata, TopicMetadata } from './metadata.ts';
 import { callQueue, findQueue, type QueueResponse } from './queues.ts';
 import type { AdminTransport } from './transport.ts';
@@ -243,8 +243,4 @@ function codeOf(state: JobState): number {
   const code = jobStates.indexOf(state);
   if (code < 0) throw invalid(`the state is ${JSON.stringify(state)}; it must be one of ${jobStates.join(', ')}`);
   return code;
-}
-
-function invalid(message: string): ClientError {
-  return new ClientError('CLIENT_INVALID', message);
 }

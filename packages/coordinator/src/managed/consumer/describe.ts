@@ -28,7 +28,10 @@ export function describeGroup(state: PartitionState, groupId: string): Described
 }
 
 /** The description of a group that cannot be described. */
-export function refusedDescription(groupId: string, { error, message }: Refusal): DescribedConsumerGroup {
+export function refusedDescription(
+  groupId: string,
+  { error, message }: Refusal,
+): Omit<DescribedConsumerGroup, 'members'> & { members: never[] } {
   const nothing = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
   return { error, errorMessage: message, groupId, ...nothing };
 }
@@ -57,8 +60,8 @@ function describeMember(
 }
 
 /** Adds topic names. Deleted topics are omitted, because their names are unknown. */
-function withNames(
-  { topics }: ConsumerGroup,
+export function withNames(
+  { topics }: Pick<ConsumerGroup, 'topics'>,
   partitions: readonly TopicPartitions[],
 ): (TopicPartitions & { readonly topicName: string })[] {
   return partitions.flatMap((topic) => {

@@ -1,7 +1,7 @@
 import type { DescribedShareGroup, ShareGroupTopic, ShareOffsetsOutcome } from '../../api/share-groups.ts';
 import { isValidGroupId } from '../../state/member-checks.ts';
 import type { PartitionState } from '../../state/partition-state.ts';
-import type { PartitionsByTopic } from '../assignors/assignor.ts';
+import { refusedDescription, withNames } from '../consumer/describe.ts';
 import { Refusal } from '../refusal.ts';
 import { findManaged } from '../take-over.ts';
 import { listPartitions, listTopics } from './records.ts';
@@ -30,15 +30,9 @@ export function describeGroup(state: PartitionState, groupId: string): Described
       ...details,
       memberEpoch,
       subscribedTopicNames: subscription.topicNames,
-      assignment: { topicPartitions: withNames(group, assigned) },
+      assignment: { topicPartitions: withNames(group, listPartitions(assigned)) },
     })),
   };
-}
-
-/** The description of a group that cannot be described. */
-export function refusedDescription(groupId: string, { error, message }: Refusal): DescribedShareGroup {
-  const nothing = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
-  return { error, errorMessage: message, groupId, ...nothing };
 }
 
 /** The partitions in which a group has started, of topics that exist. */
@@ -53,12 +47,4 @@ export function topicsOf(
   if (found instanceof Refusal) return none;
   const { started, topics } = found.managed;
   return { ...none, topics: listTopics(started.all()).filter(({ topicId }) => topics.byId(topicId) !== undefined) };
-}
-
-/** Adds topic names. Deleted topics are omitted, because their names are unknown. */
-function withNames({ topics }: ShareGroup, assignment: PartitionsByTopic) {
-  return listPartitions(assignment).flatMap((topic) => {
-    const topicName = topics.byId(topic.topicId)?.name;
-    return topicName === undefined ? [] : [{ ...topic, topicName }];
-  });
 }

@@ -16,6 +16,7 @@ import type { SharePartitionKey, ShareStateStore, ShareStateSummary } from '../.
 import type { CallToken } from '../../state/effects.ts';
 import type { Turn } from '../../state/partition-state.ts';
 import type { GroupCalls, Unserved } from '../calls.ts';
+import { refusedDescription } from '../consumer/describe.ts';
 import { Refusal } from '../refusal.ts';
 import {
   refusedStates,
@@ -24,7 +25,7 @@ import {
   suspendForNewOffsets,
   suspendTopics,
 } from './delivery-states.ts';
-import { describeGroup, refusedDescription, topicsOf } from './describe.ts';
+import { describeGroup, topicsOf } from './describe.ts';
 import { handleHeartbeat, refusedHeartbeat } from './heartbeat.ts';
 import { listTopics } from './records.ts';
 import { ShareGroup } from './share-group.ts';
