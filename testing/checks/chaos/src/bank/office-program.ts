@@ -103,6 +103,19 @@ async function giveOrders(seed: number): Promise<void> {
   });
 }
 
+/** Aborts what killed tellers have left open. Readers do not commit past a marker, so none may follow the closing marks. */
+async function fenceTellers(): Promise<void> {
+  for (let teller = 0; teller < tellerCount; teller++) {
+    const producer = kafka.producer({ transactionalId: `teller-${teller}`, idempotent: true, maxInFlightRequests: 1 });
+    try {
+      await producer.connect();
+      await producer.transaction();
+    } finally {
+      await producer.disconnect();
+    }
+  }
+}
+
 async function readBooks({ historyPath, group }: OfficeOptions): Promise<void> {
   const file = createWriteStream(historyPath);
   const record = (line: HistoryLine): void => void file.write(`${formatLine(line)}\n`);
@@ -128,6 +141,7 @@ answerCalls<OfficeFunctions>({
   },
   closeBooks: () =>
     withProducer(async (producer) => {
+      await fenceTellers();
       for (const { name, partitions } of [accountsTopic, journalTopic]) {
         for (let partition = 0; partition < partitions; partition++) {
           await producer.send({ topic: name, messages: [{ partition, value: formatMark('closed') }] });

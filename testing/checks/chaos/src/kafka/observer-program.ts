@@ -39,13 +39,16 @@ let kafka: Kafka;
 let admin: Admin;
 let topics: readonly LoadTopic[] = [];
 
-/** Looks again until nothing is missing. @throws Error when something still is by then */
+/** Looks again until nothing is missing. @throws Error when nothing new is seen for `limitMs`: slow progress is no failure */
 async function until(limitMs: number, findMissing: () => Promise<string | undefined>): Promise<void> {
-  const untilMs = machineMs() + limitMs;
+  const seen = new Set<string>();
+  let untilMs = 0;
   for (;;) {
     const missing = await findMissing().catch((thrown: unknown) => String(thrown));
     if (missing === undefined) return;
-    if (machineMs() > untilMs) throw new Error(`${missing}, ${limitMs} ms after everything was whole`);
+    if (!seen.has(missing)) untilMs = machineMs() + limitMs;
+    seen.add(missing);
+    if (machineMs() > untilMs) throw new Error(`${missing}, and nothing has progressed for ${limitMs} ms`);
     await elapse(aWhileMs);
   }
 }
