@@ -1,16 +1,17 @@
 import { it } from 'vitest';
 import { BankSubject, type BankSubjectOptions } from '../src/bank/bank-subject.ts';
+import { preloadOf } from './support/broker-bugs.ts';
 import { expectFinding } from './support/runs.ts';
 
 it.each<{ readonly bug: string; readonly options: Partial<BankSubjectOptions> }>([
   { bug: 'transfers outside of their transaction', options: { writesBesideTransaction: true } },
   {
     bug: 'a last stable offset that passes open transactions',
-    options: { preload: new URL('./planted/brokers/stable-offset-too-high.ts', import.meta.url) },
+    options: { preload: preloadOf('stable-offset-too-high') },
   },
   {
     bug: 'aborted transactions that are forgotten when a broker restarts',
-    options: { preload: new URL('./planted/brokers/forget-aborted.ts', import.meta.url) },
+    options: { preload: preloadOf('forget-aborted') },
   },
 ])('a run of the bank finds $bug', { timeout: 900_000 }, ({ options }) =>
   expectFinding(/^wrong-balance/m, 1, (seed) => {

@@ -1,21 +1,22 @@
 import { it } from 'vitest';
 import { KafkaSubject } from '../src/kafka/kafka-subject.ts';
+import { preloadOf } from './support/broker-bugs.ts';
 import { expectFinding } from './support/runs.ts';
 
 it.each([
   {
     bug: 'a leader that acknowledges before the in-sync replicas have a record',
-    preload: new URL('./planted/brokers/acknowledge-early.ts', import.meta.url),
+    preload: preloadOf('acknowledge-early'),
     finding: /^lost-write/m,
   },
   {
     bug: 'a leader from outside of the in-sync replicas',
-    preload: new URL('./planted/brokers/elect-outside-isr.ts', import.meta.url),
+    preload: preloadOf('elect-outside-isr'),
     finding: /^lost-write/m,
   },
   {
     bug: 'a high watermark that is ahead of the in-sync replicas',
-    preload: new URL('./planted/brokers/high-watermark-ahead.ts', import.meta.url),
+    preload: preloadOf('high-watermark-ahead'),
     finding: /^vanished-read/m,
   },
 ])('a run finds $bug', { timeout: 900_000 }, ({ preload, finding }) =>

@@ -1,0 +1,61 @@
+import type { PlantedBug } from '@streambus-testing/harness';
+
+/** Bugs that a run must find, each as changes of the broker's source. */
+export const brokerBugs = {
+  'acknowledge-early': [
+    // A leader that acknowledges what its own disk has.
+    {
+      file: 'packages/replication/src/partition/replica-role.ts',
+      right: 'else this.#acknowledgements.wait(endOffset, timeoutMs, listener);',
+      wrong: 'else this.whenStored(endOffset).then(() => listener.resolve(), (error) => listener.reject(error));',
+    },
+  ],
+  'elect-outside-isr': [
+    // The successor of a failed leader is a replica that is not in sync, if there is one.
+    {
+      file: 'packages/metadata/src/partitions/elections.ts',
+      right: '  const required = requiredInsync(rules, { replicas, addingReplicas });\n  const released',
+      wrong: `  const outsider = replicas.find((brokerId) => !isr.includes(brokerId) && isActive(brokers, brokerId));
+  if (leader !== wantedLeader && outsider !== undefined) return uncleanlyLedBy(rules, before, outsider);
+  const required = requiredInsync(rules, { replicas, addingReplicas });
+  const released`,
+    },
+
+    // A restarted replica rejoins the ISR at once, so a new leader delays that. This change alone loses nothing.
+    {
+      file: 'packages/replication/src/leader/leader-state.ts',
+      right: 'const entering = [...this.#followers.values()]',
+      wrong: 'if (nowMs < this.#seed.nowMs + 10_000) return none;\nconst entering = [...this.#followers.values()]',
+    },
+  ],
+  'forget-aborted': [
+    // After each start, a broker forgets the first aborted transactions that it sees, such as those in its logs.
+    {
+      file: 'packages/replication/src/state/transaction-state.ts',
+      right: 'if (!committed) this.aborted.add({ producerId, firstOffset, lastOffset });',
+      wrong:
+        'if (!committed && (globalThis.aborts = (globalThis.aborts ?? 0) + 1) > 10) this.aborted.add({ producerId, firstOffset, lastOffset });',
+    },
+  ],
+  'high-watermark-ahead': [
+    // A leader that takes for replicated what it has itself.
+    {
+      file: 'packages/replication/src/leader/leader-state.ts',
+      right: 'if (this.#isr.mayContain(brokerId)) inSync = Math.min(inSync, endOffset);',
+      wrong: 'if (this.#isr.mayContain(brokerId)) continue;',
+    },
+  ],
+  'stable-offset-too-high': [
+    // A last stable offset that passes open transactions.
+    {
+      file: 'packages/replication/src/state/transaction-state.ts',
+      right: 'const open = this.producers.firstOpenOffset ?? highWatermark;',
+      wrong: 'const open = highWatermark;',
+    },
+  ],
+} satisfies Record<string, readonly PlantedBug[]>;
+
+/** The module that plants a bug in the process that preloads it. */
+export function preloadOf(bug: keyof typeof brokerBugs): URL {
+  return new URL(`./plant.ts?${bug}`, import.meta.url);
+}
