@@ -10,13 +10,13 @@ const ofOthers = [
 ];
 
 it('whole brokers with Kafka clients lose nothing that was acknowledged', async () => {
-  await expectPassingSwarm('everything', 10 * scale, ({ brokerFigures }) =>
+  await expectPassingSwarm(['everything'], 10 * scale, ({ brokerFigures }) =>
     zerosOf(brokerFigures).filter((name) => !ofOthers.includes(name)),
   );
 });
 
 it('in groups that the coordinator assigns, no partition has two owners, and each has one soon', async () => {
-  const { runs, brokerFigures } = await expectPassingSwarm('groups', 20 * scale);
+  const { runs, brokerFigures } = await expectPassingSwarm(['groups'], 20 * scale);
   expect(brokerFigures.settledGroups).toBe(runs);
   expect(brokerFigures.recordsDelivered).toBeGreaterThan(runs);
 });

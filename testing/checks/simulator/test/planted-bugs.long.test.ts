@@ -9,7 +9,29 @@ vi.setConfig({ testTimeout: 900_000 });
  * Seeds that have shown each bug, and are tried first. When a change gives a seed another meaning, the search goes on
  * from `TEST_SEED`, and the test prints the seed to enter here.
  */
-const knownSeeds: Readonly<Record<string, number>> = {};
+const knownSeeds: Readonly<Record<string, number>> = {
+  'vote-twice': 2,
+  'acknowledge-before-sync': 1,
+  'commit-by-counting': 4,
+  'apply-twice': 2,
+  'lease-after-pause': 6,
+  'snapshot-without-sessions': 2,
+  'read-without-barrier': 5,
+  'snapshot-without-delta': 7,
+  'acknowledge-before-in-sync': 1,
+  'elect-outside-in-sync': 1,
+  'high-watermark-ahead': 2,
+  'sent-counts-as-safe': 17,
+  'no-truncation': 5,
+  'missing-files-go-unnoticed': 11,
+  'marker-lost': 24,
+  'stable-offset-too-high': 1,
+  'damaged-replica-stays': 24,
+  'aborted-ranges-forgotten': 29,
+  'decision-before-durable': 4,
+  'refusal-ignored': 9,
+  'revocation-not-awaited': 1,
+};
 const withinSeeds = 1000;
 
 /** By what it shows that a transaction is not what its producer was told, or that its end is missing. */
@@ -75,8 +97,7 @@ it.each(Object.entries(plantedBugs).map(([name, bug]) => ({ name, ...bug })))(
       seeds: withinSeeds,
       stopAtFirst: true,
       planted: name,
-      ...(subject !== undefined && { subject }),
-      ...(focus !== undefined && { focus }),
+      kinds: [{ subject, focus }],
     });
     const [first] = failed;
     console.log(`${name}: run ${runs}, seed ${first?.seed}: ${first?.message}`);

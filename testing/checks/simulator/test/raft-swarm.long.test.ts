@@ -4,7 +4,7 @@ import { allowLongSwarms, expectPassingSwarm, scale, zerosOf } from './support/s
 allowLongSwarms();
 
 it('registers and metadata keep every invariant under every kind of fault', async () => {
-  const tally = await expectPassingSwarm('raft', 200 * scale, ({ absentFaults, figures }) => [
+  const tally = await expectPassingSwarm(['raft'], 200 * scale, ({ absentFaults, figures }) => [
     ...absentFaults,
     ...zerosOf(figures),
   ]);

@@ -159,8 +159,7 @@ async function swarm(values: SwarmArguments): Promise<number> {
   const tally = await runSwarm({
     ...rangeOf(values),
     stopAtFirst: values['stop-at-first'],
-    focus,
-    ...(subject !== undefined && { subject }),
+    kinds: [{ subject, focus }],
     ...(values.plant !== undefined && { planted: values.plant }),
     onRun: ({ runs, failed: failures }) => {
       for (const failed of failures.slice(toldFailures)) console.error(describeFailure(failed));

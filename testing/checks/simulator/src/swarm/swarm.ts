@@ -4,12 +4,19 @@ import type { SubjectType } from '../subjects/subject.ts';
 import { Tally } from './tally.ts';
 import { runOnWorkers, type SeedRange } from './worker-pool.ts';
 
+/** What a cluster is for, and what goes wrong there. */
+export interface RunKind {
+  /** Default: registers or metadata, as each seed has it. */
+  readonly subject?: SubjectType | undefined;
+  /** Of whole brokers. Default: everything. */
+  readonly focus?: Focus | undefined;
+}
+
 /** What a worker is told at its beginning. */
 export interface WorkerSettings {
   /** The name of a bug to plant. */
   readonly planted: string | undefined;
-  readonly subject: SubjectType | undefined;
-  readonly focus: Focus | undefined;
+  readonly kinds: readonly RunKind[];
 }
 
 /** What to run. */
@@ -19,10 +26,8 @@ export interface SwarmOptions extends SeedRange {
   /** Stops before the end of the range. */
   readonly isEnough?: (tally: Tally) => boolean;
   readonly planted?: string;
-  /** What the clusters are for. Default: registers or metadata, as each seed has it. */
-  readonly subject?: SubjectType;
-  /** Of whole brokers. Default: everything. */
-  readonly focus?: Focus;
+  /** Consecutive seeds take turns with these. Default: registers or metadata. */
+  readonly kinds?: readonly RunKind[];
   readonly onRun?: (tally: Tally) => void;
   /** In the order in which they end. */
   readonly onReport?: (report: RunReport) => void;
@@ -31,7 +36,7 @@ export interface SwarmOptions extends SeedRange {
 /** Runs many seeds on several workers. */
 export async function runSwarm(options: SwarmOptions): Promise<Tally> {
   const tally = new Tally();
-  const settings: WorkerSettings = { planted: options.planted, subject: options.subject, focus: options.focus };
+  const settings: WorkerSettings = { planted: options.planted, kinds: options.kinds ?? [{}] };
   await runOnWorkers<RunReport>(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: settings,

@@ -3,7 +3,7 @@ import { trackLeftovers } from '../world/leftovers.ts';
 import type { WorkerSettings } from './swarm.ts';
 
 /** Runs the seeds that it is given, one after the other, and reports on each. */
-const { planted, subject, focus } = workerData as WorkerSettings;
+const { planted, kinds } = workerData as WorkerSettings;
 // Refusals are part of every run, and nobody reads their stacks; an error that nobody expects is run again with --seed.
 Error.stackTraceLimit = 0;
 if (planted !== undefined) {
@@ -15,6 +15,7 @@ const { configurationOf } = await import('../setup/draw-configuration.ts');
 const releaseLeftovers = trackLeftovers();
 
 parentPort?.on('message', async (seed: number) => {
+  const { subject, focus } = kinds[seed % kinds.length] ?? {};
   parentPort?.postMessage(await runSeed(seed, { configuration: configurationOf(seed, subject, focus) }));
   releaseLeftovers();
 });

@@ -8,7 +8,7 @@ import {
 } from '../../src/product/product-swarm.ts';
 import type { Focus } from '../../src/setup/configuration.ts';
 import { describeFailure, describeTally } from '../../src/swarm/describe-tally.ts';
-import { runSwarm } from '../../src/swarm/swarm.ts';
+import { type RunKind, runSwarm } from '../../src/swarm/swarm.ts';
 import type { Tally } from '../../src/swarm/tally.ts';
 import { testSeed } from './test-seed.ts';
 
@@ -34,17 +34,15 @@ function optionsOf<T extends { readonly runs: number }>(seeds: number, missing: 
   };
 }
 
-/** @param focus - of whole brokers; `raft` runs registers and metadata instead */
+/** @param focuses - of whole brokers, which take turns; `raft` runs registers and metadata instead */
 export async function expectPassingSwarm(
-  focus: Focus | 'raft',
+  focuses: readonly (Focus | 'raft')[],
   seeds: number,
   missing: Missing<Tally> = () => [],
 ): Promise<Tally> {
   const beganMs = performance.now();
-  const tally = await runSwarm({
-    ...optionsOf(seeds, missing),
-    ...(focus !== 'raft' && { subject: 'brokers', focus }),
-  });
+  const kinds = focuses.map((focus): RunKind => (focus === 'raft' ? {} : { subject: 'brokers', focus }));
+  const tally = await runSwarm({ ...optionsOf(seeds, missing), kinds });
   console.log(describeTally(tally, performance.now() - beganMs));
   expect(tally.failed.map(describeFailure)).toEqual([]);
   expect(tally.runs).toBeGreaterThanOrEqual(seeds);
