@@ -221,7 +221,7 @@ describe.concurrent('a node with TLS and one without', () => {
 });
 
 describe.concurrent('slow TLS handshakes', () => {
-  it('are limited to maxHandshakes: the oldest is evicted, and a real peer connects', async () => {
+  it('are limited to maxHandshakes: the oldest is evicted, and a real peer connects', async ({ expect }) => {
     await using node = await startTlsNode({ nodeId: 2, maxHandshakes: 8 });
     using sockets = new DisposableStack();
     for (let number = 0; number < 20; number++) sockets.use(await dialRaw(node.port));
