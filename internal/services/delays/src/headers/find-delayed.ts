@@ -1,4 +1,4 @@
-import { createRecordCursor, headersOf, maxRejectedRecords, type RecordCursor } from '@streambus/kafka';
+import { createRecordCursor, headersOf, type RecordCursor } from '@streambus/kafka';
 import type { RecordError } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import { deduplicateHeader, deduplicationOf } from './deduplication.ts';
@@ -23,6 +23,8 @@ export interface DelayRules {
   readonly partitionCount: number;
   /** The maximum uncompressed size of a record. A larger one could not be delivered. */
   readonly maxRecordBytes: number;
+  /** The search ends after this many records for which the batch is refused. */
+  readonly maxProblems: number;
   /** Receives the reason why a record that is accepted is not delayed as its sender expects. */
   readonly onMistake?: ((mistake: string) => void) | undefined;
 }
@@ -37,6 +39,7 @@ export const noRules: Omit<DelayRules, 'clock'> = {
   maxDelayMs: Number.POSITIVE_INFINITY,
   partitionCount: 1,
   maxRecordBytes: Number.POSITIVE_INFINITY,
+  maxProblems: Number.POSITIVE_INFINITY,
 };
 
 /**
@@ -57,13 +60,12 @@ export async function findDelayed(
   const recordErrors: DelayProblem[] = [];
   const turns = createTurns(rules.clock, maxTurnMs, recordsPerClockRead);
   const cursor = createRecordCursor(section);
-  for (let index = 0; cursor.next(); index++) {
+  for (let index = 0; recordErrors.length < rules.maxProblems && cursor.next(); index++) {
     if (turns.isOver()) await turns.next();
     const found = cursor.headerCount === 0 ? undefined : dueTimeIn(section, cursor, receivedMs, rules);
     if (found === undefined) continue;
     if ('dueMs' in found) onDelayed(index, found.dueMs);
-    else if (recordErrors.length < maxRejectedRecords)
-      recordErrors.push({ index, message: found.problem, isTooLarge: found.isTooLarge === true });
+    else recordErrors.push({ index, message: found.problem, isTooLarge: found.isTooLarge === true });
   }
   return recordErrors;
 }

@@ -1,4 +1,10 @@
-import { batchCompression, batchMaxTimestamp, type RecordProcessor, retainRecordsInSteps } from '@streambus/kafka';
+import {
+  batchCompression,
+  batchMaxTimestamp,
+  maxRejectedRecords,
+  type RecordProcessor,
+  retainRecordsInSteps,
+} from '@streambus/kafka';
 import type { AppendOptions, CheckedBatch, RecordError } from '@streambus/replication';
 import { assert } from '@streambus/runtime';
 import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../records/held-back.ts';
@@ -26,7 +32,7 @@ export type HeldBack =
 
 const prefix = new TextEncoder().encode(headerPrefix);
 
-export interface HoldBackOptions extends DelayRules {
+export interface HoldBackOptions extends Omit<DelayRules, 'maxProblems'> {
   readonly processor: RecordProcessor;
   readonly topicId: string;
 }
@@ -48,7 +54,8 @@ export async function holdBack(batch: CheckedBatch, options: HoldBackOptions): P
   // One byte for each record, because a batch can have millions.
   const isDelayed = new Uint8Array(batch.recordCount);
   let othersCount = batch.recordCount;
-  const recordErrors = await findDelayed(section, nowMs, options, (index) => {
+  const rules = { ...options, maxProblems: maxRejectedRecords };
+  const recordErrors = await findDelayed(section, nowMs, rules, (index) => {
     isDelayed[index] = 1;
     othersCount--;
   });
