@@ -2,9 +2,10 @@ import { assert, type Clock, type NetworkError, returnMemory } from '@streambus/
 import { isCarrier } from '../api/channel-places.ts';
 import type { NodeId } from '../api/options.ts';
 import { type PeerDownReason, peerDownReasons } from '../api/reasons.ts';
+import { splitPrefix } from '../send/carried-message.ts';
 import { FlightWindow } from '../send/flight-window.ts';
 import type { Outbox } from '../send/outbox.ts';
-import { splitPrefix, WriteBatch } from '../send/write-batch.ts';
+import { WriteBatch } from '../send/write-batch.ts';
 import { counterBytes, frameKind, goodbyeBytes, maxChunkBytes } from '../wire/frame.ts';
 import { FrameReader, type FrameSink } from '../wire/frame-reader.ts';
 import type { Hello } from '../wire/hello.ts';

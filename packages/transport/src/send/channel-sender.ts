@@ -5,9 +5,10 @@ import { type SendDropCause, sendDropCauses } from '../api/reasons.ts';
 import { countsOf } from '../tools/counts.ts';
 import { durationBoundsMs } from '../tools/histogram.ts';
 import { frameHeaderBytes, frameKind, maxChunkBytes, messageLengthBytes } from '../wire/frame.ts';
+import { withPrefix } from './carried-message.ts';
 import { MessageQueue } from './message-queue.ts';
 import { appendPart, type QueuedMessage } from './queued-message.ts';
-import { type WriteBatch, withPrefix } from './write-batch.ts';
+import type { WriteBatch } from './write-batch.ts';
 
 /** Totals over a peer's channels of one priority, so that idle channels need not be checked one by one. */
 export interface ChannelLoad {
