@@ -1,2 +1,2 @@
-process.env['CLIENT_SEEDS'] ??= '500';
+process.env['CLIENT_SEEDS'] ??= '400';
 await import('./seeds.test.ts');

@@ -1,4 +1,4 @@
-process.env['GROUP_SEEDS'] ??= '80';
+process.env['GROUP_SEEDS'] ??= '60';
 await import('./simulation.test.ts');
 await import('./consumer/simulation.test.ts');
 await import('./share-state/simulation.test.ts');

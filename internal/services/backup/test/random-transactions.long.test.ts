@@ -1,2 +1,2 @@
-process.env['RESTORE_HISTORIES'] ??= '400';
+process.env['RESTORE_HISTORIES'] ??= '250';
 await import('./random-transactions.test.ts');

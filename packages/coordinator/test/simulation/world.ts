@@ -78,11 +78,6 @@ export class World {
     if (this.#responses.delete(token)) this.#carryOut(this.core.cancel(token, this.moment()));
   }
 
-  /** Calls that have not been answered. */
-  get openCalls(): number {
-    return this.#responses.size;
-  }
-
   /** Lets time pass. */
   run(durationMs: number): void {
     const endMs = this.nowMs + durationMs;
