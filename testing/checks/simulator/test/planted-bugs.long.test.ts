@@ -31,6 +31,11 @@ const knownSeeds: Readonly<Record<string, number>> = {
   'decision-before-durable': 4,
   'refusal-ignored': 9,
   'revocation-not-awaited': 1,
+  'older-copy-votes': 146,
+  'journal-not-read': 1,
+  'journal-reused-early': 8,
+  'delivery-limit-ignored': 1,
+  'assignment-before-durable': 10,
 };
 const withinSeeds = 1000;
 

@@ -57,5 +57,7 @@ export const brokerBugs = {
 
 /** The module that plants a bug in the process that preloads it. */
 export function preloadOf(bug: keyof typeof brokerBugs): URL {
-  return new URL(`./plant.ts?${bug}`, import.meta.url);
+  const url = new URL('./plant.ts', import.meta.url);
+  url.search = bug;
+  return url;
 }
