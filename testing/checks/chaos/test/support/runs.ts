@@ -45,7 +45,7 @@ export async function expectFinding(
     });
     if (folder !== undefined) await rm(folder, { recursive: true });
     found = findings.join('\n');
-    console.log(`run ${run + 1}, seed ${runSeed}: ${findings.length} findings`);
+    console.log(`run ${run + 1}, seed ${runSeed}: ${findings.length} findings\n${findings.slice(0, 3).join('\n')}`);
   }
   expect(found, `TEST_SEED=${seed} repeats these faults`).toMatch(finding);
 }
