@@ -55,7 +55,7 @@ describe('pnpm changeset version', () => {
       }
       return { ...pkg, manifest };
     });
-    expect(describeViolations(checkPackages({ ...repository, packages }))).toEqual([]);
+    expect(describeViolations(checkPackages({ ...repository, packages, decisions: [] }))).toEqual([]);
     // With a range that the new version does not fit, pnpm would look for the package in the registry.
     const versions = new Map(packages.map(({ manifest }) => [manifest.name, `^${manifest.version}`]));
     const staleRanges = packages.flatMap(({ manifest }) =>
