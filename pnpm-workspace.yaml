@@ -20,6 +20,7 @@ publicHoistPattern:
   - "fast-check"
   - "knip"
   - "node"
+  - "pnpm"
   - "publint"
   - "streambus"
   - "turbo"
@@ -29,14 +30,16 @@ publicHoistPattern:
 # Published packages name each other by version, so that npm pack makes what npm can install; here they are the folders all the same.
 linkWorkspacePackages: true
 
-# Only this package may run a script at install: it places the pinned Node binary.
+# Only these packages may run a script at install, which puts their binary in place.
 allowBuilds:
   node: true
+  pnpm: true
   "@parcel/watcher": false
   koffi: false
   msgpackr-extract: false
 onlyBuiltDependencies:
   - node
+  - pnpm
 verifyDepsBeforeRun: false
 # npm start and npm test run the pnpm that package.json names, by npx; it need not look itself up again.
 pmOnFail: ignore
