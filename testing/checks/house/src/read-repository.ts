@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { workspaceFolders } from '../../../../scripts/workspace.ts';
@@ -21,17 +20,8 @@ export function readRepository(root: string): Repository {
       ...['.', ...directories].flatMap((directory) => readDocumentsIn(root, directory)),
       ...readFiles(root, 'docs', '.md'),
     ],
-    limits: { path: 'docs/limits.md', text: readFileSync(join(root, 'docs/limits.md'), 'utf8') },
-    committedFiles: readCommittedFiles(root),
     exists: (path) => existsSync(join(root, path)),
   };
-}
-
-/** Empty for a download without Git's data, and without Git. */
-function readCommittedFiles(root: string): string[] {
-  if (!existsSync(join(root, '.git'))) return [];
-  const { stdout } = spawnSync('git', ['ls-files', '-z'], { cwd: root, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 });
-  return (stdout ?? '').split('\0').filter(Boolean);
 }
 
 function readPackage(root: string, directory: string): WorkspacePackage {

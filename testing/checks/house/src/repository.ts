@@ -58,10 +58,6 @@ export interface Repository {
   readonly decisions: readonly SourceFile[];
   /** Every Markdown file of the root, of docs and of the packages. */
   readonly documents: readonly SourceFile[];
-  /** docs/limits.md. */
-  readonly limits: SourceFile;
-  /** The paths of all committed files, from the root; none outside a clone. */
-  readonly committedFiles: readonly string[];
   /** Whether a file or directory exists, by its path from the root. */
   exists(path: string): boolean;
 }

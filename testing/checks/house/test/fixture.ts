@@ -18,14 +18,12 @@ interface PackageChange {
 interface DocumentChange {
   readonly decisions?: readonly SourceFile[];
   readonly documents?: readonly SourceFile[];
-  readonly limits?: string;
-  readonly committedFiles?: readonly string[];
 }
 
 /** A repository without violations, with the given changes to its packages `ground`, `left` and `right`. */
 export function smallRepository(
   changes: Readonly<Record<string, PackageChange>> = {},
-  { decisions = [], documents = [], limits = '', committedFiles = [] }: DocumentChange = {},
+  { decisions = [], documents = [] }: DocumentChange = {},
 ): Repository {
   const names = ['ground', 'left', 'right'];
   return {
@@ -38,8 +36,6 @@ export function smallRepository(
     },
     decisions,
     documents,
-    limits: { path: 'docs/limits.md', text: limits },
-    committedFiles,
     exists: (path) => path === 'testing/checks/house/test/repository.test.ts',
   };
 }
@@ -65,7 +61,6 @@ function smallPackage(name: string, change: PackageChange): WorkspacePackage {
       homepage: 'https://sample.example',
       bugs: 'https://sample.example/bugs',
       files: ['dist'],
-      scripts: { lint: 'biome check', types: 'tsc -b' },
       dependencies: isGround ? {} : { '@sample/ground': '^1.0.0' },
       exports: {
         '.': { '@streambus/source': './src/index.ts', types: './dist/index.d.ts', default: './dist/index.js' },

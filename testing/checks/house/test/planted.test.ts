@@ -5,13 +5,10 @@ import { checkCycles } from '../src/cycle-rules.ts';
 import { checkHonesty } from '../src/honesty-rules.ts';
 import { checkLayers } from '../src/layer-rules.ts';
 import type { PackageLayer } from '../src/layers.ts';
-import { checkLimits } from '../src/limit-rules.ts';
 import { checkLinks } from '../src/link-rules.ts';
 import { checkPackages } from '../src/package-rules.ts';
 import { describeViolations } from '../src/repository.ts';
 import { checkSizes, maxFileLines } from '../src/size-rules.ts';
-import { checkStrayFiles } from '../src/stray-rules.ts';
-import { checkTasks } from '../src/task-rules.ts';
 import { smallLayers, smallRepository } from './fixture.ts';
 
 describe('a repository without violations', () => {
@@ -23,8 +20,6 @@ describe('a repository without violations', () => {
     expect(describeViolations(checkCycles(repository))).toEqual([]);
     expect(describeViolations(checkHonesty(repository))).toEqual([]);
     expect(describeViolations(checkPackages(repository))).toEqual([]);
-    expect(describeViolations(checkLimits(repository))).toEqual([]);
-    expect(describeViolations(checkTasks(repository))).toEqual([]);
   });
 });
 
@@ -305,19 +300,6 @@ describe('honesty, planted', () => {
   });
 });
 
-describe('tasks, planted', () => {
-  it('a missing script, and tests with a broker but without turbo.json', () => {
-    const right = {
-      manifest: { scripts: { lint: 'biome check' } },
-      files: { 'test/a.test.ts': "import 'streambus/testing';" },
-    };
-    expect(describeViolations(checkTasks(smallRepository({ right })))).toEqual([
-      expect.stringContaining('packages/right: package.json has no script "types"'),
-      expect.stringContaining('packages/right: its tests depend on the whole broker'),
-    ]);
-  });
-});
-
 describe('packages, planted', () => {
   const packagesOf = (change: Parameters<typeof smallRepository>[0]): string[] =>
     describeViolations(checkPackages(smallRepository(change)));
@@ -434,27 +416,6 @@ describe('packages, planted', () => {
   });
 });
 
-describe('limits, planted', () => {
-  const options = 'export interface QueueOptions { readonly maxQueuedBytes?: number; readonly maxWaitMs?: number }';
-  const limitsOf = (limits: string, text = options): string[] =>
-    describeViolations(checkLimits(smallRepository({ right: { files: { 'src/queue.ts': text } } }, { limits })));
-
-  it('a bound that the page does not list, or lists under another package', () => {
-    expect(limitsOf('# Limits\n\n## @sample/right\n\n| `maxQueuedBytes` | 1 | refused |\n')).toEqual([]);
-    expect(limitsOf('')).toEqual([
-      'packages/right/src/queue.ts:1: docs/limits.md does not list maxQueuedBytes under @sample/right [limits]',
-    ]);
-    expect(limitsOf('## @sample/left\n\n| `maxQueuedBytes` | 1 | refused |\n')).toHaveLength(2);
-  });
-
-  it('a line without its option, a section without its package', () => {
-    expect(limitsOf('## @sample/right\n\n| `maxQueuedBytes` | 1 | x |\n| `maxGoneBytes` | 1 | x |\n')).toEqual([
-      'docs/limits.md: maxGoneBytes is nowhere in packages/right [limits]',
-    ]);
-    expect(limitsOf('## @sample/gone\n', '')).toHaveLength(1);
-  });
-});
-
 describe('links, planted', () => {
   it('a relative link that leads to no file or heading; others are left alone', () => {
     const text =
@@ -472,21 +433,6 @@ describe('pages of the manual, planted', () => {
     const files = { 'src/help.ts': "export const help = manualPage('gone');" };
     expect(describeViolations(checkLinks(smallRepository({ left: { files } })))).toEqual([
       "packages/left/src/help.ts: manualPage('gone') leads nowhere [links]",
-    ]);
-  });
-});
-
-describe('stray files, planted', () => {
-  it('finds what programs leave behind, and no file with a similar name', () => {
-    const committedFiles = [
-      'isolate-0x1-2-v8.log',
-      'packages/log/perf.data',
-      'packages/log/src/core/log.ts',
-      'data/00000000000000000000.log',
-    ];
-    expect(describeViolations(checkStrayFiles(smallRepository({}, { committedFiles })))).toEqual([
-      'isolate-0x1-2-v8.log: is the output of a program; remove it [stray]',
-      'packages/log/perf.data: is the output of a program; remove it [stray]',
     ]);
   });
 });

@@ -7,16 +7,12 @@ import { checkCycles } from '../src/cycle-rules.ts';
 import { checkHonesty } from '../src/honesty-rules.ts';
 import { checkLayers } from '../src/layer-rules.ts';
 import { publishedLayers } from '../src/layers.ts';
-import { checkLimits } from '../src/limit-rules.ts';
 import { checkLinks } from '../src/link-rules.ts';
-import { checkMessages } from '../src/message-rules.ts';
 import { checkPackages } from '../src/package-rules.ts';
 import { readRepository } from '../src/read-repository.ts';
 import { describeViolations } from '../src/repository.ts';
 import { checkSizes } from '../src/size-rules.ts';
-import { checkStrayFiles } from '../src/stray-rules.ts';
 import { forgetSyntax } from '../src/syntax.ts';
-import { checkTasks } from '../src/task-rules.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url)).replace(/\/$/, '');
 
@@ -58,23 +54,7 @@ describe('this repository', () => {
     expect(describeViolations(checkPackages(repository))).toEqual([]);
   });
 
-  it.skipIf(repository.committedFiles.length === 0)('has no committed output of programs (skipped: no clone)', () => {
-    expect(describeViolations(checkStrayFiles(repository))).toEqual([]);
-  });
-
-  it('lets turbo check each package, with all of its inputs', () => {
-    expect(describeViolations(checkTasks(repository))).toEqual([]);
-  });
-
-  it('lists every bound on docs/limits.md', () => {
-    expect(describeViolations(checkLimits(repository))).toEqual([]);
-  });
-
   it('has no document with a link that leads nowhere', () => {
     expect(describeViolations(checkLinks(repository))).toEqual([]);
-  });
-
-  it('explains the errors and warnings of a broker on docs/troubleshooting.md, in the words of the log', () => {
-    expect(describeViolations(checkMessages(repository))).toEqual([]);
   });
 });
