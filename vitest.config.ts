@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { defineConfig } from 'vitest/config';
-import { slowFiles } from './scripts/test/expected-seconds.ts';
-import { LongestFirst } from './scripts/test/longest-first.ts';
+import { parseArgs } from 'node:util';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { workspaceFolders } from './scripts/workspace.ts';
 
 const repositoryRoot = import.meta.dirname;
@@ -11,12 +10,11 @@ const repositoryRoot = import.meta.dirname;
 // Node gets these too, so `import` is not among them: it would make `require` load the ESM entry of a package.
 const conditions = ['@streambus/source', 'node', 'default'];
 
-const include = ['src/**/*.test.ts', 'test/**/*.test.ts'];
-/** `npm test` runs the quick ones, `npm run test:long` the others, vitest by itself both. */
+/** `npm test` runs the ordinary files, `npm run test:long` the long ones, and vitest without TEST_SET both. */
 const sets = {
-  quick: { include, exclude: ['**/*.long.test.ts'] },
-  long: { include: include.map((pattern) => pattern.replace('.test', '.long.test')), exclude: [] },
-  all: { include, exclude: [] },
+  ordinary: { suffix: '.test.ts', exclude: ['**/*.long.test.ts'] },
+  long: { suffix: '.long.test.ts', exclude: [] },
+  all: { suffix: '.test.ts', exclude: [] },
 };
 const set = sets[(process.env['TEST_SET'] ?? 'all') as keyof typeof sets];
 
@@ -24,86 +22,82 @@ const set = sets[(process.env['TEST_SET'] ?? 'all') as keyof typeof sets];
 const listFile = process.env['TEST_FILES'];
 const only = listFile === undefined ? undefined : (JSON.parse(readFileSync(listFile, 'utf8')) as string[]);
 
-const folders = workspaceFolders(repositoryRoot);
-
-const common = {
-  exclude: set.exclude,
-  environment: 'node' as const,
-  setupFiles: [
-    join(repositoryRoot, 'scripts/test/fixed-seed.ts'),
-    join(repositoryRoot, 'packages/runtime/test/file-system.ts'),
-    join(repositoryRoot, 'packages/runtime/test/fresh-memory.ts'),
-    join(repositoryRoot, 'packages/runtime/test/programming-errors.ts'),
-    ...(process.env['TEST_PROCESSOR_TIME'] === undefined
-      ? []
-      : [join(repositoryRoot, 'scripts/test/processor-time.ts')]),
-  ],
-  // Ends what hangs; a busy machine may take long.
-  testTimeout: 300_000,
-  hookTimeout: 300_000,
-  expect: { poll: { timeout: 120_000 } },
-  // So that the first line of an error says what a list has, and not only its length.
-  chaiConfig: { truncateThreshold: 400 },
-};
-
-/** One project per workspace package, named as the package is. */
-const projectsOfPackages = folders.map((folder) => ({
-  resolve: { conditions },
-  ssr: { resolve: { conditions } },
-  test: {
-    ...common,
-    name: JSON.parse(readFileSync(join(repositoryRoot, folder, 'package.json'), 'utf8')).name as string,
-    root: join(repositoryRoot, folder),
-    include: only === undefined ? set.include : filesOf(folder, only),
-    // Tests of packages share workers: they change nothing outside of themselves, and a new worker for each file takes half a second.
-    isolate: !/^(packages|internal)\//.test(folder),
-  },
-}));
-
-/** Node loads the sources with less CPU time than Vite's module runner. Before Node 24, Vite has to compile `using`. */
-const nativeImports = Number.parseInt(process.versions.node, 10) >= 24 && {
-  experimental: { viteModuleRunner: false, nodeLoader: false },
-  execArgv: ['--conditions=@streambus/source'],
-};
-
 /**
- * The quick tests of all packages. They share a few workers, which load each module once: with a worker for each file or package, that
- * takes longer than the tests.
+ * Node loads the sources with less CPU time than Vite's module runner. Before Node 24, Vite has to compile `using`, and the
+ * planted bugs of Raft need its `vi.doMock`.
  */
-const sharedProject = {
-  resolve: { conditions },
-  ssr: { resolve: { conditions } },
-  test: {
-    ...common,
-    ...nativeImports,
-    name: 'quick',
-    root: repositoryRoot,
-    exclude: [...set.exclude, ...(process.env['TEST_OMITS_SLOW'] === 'true' ? slowFiles : [])],
-    include:
-      only === undefined
-        ? folders.flatMap((folder) => set.include.map((file) => `${folder}/${file}`))
-        : [...only, 'none'],
-    isolate: false,
-  },
-};
+function moduleLoader(name: string): TestProjectInlineConfiguration['test'] {
+  const needsVite =
+    Number.parseInt(process.versions.node, 10) < 24 || (name === '@streambus/raft' && set !== sets.ordinary);
+  if (needsVite) return {};
+  return { experimental: { viteModuleRunner: false, nodeLoader: false }, execArgv: ['--conditions=@streambus/source'] };
+}
 
-const namesProject = process.argv.some((argument) => argument.startsWith('--project'));
-const shuffles = process.argv.some((argument) => argument.startsWith('--sequence.shuffle'));
-const projects = process.env['TEST_SET'] === 'quick' && !namesProject ? [sharedProject] : projectsOfPackages;
+function project(name: string, directories: readonly string[]): TestProjectInlineConfiguration {
+  const include = directories.flatMap(
+    (directory) =>
+      only?.filter((file) => file.startsWith(`${directory}/`) && file.endsWith(set.suffix)) ??
+      `${directory}/{src,test}/**/*${set.suffix}`,
+  );
+  return {
+    resolve: { conditions },
+    ssr: { resolve: { conditions } },
+    test: {
+      ...moduleLoader(name),
+      name,
+      root: repositoryRoot,
+      include: include.length > 0 ? include : ['none'],
+      exclude: set.exclude,
+      // Ordinary files share workers, which load each module once. Loading takes longer than most of their tests.
+      isolate: set !== sets.ordinary,
+      setupFiles: [
+        'scripts/test/fixed-seed.ts',
+        'packages/runtime/test/file-system.ts',
+        'packages/runtime/test/fresh-memory.ts',
+        'packages/runtime/test/programming-errors.ts',
+        ...(process.env['TEST_PROCESSOR_TIME'] === undefined ? [] : ['scripts/test/processor-time.ts']),
+      ].map((file) => join(repositoryRoot, file)),
+      // These only end tests that hang; a busy machine may take long.
+      testTimeout: 300_000,
+      hookTimeout: 300_000,
+      expect: { poll: { timeout: 120_000 } },
+      // The first line of an error should show the items of an array, and not only its length.
+      chaiConfig: { truncateThreshold: 400 },
+    },
+  };
+}
 
-function filesOf(folder: string, files: readonly string[]): string[] {
-  const own = files.filter((file) => file.startsWith(`${folder}/`)).map((file) => file.slice(folder.length + 1));
-  return own.length > 0 ? own : ['none'];
+/** Each package is a project of the same name. Ordinary files of several packages form one project, to share its workers. */
+function projects(): TestProjectInlineConfiguration[] {
+  const directories = workspaceFolders(repositoryRoot);
+  const named = parseArgs({ options: { project: { type: 'string', multiple: true } }, strict: false }).values.project;
+  if (named === undefined && set === sets.ordinary) return [project('ordinary', directories)];
+  const packages = directories.map((directory) => ({
+    directory,
+    name: JSON.parse(readFileSync(join(repositoryRoot, directory, 'package.json'), 'utf8')).name as string,
+  }));
+  // Each project takes time to set up. Patterns and unknown names are left to vitest.
+  const chosen = packages.filter(({ name }) => named?.includes(name));
+  return (chosen.length === named?.length ? chosen : packages).map(({ name, directory }) => project(name, [directory]));
+}
+
+function maxWorkers(): number {
+  // Tests of real processes mostly wait, so more workers than cores keep the cores busy.
+  const most = Math.ceil(1.5 * availableParallelism());
+  if (process.env['TURBO_HASH'] === undefined) return most;
+  // Turbo tests several packages at once, each in its own directory. A further worker pays off only with many files.
+  return Math.min(most, Math.ceil(globSync('{src,test}/**/*.test.ts', { exclude: set.exclude }).length / 20) || 1);
 }
 
 export default defineConfig({
   test: {
-    projects,
-    // Tests of real processes mostly wait: more files than cores keep these busy.
-    maxWorkers: Math.ceil((process.env['TEST_SET'] === 'quick' ? 2.5 : 1.5) * availableParallelism()),
+    projects: projects(),
+    maxWorkers: maxWorkers(),
+    reporters: ['./scripts/test/summary-reporter.ts', './scripts/test/stuck-reporter.ts'].map((file) =>
+      join(repositoryRoot, file),
+    ),
     // A worker saves its compile cache when it ends, which takes long on a busy machine.
     teardownTimeout: 60_000,
-    sequence: shuffles ? {} : { sequencer: LongestFirst },
     // Its hints are about the time that isolation takes.
     experimental: { diagnostics: false },
   },

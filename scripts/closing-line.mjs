@@ -1,24 +1,23 @@
+/** @typedef {{ readonly passed: number, readonly failed: number, readonly skipped: number }} Counts */
+
 /**
- * The last line of `npm test`: `N passed, N failed`, with `, N skipped` when there are any.
+ * The last line of a test run: `N passed, N failed`, with `, N skipped` if there are any.
  *
- * @param {readonly FileReport[]} files none when vitest did not get to its end
- * @param {boolean} succeeded whether vitest ended with exit code 0
- * @returns {string}
- *
- * @typedef {object} FileReport
- * @property {string} file its path from the root
- * @property {number} seconds how long it took
- * @property {boolean} failed
- * @property {readonly string[]} tests the state of each test: passed, failed, skipped or pending
+ * @param {Counts} counts
+ * @param {boolean} succeeded - A run can also fail outside of every test, which counts as one failure.
  */
-export function closingLine(files, succeeded) {
-  const tests = files.flatMap((file) => file.tests);
-  const count = (/** @type {string} */ state) => tests.filter((test) => test === state).length;
-  // A file that could not be collected holds no failing test; it counts as one.
-  const broken = files.filter((file) => file.failed && !file.tests.includes('failed')).length;
-  const failed = count('failed') + broken;
-  const skipped = count('skipped') + count('pending');
-  // An error outside of every test, or vitest itself could not run.
-  const shown = succeeded ? failed : Math.max(1, failed);
-  return `${count('passed')} passed, ${shown} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+export function closingLine({ passed, failed, skipped }, succeeded) {
+  return `${passed} passed, ${succeeded ? failed : Math.max(1, failed)} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+}
+
+/**
+ * Adds up the closing lines of the test tasks in turbo's output.
+ *
+ * @param {readonly string[]} lines
+ * @returns {Counts}
+ */
+export function sumCounts(lines) {
+  const found = lines.map((line) => /^\S+:test: (\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/.exec(line));
+  const sum = (/** @type {number} */ index) => found.reduce((total, match) => total + Number(match?.[index] ?? 0), 0);
+  return { passed: sum(1), failed: sum(2), skipped: sum(3) };
 }

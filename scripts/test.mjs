@@ -1,17 +1,19 @@
-// `npm test -- ARGS` and `npm run test:long -- ARGS`: installs, builds, and runs the tests. The last line counts.
+// `npm test -- ARGS` and `npm run test:long -- ARGS`: installs, builds, and runs the tests. The last line counts them.
 //
 // TEST_NODE=host runs the tests on the Node that runs this script instead of the pinned one, to try other versions.
 import { join } from 'node:path';
 import { closingLine } from './closing-line.mjs';
-import { exitLike, pinnedNode, prepare, repositoryRoot, run, toolchainEnvironment } from './toolchain.mjs';
+import { exitLike, pinnedNode, prepare, run, selectTests, toolchainEnvironment } from './toolchain.mjs';
 
-const notReady = await prepare();
-if (notReady !== undefined) {
-  console.log(closingLine([], false));
-  exitLike(notReady);
+const [set = 'ordinary', ...args] = process.argv.slice(2);
+const onHost = process.env['TEST_NODE'] === 'host';
+
+if (set === 'ordinary' && args.length === 0 && !onHost) {
+  exitLike(await run(process.execPath, [join('scripts', 'check.mjs'), 'test']));
 } else {
-  const onHost = process.env['TEST_NODE'] === 'host';
-  const script = join(repositoryRoot, 'scripts', 'test', 'run.ts');
-  const env = onHost ? process.env : toolchainEnvironment();
-  exitLike(await run(onHost ? process.execPath : pinnedNode, [script, ...process.argv.slice(2)], { env }));
+  selectTests(set);
+  const notReady = await prepare();
+  if (notReady !== undefined) console.log(closingLine({ passed: 0, failed: 0, skipped: 0 }, false));
+  const [node, env] = onHost ? [process.execPath, process.env] : [pinnedNode, toolchainEnvironment()];
+  exitLike(notReady ?? (await run(node, [join('scripts', 'test', 'run.ts'), ...args], { env })));
 }

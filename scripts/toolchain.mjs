@@ -1,7 +1,7 @@
 // What `npm start` and `npm test` need before they begin. Plain JavaScript without dependencies: it runs on whatever Node (20 or
 // later) the machine has, before anything is installed.
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,18 +10,35 @@ export const repositoryRoot = dirname(dirname(fileURLToPath(import.meta.url)));
 
 const binFolder = join(repositoryRoot, 'node_modules', '.bin');
 const lockfile = join(repositoryRoot, 'pnpm-lock.yaml');
-const compiler = join(repositoryRoot, 'node_modules', 'typescript', 'bin', 'tsc');
 const windows = process.platform === 'win32';
 const passedOn = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
 
 /** The Node that the repository pins, a dev dependency like any other. */
 export const pinnedNode = join(repositoryRoot, 'node_modules', 'node', 'bin', windows ? 'node.exe' : 'node');
 
+/** The script that starts turbo. */
+export const turbo = join(repositoryRoot, 'node_modules', 'turbo', 'bin', 'turbo');
+
+/**
+ * Sets the variables with which child processes run a set of tests. Their names do not begin with STREAMBUS_, because
+ * brokers take those for settings.
+ *
+ * @param {string} set - `ordinary` or `long`
+ */
+export function selectTests(set) {
+  process.env['TEST_SET'] = set;
+  // Ordinary tests do the same each time. Long tests use new seeds.
+  if (set === 'ordinary') process.env['TEST_SEED'] ??= '1';
+  // Only the first process that loads a source file has to compile it.
+  process.env['NODE_COMPILE_CACHE'] ??= join(repositoryRoot, 'node_modules', '.cache', 'node');
+}
+
 /** The environment in which `node` means the pinned one, for this process's children and theirs. */
 export function toolchainEnvironment() {
   // Windows spells it `Path`, and a child would get only one of the two spellings.
   const { Path: _, ...others } = process.env;
-  return { ...(windows ? others : process.env), PATH: `${binFolder}${delimiter}${process.env['PATH'] ?? ''}` };
+  const PATH = `${binFolder}${delimiter}${process.env['PATH'] ?? ''}`;
+  return { ...(windows ? others : process.env), PATH, TURBO_TELEMETRY_DISABLED: '1' };
 }
 
 /**
@@ -31,16 +48,25 @@ export function toolchainEnvironment() {
  * @returns {Promise<Ending | undefined>}
  */
 export async function prepare() {
-  return (isInstalled() ? undefined : await install()) ?? (await compile()) ?? (await bundle());
+  const failure = await install();
+  if (failure !== undefined) return failure;
+  /** @type {Buffer[]} */
+  const output = [];
+  const ending = await run(pinnedNode, [turbo, 'run', 'build'], { stdio: ['ignore', 'pipe', 'pipe'] }, (child) => {
+    for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
+  });
+  if (ending.code === 0) return undefined;
+  process.stderr.write(Buffer.concat(output));
+  return ending;
 }
 
 /**
- * Installs what is missing and builds the `streambus` package, without checking types.
+ * Installs what is missing and builds only the bundle of the `streambus` command.
  *
  * @returns {Promise<Ending | undefined>}
  */
 export async function prepareBroker() {
-  return (isInstalled() ? undefined : await install()) ?? (await bundle());
+  return (await install()) ?? (await bundle());
 }
 
 /**
@@ -53,17 +79,6 @@ export async function preparePackage() {
   return isInstalled()
     ? bundle()
     : ((await install('--filter', '{./apps/broker}...')) ?? (await bundle(process.execPath)));
-}
-
-async function compile() {
-  // Checking types takes most of the compiler's time, and is left to `pnpm verify`.
-  const failure = await step(pinnedNode, [compiler, '-b', 'tsconfig.build.json', '--noCheck']);
-  // The compiler emits what it compiles; JavaScript that a generator wrote goes beside it as it is.
-  for (const folder of packageFolders()) {
-    const generated = join(folder, 'src', 'generated');
-    if (existsSync(generated)) cpSync(generated, join(folder, 'dist', 'generated'), { recursive: true });
-  }
-  return failure;
 }
 
 /** What the `streambus` package has is bundled from the sources. */
@@ -104,8 +119,14 @@ function changedMs(file) {
   return statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
-/** @param {readonly string[]} filter which packages; all without one */
-async function install(...filter) {
+/**
+ * Installs the dependencies unless they are up to date.
+ *
+ * @param {readonly string[]} filter which packages; all without one
+ * @returns {Promise<Ending | undefined>}
+ */
+export async function install(...filter) {
+  if (isInstalled()) return undefined;
   const { packageManager } = JSON.parse(readFileSync(join(repositoryRoot, 'package.json'), 'utf8'));
   process.stderr.write('Installing the dependencies. The first time takes a minute.\n');
   // Without its warnings about the Node that runs this: everything later runs on the pinned one.
@@ -155,9 +176,10 @@ async function step(command, args, options = {}) {
  * @param {string} command
  * @param {readonly string[]} args
  * @param {import('node:child_process').SpawnOptions} options
+ * @param {(child: import('node:child_process').ChildProcess) => void} onSpawn
  * @returns {Promise<Ending>}
  */
-export function run(command, args, options = {}) {
+export function run(command, args, options = {}, onSpawn = () => {}) {
   return new Promise((resolve, reject) => {
     /** @param {NodeJS.Signals} signal */
     const onSignal = (signal) => passOn(child, signal);
@@ -169,8 +191,9 @@ export function run(command, args, options = {}) {
       env: toolchainEnvironment(),
       ...options,
     });
+    onSpawn(child);
     child.on('error', reject);
-    child.on('exit', (code, signal) => {
+    child.on('close', (code, signal) => {
       for (const name of passedOn) process.off(name, onSignal);
       resolve({ code, signal });
     });

@@ -10,13 +10,6 @@ export function workspaceFolders(root: string): string[] {
     .filter((folder) => existsSync(join(root, folder, 'package.json')));
 }
 
-/** The tsconfig files of all packages, from the root. */
-export function typeScriptProjects(root: string): string[] {
-  return workspaceFolders(root)
-    .flatMap((folder) => [`${folder}/tsconfig.json`, `${folder}/tsconfig.test.json`])
-    .filter((path) => existsSync(join(root, path)));
-}
-
 /** The only wildcard is a last `*`: every folder there. */
 function expand(root: string, pattern: string): string[] {
   if (!pattern.endsWith('/*')) return [pattern];

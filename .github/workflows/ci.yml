@@ -15,40 +15,22 @@ concurrency:
 
 jobs:
   test:
-    name: Linux, Node ${{ matrix.node }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [22, 24, 26]
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with:
-          node-version: ${{ matrix.node }}
-          package-manager-cache: false
-      # The examples of the manual run in user namespaces, which Ubuntu restricts.
-      - run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
-      # The tools stay on the pinned Node; the tests of the packages run on this one.
-      - run: .ci/run
-        env:
-          TEST_NODE: host
-
-  platforms:
-    name: ${{ matrix.os }}
-    runs-on: ${{ matrix.os }}
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [macos-15, windows-2025]
     steps:
+      # The upgrade test builds the last release from the history.
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24
           package-manager-cache: false
-      # The other tests need Linux.
-      - run: npm run test:long -- platforms
-        shell: bash
+      # Turbo's results for earlier commits, so that only the changed layers and their dependents are checked.
+      - uses: actions/cache@v4
+        with:
+          path: .turbo/cache
+          key: turbo-${{ github.sha }}
+          restore-keys: turbo-
+      # As root, because tests cut networks and mount small disks.
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/run

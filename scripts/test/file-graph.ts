@@ -13,6 +13,9 @@ export interface SourceTree {
 /** The files that each file refers to; a folder is named with a slash at its end. */
 export type FileGraph = ReadonlyMap<string, ReadonlySet<string>>;
 
+/** A string that may be a path or the name of a package. A name counts only after a keyword, because `streambus` has many meanings. */
+const quoted = /((?:from|import|require|resolve)[ (]\s*)?(['"])([\w@./-]+)\2/g;
+
 /**
  * Reads which files refer to which: by an import, or by a relative path in any string, as in `new URL('./program.ts', import.meta.url)`.
  * The latter finds programs that a test runs as processes. What is built counts as the sources that it is built from.
@@ -23,8 +26,9 @@ export function readFileGraph(tree: SourceTree): FileGraph {
   const graph = new Map<string, ReadonlySet<string>>();
   for (const file of tree.files.filter((one) => /\.[cm]?[jt]s$/.test(one))) {
     const targets = new Set<string>();
-    for (const [, , text = ''] of tree.read(file).matchAll(/(['"])([\w@./-]+)\1/g)) {
-      const target = /^\.\.?(\/|$)/.test(text) ? relativeTarget(file, text, known) : entries.get(text);
+    for (const [, keyword, , text = ''] of tree.read(file).matchAll(quoted)) {
+      const isPath = /^\.\.?(\/|$)/.test(text);
+      const target = isPath ? relativeTarget(file, text, known) : keyword && entries.get(text);
       if (target !== undefined && target !== file) targets.add(target);
     }
     graph.set(file, targets);

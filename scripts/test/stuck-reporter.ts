@@ -5,7 +5,7 @@ import type { Reporter, TestModule, Vitest } from 'vitest/node';
 import { whereIs } from './where-is.ts';
 
 /** Longer than any single test may take. */
-const defaultLimitMs = (process.env['TEST_SET'] === 'quick' ? 10 : 35) * 60_000;
+const defaultLimitMs = (process.env['TEST_SET'] === 'ordinary' ? 10 : 35) * 60_000;
 
 /** How long a stuck worker may take to say where it is. */
 const maxAnswerMs = 20_000;

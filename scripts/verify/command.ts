@@ -39,28 +39,15 @@ export function tool(name: string, ...args: readonly string[]): Promise<CommandR
   return run(join(binFolder, name), args);
 }
 
-/** Runs the pinned pnpm, whether or not there is one on the machine. */
-export function pnpm(args: readonly string[], folder?: string): Promise<CommandResult> {
-  const own = process.env['npm_execpath'] ?? '';
-  if (/pnpm[^/]*$/.test(own)) return run(own, args, folder);
-  return run('npx', ['--yes', pinnedPnpm(), ...args], folder);
-}
-
-function pinnedPnpm(): string {
-  return manifestOf(root).packageManager ?? 'pnpm';
-}
-
 /** What the checks read of a package.json. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;
   readonly private?: boolean;
-  readonly packageManager?: string;
   readonly engines?: Readonly<Record<string, string>>;
   readonly bin?: Readonly<Record<string, string>>;
   readonly exports?: Readonly<Record<string, unknown>>;
   readonly publishConfig?: { readonly exports?: Readonly<Record<string, unknown>> };
-  readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }

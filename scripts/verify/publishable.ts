@@ -1,34 +1,21 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  binFolder,
-  type CommandResult,
-  inParallel,
-  type Manifest,
-  manifestOf,
-  packageFolders,
-  pnpm,
-  root,
-  run,
-  tool,
-} from './command.ts';
+import { type CommandResult, inParallel, type Manifest, manifestOf, packageFolders, tool } from './command.ts';
 import { type PackedPackage, tryOut } from './user-project.ts';
 
 /**
  * Packs every package that is published and looks at what users get: manifest and types by publint and attw, and then,
  * installed from the tarballs in a project of its own, every entry imported and every example of every README type-checked, and
- * run with the oldest Node of each supported line.
+ * run with each of the given versions of Node.
  */
-export async function checkPublishable(): Promise<CommandResult> {
-  const built = await node(root, ['scripts/prepare.mjs']);
-  if (!built.ok) return built;
+export async function checkPublishable(nodeVersions: readonly string[]): Promise<CommandResult> {
   const folder = await mkdtemp(join(tmpdir(), 'streambus-publishable-'));
   try {
     const packed = await pack(join(folder, 'tarballs'));
     if (typeof packed === 'string') return { ok: false, output: packed };
     const looks = await inParallel(2, packed, lookAt);
-    const problems = [...looks.flat(), ...(await tryOut(join(folder, 'project'), packed))];
+    const problems = [...looks.flat(), ...(await tryOut(join(folder, 'project'), packed, nodeVersions))];
     return { ok: problems.length === 0, output: problems.join('\n') };
   } finally {
     await rm(folder, { recursive: true, force: true });
@@ -41,7 +28,7 @@ async function pack(target: string): Promise<PackedPackage[] | string> {
     .map((folder) => ({ folder, manifest: manifestOf(folder) }))
     .filter(({ manifest }) => manifest.private !== true);
   const filters = published.flatMap(({ manifest }) => ['--filter', manifest.name]);
-  const { ok, output } = await pnpm(['--recursive', ...filters, 'pack', '--pack-destination', target]);
+  const { ok, output } = await tool('pnpm', '--recursive', ...filters, 'pack', '--pack-destination', target);
   if (!ok) return `pnpm pack failed\n${output}`;
   return published.map((one) => ({ ...one, tarball: join(target, tarballName(one.manifest)) }));
 }
@@ -58,8 +45,4 @@ async function lookAt({ tarball, manifest }: PackedPackage): Promise<string[]> {
     await tool('attw', tarball, '--profile', 'esm-only', '--no-emoji', '--no-color'),
   ];
   return results.flatMap(({ ok, output }) => (ok ? [] : [`${manifest.name}:\n${output}`]));
-}
-
-function node(folder: string, args: readonly string[]): Promise<CommandResult> {
-  return run(join(binFolder, 'node'), args, folder);
 }

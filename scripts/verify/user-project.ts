@@ -7,7 +7,6 @@ import {
   type Manifest,
   manifestOf,
   packageFolders,
-  pnpm,
   root,
   run,
 } from './command.ts';
@@ -22,10 +21,14 @@ export interface PackedPackage {
 }
 
 /** Installs packed packages as a user does, and tries all that they and the READMEs offer; resolves with a text for each problem. */
-export async function tryOut(project: string, packages: readonly PackedPackage[]): Promise<string[]> {
+export async function tryOut(
+  project: string,
+  packages: readonly PackedPackage[],
+  nodeVersions: readonly string[],
+): Promise<string[]> {
   await mkdir(project);
   const folders = [root, ...packages.map(({ folder }) => folder)];
-  const nodes = supportedNodes();
+  const nodes = nodePackages(nodeVersions);
   const installed = await install(project, packages, folders.flatMap(installedBy), nodes);
   if (!installed.ok) return [`the tarballs cannot be installed:\n${installed.output}`];
   const examples = folders.flatMap(examplesOf);
@@ -51,9 +54,8 @@ function missingInstalls(folder: string): string[] {
     );
 }
 
-/** The oldest version of each line of Node in `engines`, by the name under which it is installed. */
-function supportedNodes(): ReadonlyMap<string, string> {
-  const versions = (manifestOf(root).engines?.['node'] ?? '').match(/\d+\.\d+\.\d+/g) ?? [];
+/** The npm packages of versions of Node, by the name under which each is installed. */
+function nodePackages(versions: readonly string[]): ReadonlyMap<string, string> {
   return new Map(versions.map((version) => [`node-${version.split('.')[0]}`, `npm:${platformNode()}@${version}`]));
 }
 
@@ -76,7 +78,11 @@ async function install(
   await writeFile(join(project, 'package.json'), JSON.stringify(manifest));
   const overrides = Object.entries(tarballs).map(([name, tarball]) => `  '${name}': '${tarball}'`);
   await writeFile(join(project, 'pnpm-workspace.yaml'), `packages: []\noverrides:\n${overrides.join('\n')}\n`);
-  const installed = await pnpm(['install', '--prefer-offline', '--no-frozen-lockfile', '--ignore-scripts'], project);
+  const installed = await run(
+    join(binFolder, 'pnpm'),
+    ['install', '--prefer-offline', '--no-frozen-lockfile', '--ignore-scripts'],
+    project,
+  );
   // The types of Node are those of the repository.
   await mkdir(join(project, 'node_modules', '@types'), { recursive: true });
   await symlink(join(root, 'node_modules', '@types', 'node'), join(project, 'node_modules', '@types', 'node')).catch(

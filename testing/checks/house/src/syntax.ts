@@ -53,10 +53,10 @@ export function forgetSyntax(): void {
 
 function walk(node: SyntaxNode, parent: SyntaxNode | undefined, field: string, visits: Visit[]): void {
   visits.push({ node, parent, field });
-  for (const [name, value] of Object.entries(node)) {
-    for (const child of Array.isArray(value) ? value : [value]) {
-      if (isNode(child)) walk(child, node, name, visits);
-    }
+  for (const name in node) {
+    const value = node[name];
+    if (isNode(value)) walk(value, node, name, visits);
+    else if (Array.isArray(value)) for (const child of value) if (isNode(child)) walk(child, node, name, visits);
   }
 }
 

@@ -4,27 +4,27 @@ import { readFile } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { closingLine } from '../../../../scripts/closing-line.mjs';
+import { closingLine, sumCounts } from '../../../../scripts/closing-line.mjs';
 
 const toolchain = new URL('../../../../scripts/toolchain.mjs', import.meta.url).href;
 
 describe('the closing line of npm test', () => {
-  const file = (...tests: string[]) => ({ file: 'a.test.ts', seconds: 1, failed: tests.includes('failed'), tests });
-  const broken = { ...file('passed'), failed: true };
-
-  it('counts what passed and what failed, and what was skipped only if there is any', () => {
-    expect(closingLine([file('passed', 'passed')], true)).toBe('2 passed, 0 failed');
-    const mixed = [file('passed', 'failed'), file('passed', 'skipped', 'pending', 'passed')];
-    expect(closingLine(mixed, false)).toBe('3 passed, 1 failed, 2 skipped');
+  it('counts skipped tests only if there are any', () => {
+    expect(closingLine({ passed: 2, failed: 0, skipped: 0 }, true)).toBe('2 passed, 0 failed');
+    expect(closingLine({ passed: 3, failed: 2, skipped: 1 }, false)).toBe('3 passed, 2 failed, 1 skipped');
   });
 
-  it('a file that could not be collected counts as one failure', () => {
-    expect(closingLine([{ ...broken, tests: [] }, broken, file('failed', 'failed')], false)).toBe('1 passed, 4 failed');
+  it('shows a failure if the run failed outside of every test', () => {
+    expect(closingLine({ passed: 2, failed: 0, skipped: 0 }, false)).toBe('2 passed, 1 failed');
   });
 
-  it('a run that failed shows at least one failure, also without any result', () => {
-    expect(closingLine([file('passed', 'passed')], false)).toBe('2 passed, 1 failed');
-    expect(closingLine([], false)).toBe('0 passed, 1 failed');
+  it('adds up the lines of the packages, and ignores what tests print', () => {
+    const lines = [
+      'a:test: 3 passed, 1 failed',
+      'b:test: 4 passed, 0 failed, 2 skipped',
+      'b:test: saw 9 passed, 9 failed',
+    ];
+    expect(sumCounts(lines)).toEqual({ passed: 7, failed: 1, skipped: 2 });
   });
 });
 

@@ -1,0 +1,105 @@
+# What .ci/run and .ci/nightly share: they name their tools with `need`, run commands with `step`, and end with `finish`.
+set -uo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+export CI=true
+# By default npm waits five minutes for a stalled request before it retries, which is longer than the tests wait for npm.
+export npm_config_fetch_timeout=60000 npm_config_fetch_retries=4 npm_config_fetch_retry_mintimeout=1000
+
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+touch "$scratch"/{failures,skips,times}
+passed=0 failed=0 skipped=0
+missing=()
+
+# The Debian packages of each tool. Tools without an entry have a function install_TOOL, or cannot be installed.
+declare -A debian=(
+  [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
+  [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
+  [python3]='python3 python3-venv' [script]=bsdutils [wine]='wine wine64' [zsh]=zsh
+)
+
+has() {
+  case $1 in
+    chromium) command -v chromium || command -v google-chrome ;;
+    confluent-kafka) python3 -c 'import confluent_kafka' ;;
+    git-history) [ "$(git rev-parse --is-shallow-repository)" = false ] && git merge-base --is-ancestor 4ebdeab HEAD ;;
+    librdkafka) [ -e /usr/include/librdkafka/rdkafka.h ] ;;
+    postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' || command -v initdb ;;
+    root) unshare --net --mount mount -t tmpfs none "$scratch" ;;
+    user-namespaces) unshare --user --map-root-user --net --pid --fork true ;;
+    *) command -v "$1" ;;
+  esac >/dev/null 2>&1
+}
+
+# The newest librdkafka comes with Python's client.
+install_confluent-kafka() {
+  timeout 60 python3 -m venv "$scratch/python" && timeout 120 "$scratch/python/bin/pip" install -q confluent-kafka &&
+    PATH="$scratch/python/bin:$PATH"
+}
+
+# SeaweedFS is a real S3 server.
+install_weed() {
+  timeout 300 micromamba create -y -q -p "$scratch/seaweedfs" --override-channels -c conda-forge seaweedfs &&
+    PATH="$PATH:$scratch/seaweedfs/bin"
+}
+
+install_debian() {
+  local as_root=(env DEBIAN_FRONTEND=noninteractive)
+  if [ "$(id -u)" != 0 ]; then as_root=(sudo -n "${as_root[@]}"); fi
+  "${as_root[@]}" timeout 120 apt-get update -qq &&
+    "${as_root[@]}" timeout 420 apt-get install -y -qq --no-install-recommends "$@"
+}
+
+# need TOOL...: installs the tools that are absent, and remembers those that cannot be had.
+need() {
+  local tool packages=() start=$SECONDS
+  for tool; do has "$tool" || packages+=(${debian[$tool]:-}); done
+  {
+    if [ "${#packages[@]}" -gt 0 ]; then install_debian "${packages[@]}"; fi
+    for tool; do if ! has "$tool" && declare -F "install_$tool"; then "install_$tool"; fi; done
+  } >"$scratch/log" 2>&1 </dev/null
+  for tool; do has "$tool" || missing+=("$tool"); done
+  if [ "${#missing[@]}" -gt 0 ]; then tail -n 20 "$scratch/log"; fi
+  printf '%5d s  tools\n' $((SECONDS - start)) >>"$scratch/times"
+}
+
+# step NAME COMMAND...: runs a command and adds its last line, `N passed, N failed`, to the totals. Without that line it is one test.
+step() {
+  local name=$1 start=$SECONDS code counts='^([0-9]+) passed, ([0-9]+) failed(, ([0-9]+) skipped)?$'
+  shift
+  echo "== $name"
+  "$@" </dev/null 2>&1 | tee "$scratch/output"
+  code=${PIPESTATUS[0]}
+  sed 's/\x1b\[[0-9;]*m//g' "$scratch/output" >"$scratch/log"
+  local failures=0
+  if [[ $(grep -E "$counts" "$scratch/log" | tail -n 1) =~ $counts ]]; then
+    passed=$((passed + BASH_REMATCH[1])) failures=${BASH_REMATCH[2]} skipped=$((skipped + ${BASH_REMATCH[4]:-0}))
+  elif [ "$code" -eq 0 ]; then
+    passed=$((passed + 1))
+  fi
+  if [ "$code" -ne 0 ]; then
+    if [ "$failures" -eq 0 ]; then failures=1; fi
+    echo "failed: $name: $*" >>"$scratch/failures"
+    awk '/^([^ ]+: )? *FAIL / { rest = 8 } rest-- > 0' "$scratch/log" | cut -c 1-300 >>"$scratch/failures"
+  fi
+  failed=$((failed + failures))
+  grep -oE 'skipped: [^ ]+\.test\.ts: .*' "$scratch/log" >>"$scratch/skips"
+  printf '%5d s  %s\n' $((SECONDS - start)) "$name" >>"$scratch/times"
+  return "$code"
+}
+
+# Repeats at the end of the long log what a reader needs. A skipped test is a failure unless a tool is missing.
+finish() {
+  echo '== summary'
+  cat "$scratch/times"
+  printf '%5d s  in all\n' "$SECONDS"
+  cat "$scratch/failures" "$scratch/skips"
+  if [ "${#missing[@]}" -gt 0 ]; then
+    echo "missing, and could not be installed: ${missing[*]}"
+  elif [ "$skipped" -gt 0 ]; then
+    echo 'failed: tests were skipped although no tool is missing. Add what they need to the script in .ci.'
+    failed=$((failed + skipped)) skipped=0
+  fi
+  echo "$passed passed, $failed failed$(if [ "$skipped" -gt 0 ]; then echo ", $skipped skipped"; fi)"
+  exit $((failed > 0))
+}

@@ -1,0 +1,86 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: TEST_SEED of a run to repeat
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  shards:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: list
+        run: echo "names=$(awk '!/^#/ { print $1 }' .ci/shards | jq --raw-input --null-input --compact-output '[inputs]')" >> "$GITHUB_OUTPUT"
+
+  long:
+    name: ${{ matrix.shard }}
+    needs: shards
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.shards.outputs.names) }}
+    steps:
+      # The upgrade tests build earlier releases from the history.
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          package-manager-cache: false
+      # It installs SeaweedFS.
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.shard == 'libraries'
+      # As root, because tests cut networks and mount small disks.
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.shard }}
+        env:
+          TEST_SEED: ${{ inputs.seed }}
+
+  node:
+    name: Node ${{ matrix.node }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [22, 26]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          package-manager-cache: false
+      # The tools stay on the pinned Node; the tests run on this one.
+      - run: npm test
+        env:
+          TEST_NODE: host
+
+  platforms:
+    name: ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          package-manager-cache: false
+      # The other tests need Linux.
+      - run: npm run test:long -- platforms
+        shell: bash
