@@ -23,7 +23,7 @@ export const turbo = join(repositoryRoot, 'node_modules', 'turbo', 'bin', 'turbo
  * Sets the variables with which child processes run a set of tests. Their names do not begin with STREAMBUS_, because
  * brokers take those for settings.
  *
- * @param {string} set - `ordinary` or `long`
+ * @param {string} set - `ordinary`, `long` or `all`
  */
 export function selectTests(set) {
   process.env['TEST_SET'] = set;

@@ -28,8 +28,12 @@ jobs:
     needs: check
     uses: ./.github/workflows/ci.yml
 
+  long:
+    needs: check
+    uses: ./.github/workflows/nightly.yml
+
   packages:
-    needs: test
+    needs: [test, long]
     runs-on: ubuntu-24.04
     environment: release
     permissions:
